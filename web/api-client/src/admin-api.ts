@@ -150,6 +150,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/conversations/{id}/send-now": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["send_now"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/conversations/{id}/contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        post?: never;
+        put: operations["edit_contact"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/conversations/{id}/links": {
         parameters: {
             query?: never;
@@ -1474,6 +1506,7 @@ export interface components {
         };
         /** @description A conversation. */
         Conversation: {
+            reach: components["schemas"]["Reach"];
             assignee?: components["schemas"]["Person"] | null;
             closed_at?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
@@ -1607,7 +1640,7 @@ export interface components {
             name: string;
             /** @description E.164 for an admin, masked for an agent. */
             phone: string;
-            role: components["schemas"]["RecipientRole"];
+            role: components["schemas"]["AddresseeRole"];
         };
         /** @description A notice to one recipient. */
         Delivery: {
@@ -1642,6 +1675,26 @@ export interface components {
          * @description One notice that is due to one recipient.
          */
         DeliveryId: string;
+        AddresseeRole: "owner" | "manager" | "customer";
+        ReachState: "follows" | "night" | "sending" | "sent" | "delivered" | "simulated" | "not_reached";
+        Reach: {
+            at?: components["schemas"]["Timestamp"] | null;
+            can_text: boolean;
+            state?: components["schemas"]["ReachState"] | null;
+            why?: string | null;
+        };
+        EditContact: {
+            email?: string | null;
+            name?: string | null;
+            phone?: string | null;
+        };
+        CustomerTexts: {
+            countries: string[];
+            daily_cap_segments: number;
+            enabled: boolean;
+            privacy_url?: string | null;
+            terms_url?: string | null;
+        };
         /** @description A page of the log. */
         DeliveryPage: {
             deliveries: components["schemas"]["Delivery"][];
@@ -1652,7 +1705,7 @@ export interface components {
          * @description Why a notice was not sent, is not sent yet, or did not arrive.
          * @enum {string}
          */
-        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused";
+        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "customer_cap" | "customer_texts_off";
         /**
          * @description Where a delivery stands.
          * @enum {string}
@@ -1907,6 +1960,7 @@ export interface components {
         };
         /** @description A message. */
         Message: {
+            via?: "text" | null;
             agent?: components["schemas"]["Person"] | null;
             author: components["schemas"]["Author"];
             /** @description To be shown as text, whoever wrote it. */
@@ -1956,7 +2010,7 @@ export interface components {
          * @description A type of notice, or a test.
          * @enum {string}
          */
-        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt";
+        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached";
         /** @description What to word; what is left out is taken from the settings, or made up. */
         NoticeToPreview: {
             body?: string | null;
@@ -1972,6 +2026,8 @@ export interface components {
         NoticeType: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat";
         /** @description Who is told what, when, and for how much. */
         NotificationSettings: {
+            customer_texts?: components["schemas"]["CustomerTexts"] | null;
+            needs_text_terms?: boolean;
             /** @description The company's name, as texts begin with it; 1 to 60 characters. */
             business_name: string;
             /**
@@ -2449,6 +2505,7 @@ export interface components {
         SmsEncoding: "GSM-7" | "UCS-2";
         /** @description The same chat for two kinds of websites. */
         Snippet: {
+            page_url: string;
             /**
              * @description One line for any page.
              * @example <script src="https://chat.example.com/widget.js" async></script>
@@ -2469,6 +2526,7 @@ export interface components {
         };
         /** @description Since the month began. */
         SpentInMonth: {
+            customer_segments: number;
             cost?: components["schemas"]["Cost"] | null;
             /** Format: int64 */
             segments: number;
@@ -2486,6 +2544,8 @@ export interface components {
         };
         /** @description Since midnight. */
         SpentToday: {
+            customer_cap_segments: number;
+            customer_segments: number;
             /**
              * Format: int32
              * @description Most segments sent in a day.
@@ -2612,6 +2672,7 @@ export interface components {
         };
         /** @description How the chat looks and speaks. */
         WidgetLook: {
+            contact_first?: boolean;
             /**
              * @description The accent.
              * @example #0f6b66
@@ -2914,6 +2975,68 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description The conversation, as it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
+                };
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    send_now: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The conversation, as it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
+                };
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    edit_contact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: { content: { "application/json": components["schemas"]["EditContact"] } };
         responses: {
             /** @description The conversation, as it is now. */
             200: {

@@ -9,7 +9,7 @@ test("what was spent stands against the limit", async ({ page, server, desk }) =
   notices.spent = { today: 170, month: 900 };
   await page.goto(`${server.url}/notifications`);
   const card = page.getByRole("region", { name: "Spent" });
-  await expect(card.getByRole("meter", { name: "Today" })).toHaveAttribute(
+  await expect(card.getByRole("meter", { name: "Alerts today" })).toHaveAttribute(
     "aria-valuetext",
     "170 of 200 segments",
   );
@@ -38,4 +38,16 @@ test("what was sent on each day is drawn, told where it is pointed at, and liste
   await expect(card).toContainText(/: 7 segments, \$0\.06/);
   await card.getByText("Day by day").click();
   await expect(card.getByRole("listitem")).toHaveText([/1 segment,/, /7 segments,/]);
+});
+
+test("texts to customers count against their own limit", async ({ page, server, desk }) => {
+  const notices = noticesOf(desk);
+  notices.spent = { today: 210, month: 900 };
+  notices.spentOnCustomers = { today: 100, month: 300 };
+  await page.goto(`${server.url}/notifications`);
+  const card = page.getByRole("region", { name: "Spent" });
+  await expect(card.getByRole("meter")).toContainText(["110 of 200 segments", "100 of 100 segments"]);
+  await expect(card).toContainText("No more texts go to customers today");
+  await expect(card).toContainText("alerts 600 segments, customers 300 segments");
+  await expect(card).not.toContainText("Today’s limit");
 });

@@ -10,7 +10,7 @@ test("whoever pastes the snippet sees it work without reloading", async ({ page,
   office.installations = [];
   await page.goto(`${server.url}/website`);
   await expect(page.getByText("Not installed yet.")).toBeVisible();
-  expect(await copiedFrom(page.getByRole("main"))).toContain("/widget.js");
+  expect(await copiedFrom(page.getByRole("tabpanel"))).toContain("/widget.js");
   await page.getByRole("tab", { name: "Any website" }).press("ArrowRight");
   await page.keyboard.press("Enter");
   await expect(page.getByText("DeskbellChat src=")).toBeVisible();
@@ -70,7 +70,7 @@ test("the look is changed and shown at once", async ({ page, server, desk }) => 
   await expect(head).toHaveCSS("background-color", "rgb(163, 40, 95)");
   await expect(head).toHaveCSS("color", "rgb(255, 255, 255)");
   // A light colour gets dark text.
-  await page.getByLabel("Code").fill("#fd0");
+  await page.getByLabel("Code", { exact: true }).fill("#fd0");
   await expect(head).toHaveCSS("color", "rgb(0, 0, 0)");
   await page.getByRole("radio", { name: "Left" }).check({ force: true });
   await expect(preview).toHaveAttribute("data-at", "left");
@@ -86,7 +86,7 @@ test("the look is changed and shown at once", async ({ page, server, desk }) => 
 
 test("a colour that is none is not saved", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/website`);
-  const code = page.getByLabel("Code");
+  const code = page.getByLabel("Code", { exact: true });
   await code.fill("red");
   await expect(code).toHaveAccessibleDescription("Write it like #0f6b66.");
   await page.getByRole("button", { name: "Save" }).click();
@@ -169,7 +169,7 @@ test("an agent reads and changes nothing", async ({ page, server, desk }) => {
   desk.me = { ...desk.me, role: "agent" };
   await page.goto(`${server.url}/website`);
   await expect(page.getByText("Administrators can change this.")).toBeVisible();
-  await expect(page.getByLabel("Code")).toBeDisabled();
+  await expect(page.getByLabel("Code", { exact: true })).toBeDisabled();
 });
 
 test("texts are only ever text, and there is no axe violation", async ({ page, server, desk }) => {
@@ -186,4 +186,29 @@ test("texts are only ever text, and there is no axe violation", async ({ page, s
   await expect(page.getByText(PAYLOADS[4])).toBeVisible();
   await expectUnharmed(page);
   await expectAccessibleEverywhere(page);
+});
+
+test("the owner chooses that name and number are asked for first", async ({ page, server, desk }) => {
+  await page.goto(`${server.url}/website`);
+  await expect(page.getByRole("radio", { name: "Customers write first" })).toBeChecked();
+  await page.getByRole("radio", { name: "Ask for name and number first" }).check();
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect.poll(() => officeOf(desk).site.widget.contact_first).toBe(true);
+});
+
+test("the chat's own page comes as a link, as HTML and as a QR code to keep", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const url = `${officeOf(desk).chatUrl}/chat`;
+  await page.goto(`${server.url}/website`);
+  const card = page.getByRole("region", { name: "Link and QR code" });
+  await expect(card.locator("pre")).toHaveText([url, `<a href="${url}">Chat with us</a>`]);
+  await expect(card.getByRole("img", { name: "QR code" })).toBeVisible();
+  const saving = page.waitForEvent("download");
+  await card.getByRole("button", { name: "Download QR code" }).click();
+  const file = await saving;
+  expect(file.suggestedFilename()).toBe("chat-qr-code.png");
+  expect(await file.failure()).toBeNull();
 });

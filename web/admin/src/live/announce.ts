@@ -5,7 +5,7 @@ import type { Conversation } from "../api/types.ts";
 import { hasSound, notifications } from "../app/alerts.ts";
 import { listQuery } from "../features/inbox/data.ts";
 import { flat, needsLook } from "../features/inbox/lists.ts";
-import { nameOf } from "../features/inbox/words.ts";
+import { nameOf, notReached } from "../features/inbox/words.ts";
 import { playChime } from "./chime.ts";
 import type { Engine } from "./engine.ts";
 
@@ -51,7 +51,7 @@ async function inOneTab(name: string, run: () => void): Promise<void> {
 
 function notify(chat: Conversation, open: () => void): void {
   const title = `${chat.urgent_since ? "Urgent: " : ""}${nameOf(chat)}`;
-  const body = chat.preview?.body ?? "";
+  const body = notReached(chat) ?? chat.preview?.body ?? "";
   try {
     const notification = new Notification(title, { body, tag: chat.id, icon: "/icon-192.png", silent: true });
     notification.onclick = () => {

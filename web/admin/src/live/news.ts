@@ -28,7 +28,11 @@ export function spread(news: News, world: World): void {
     case "noted":
       return outdate(queries, ["timeline", news.conversationId]);
     case "delivered":
-      if (news.conversationId) outdate(queries, ["timeline", news.conversationId]);
+      if (news.conversationId) {
+        outdate(queries, ["timeline", news.conversationId]);
+        // No other frame tells how far a text to the customer has come.
+        outdate(queries, ["conversation", news.conversationId]);
+      }
       outdate(queries, ["test", news.eventId]);
       // A refusal may have stopped somebody's texts.
       outdate(queries, ["recipients"]);

@@ -87,6 +87,7 @@ export class Desk {
       seen_by_agent: 0,
       visitor_online: false,
       visitor_left_at: null,
+      reach: { can_text: false, state: null, at: null, why: null },
       ...rest,
     };
     this.conversations.set(conversation.id, conversation);
@@ -94,11 +95,11 @@ export class Desk {
     return this.find(conversation.id);
   }
 
-  visitorSays(id: string, body: string, at = new Date().toISOString()): Message {
+  visitorSays(id: string, body: string, at = new Date().toISOString(), via?: "text"): Message {
     const { waiting_since, status } = this.find(id);
     return this.#append(
       id,
-      { author: "visitor", client_message_id: randomUUID(), body, created_at: at },
+      { author: "visitor", client_message_id: randomUUID(), body, created_at: at, ...(via && { via }) },
       {
         status: status === "closed" ? "waiting" : status,
         waiting_since: waiting_since ?? at,
@@ -136,6 +137,12 @@ export class Desk {
   recipientSays(id: string, body: string, by_link: string): void {
     const message = { client_message_id: randomUUID(), body, created_at: new Date().toISOString() };
     this.#append(id, { author: "agent", by_link, ...message }, { status: "open", waiting_since: null });
+  }
+
+  /** The text to the customer has come further; only a `delivery` frame says so. */
+  textMoves(id: string, reach: Kept["reach"]): void {
+    this.conversations.set(id, { ...this.find(id), reach });
+    this.live.tell({ type: "delivery", conversation_id: id, event_id: randomUUID() });
   }
 
   visitorTypes(id: string): void {

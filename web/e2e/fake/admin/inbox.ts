@@ -14,7 +14,7 @@ const change = (action: string, next: (call: Call, conversation: Kept) => Partia
     call.desk.note(conversation.id, {
       type: "change",
       actor: me.email,
-      action: `conversation.${action}`,
+      action: `conversation.${action.replace("-", "_")}`,
       detail: {},
     });
     return ok(call.desk.change(conversation.id, next(call, conversation)));
@@ -69,6 +69,15 @@ export const INBOX = [
     return { assignee: people.find(({ id }) => id === body.user_id) ?? null, taker: null };
   }),
   change("end-wait", () => ({ status: "open", waiting_since: null })),
+  change("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
+  route("PUT", "/conversations/{id}/contact", ({ desk, params, body }) => {
+    const id = params.id ?? "";
+    if (body.email && !String(body.email).includes("@"))
+      return problem(422, "invalid_body", "this is no mail address", "/email");
+    desk.note(id, { type: "change", actor: desk.me.email, action: "conversation.edit_contact", detail: {} });
+    const given = Object.entries(body).map(([field, text]) => [field, text || null]);
+    return ok(desk.change(id, Object.fromEntries(given)));
+  }),
   change("close", () => ({
     status: "closed",
     waiting_since: null,

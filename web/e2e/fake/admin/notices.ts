@@ -29,7 +29,9 @@ export class Notices {
   deliveries: Delivery[] = [];
   /** Segments sent, as the provider counts them. */
   spent = { today: 12, month: 318 };
-  /** The same for each of the last 30 days, today being the last. */
+  /** The part of it that went to customers. */
+  spentOnCustomers = { today: 0, month: 0 };
+  /** Segments on each of the last 30 days, today being the last. */
   spentByDay = [
     14, 9, 21, 17, 4, 0, 12, 16, 19, 11, 23, 6, 2, 13, 18, 15, 37, 20, 5, 0, 14, 12, 17, 22, 19, 3, 1, 16, 18,
     12,

@@ -70,14 +70,20 @@ export const NOTIFICATIONS = [
     });
   }),
   route("GET", "/notifications/spend", ({ desk }) => {
-    const { spent, spentByDay } = noticesOf(desk);
+    const { spent, spentByDay, spentOnCustomers } = noticesOf(desk);
     const { today, month } = spent;
     const { price_per_segment, currency, daily_cap_segments: cap_segments } = officeOf(desk).settings;
     const cost = (segments: number) =>
       price_per_segment && { amount: (Number(price_per_segment) * segments).toFixed(4), currency };
     return ok({
-      today: { segments: today, cap_segments, cost: cost(today) },
-      month: { segments: month, cost: cost(month) },
+      today: {
+        segments: today,
+        cap_segments,
+        customer_segments: spentOnCustomers.today,
+        customer_cap_segments: officeOf(desk).settings.customer_texts?.daily_cap_segments,
+        cost: cost(today),
+      },
+      month: { segments: month, customer_segments: spentOnCustomers.month, cost: cost(month) },
       days: spentByDay.map((segments, index) => ({
         date: ago((spentByDay.length - 1 - index) * DAY_MIN).slice(0, 10),
         segments,

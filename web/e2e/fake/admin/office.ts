@@ -50,6 +50,14 @@ export class Office {
     other_scripts: "as_written",
     visitor_may_mark_urgent: true,
     daily_cap_segments: 200,
+    customer_texts: {
+      enabled: true,
+      countries: [],
+      daily_cap_segments: 100,
+      terms_url: null,
+      privacy_url: null,
+    },
+    needs_text_terms: false,
     price_per_segment: "0.0083",
     currency: "USD",
     opening_hours: {
@@ -73,6 +81,7 @@ export class Office {
     allowed_origins: ["https://harbor.example", "https://www.harbor.example"],
     emergency_phone: null,
     widget: {
+      contact_first: false,
       colour: "#0f6b66",
       position: "end",
       greeting: null,

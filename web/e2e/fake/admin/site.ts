@@ -18,6 +18,7 @@ export const SITE = [
     return ok({
       html: `<script ${attributes} data-colour="#0f6b66" async></script>`,
       react: `import { DeskbellChat } from "@deskbell/react";\n\n<DeskbellChat ${attributes} colour="#0f6b66" />`,
+      page_url: `${chatUrl}/chat`,
       local_only: new URL(chatUrl).hostname === "localhost",
     });
   }),

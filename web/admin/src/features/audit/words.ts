@@ -43,6 +43,8 @@ const ACTIONS: Readonly<Record<string, Words>> = {
   "conversation.claim": { area: "chats", did: "took a chat" },
   "conversation.assign": { area: "chats", did: "assigned a chat" },
   "conversation.end_wait": { area: "chats", did: "said that a customer needs no answer" },
+  "conversation.send_now": { area: "chats", did: "sent a text to a customer at night" },
+  "conversation.edit_contact": { area: "chats", did: "changed a customer's details" },
   "conversation.close": { area: "chats", did: "closed a chat" },
   "conversation.reopen": { area: "chats", did: "reopened a chat" },
   "conversation.delete": { area: "chats", did: "deleted a chat" },

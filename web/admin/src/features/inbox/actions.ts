@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import type { Conversation } from "../../api/types.ts";
+import type { Conversation, EditContact } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { forget, learn } from "../../live/news.ts";
 import { toast, toastError } from "../../ui/toast.tsx";
@@ -17,6 +17,9 @@ export interface Actions {
   assign: (conversation: Conversation, userId: string | null) => void;
   /** What the customer wrote last needs no answer. */
   endWait: (conversation: Conversation) => void;
+  /** The text to the customer does not wait for the morning. */
+  sendNow: (conversation: Conversation) => void;
+  editContact: (conversation: Conversation, change: EditContact) => Promise<void>;
   close: (conversation: Conversation) => void;
   reopen: (conversation: Conversation) => void;
   /** With all that belongs to it, for good; with the customer's other chats if there are any in the list. */
@@ -27,7 +30,7 @@ export interface Actions {
 }
 
 type Verb =
-  | { do: "claim" | "reopen" }
+  | { do: "claim" | "reopen" | "sendNow" }
   /** `seen`: the last message that is on the screen. */
   | { do: "endWait" | "close"; seen: number }
   | { do: "assign"; userId: string | null };
@@ -47,6 +50,8 @@ async function perform(id: string, verb: Verb): Promise<Conversation> {
       return the<Conversation>(
         api.POST("/api/v1/conversations/{id}/close", { params: { ...params, query: { seen: verb.seen } } }),
       );
+    case "sendNow":
+      return the<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
     case "reopen":
       return the<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
     case "assign":
@@ -59,6 +64,7 @@ async function perform(id: string, verb: Verb): Promise<Conversation> {
 const FAILED = {
   claim: "The chat could not be taken",
   endWait: "The customer could not be marked as answered",
+  sendNow: "The text could not be sent now",
   close: "The chat could not be closed",
   reopen: "The chat could not be reopened",
   assign: "The chat could not be handed over",
@@ -69,13 +75,16 @@ export function useActions(): Actions {
   const me = useMe();
   const router = useRouter();
   const open = (id: string) => void router.navigate({ to: "/inbox/$id", params: { id }, search: true });
+  const show = (conversation: Conversation) => {
+    queries.setQueryData(["conversation", conversation.id], conversation);
+    learn(queries, conversation, me.id);
+    void queries.invalidateQueries({ queryKey: ["timeline", conversation.id] });
+  };
   const { mutate, isPending } = useMutation({
     mutationFn: ({ id, verb }: { id: string; verb: Verb }) => perform(id, verb),
     // Here, not where it is called: whoever closes a chat may be in the next one before the answer comes.
     onSuccess: (conversation, { verb }) => {
-      queries.setQueryData(["conversation", conversation.id], conversation);
-      learn(queries, conversation, me.id);
-      void queries.invalidateQueries({ queryKey: ["timeline", conversation.id] });
+      show(conversation);
       if (verb.do !== "close") return;
       offerUndo(conversation);
       const lists = queries.getQueriesData<Pages>({ queryKey: ["conversations"], type: "active" });
@@ -125,6 +134,11 @@ export function useActions(): Actions {
     reopen,
     endWait: ({ id, last_seq }) => mutate({ id, verb: { do: "endWait", seen: last_seq } }),
     close: ({ id, last_seq }) => mutate({ id, verb: { do: "close", seen: last_seq } }),
+    sendNow: ({ id }) => mutate({ id, verb: { do: "sendNow" } }),
+    editContact: async ({ id }, body) => {
+      show(await the(api.PUT("/api/v1/conversations/{id}/contact", { params: { path: { id } }, body })));
+      void queries.invalidateQueries({ queryKey: ["same-customer"] });
+    },
     remove,
     revokeLinks: ({ id }) => revoking.mutate(id),
     busy: isPending,

@@ -1,7 +1,7 @@
 /** What happened, in plain words. */
 import type { Conversation, Delivery } from "../../api/types.ts";
 import { goesOutAt } from "../notifications/waiting.ts";
-import { exactTime } from "./time.ts";
+import { exactTime, time } from "./time.ts";
 
 export function nameOf({ name, email, phone }: Conversation): string {
   return name?.trim() || email?.trim() || phone?.trim() || "Visitor";
@@ -10,6 +10,35 @@ export function nameOf({ name, email, phone }: Conversation): string {
 /** Who looks after a chat: a colleague, or whoever took it by the link in a text. */
 export function keeperOf({ assignee, taker }: Conversation): string | null {
   return assignee?.name ?? taker ?? null;
+}
+
+/** What a list says instead of an answer that never got to the customer, until somebody has seen to it. */
+export function notReached({ reach, waiting_since, phone_uri }: Conversation): string | null {
+  if (reach.state !== "not_reached" || !waiting_since) return null;
+  return phone_uri ? "Not reached: call" : "Not reached";
+}
+
+/** How far the latest answer has come, while the customer has not seen it. */
+export function progressOf({ reach, visitor_left_at }: Conversation): string {
+  const at = reach.at ? ` ${time(reach.at)}` : "";
+  switch (reach.state) {
+    case "follows":
+      return visitor_left_at ? "Left the website. A text follows." : "A text follows unless they read it.";
+    case "night":
+      return "The text waits for the morning";
+    case "sending":
+      return "Sending by text…";
+    case "sent":
+      return `Sent by text${at}`;
+    case "delivered":
+      return `Delivered by text${at}`;
+    case "simulated":
+      return "Dry run: no text was really sent";
+    case "not_reached":
+      return "Not reached";
+    default:
+      return "Sent";
+  }
 }
 
 /** An address that can be followed, from what a stranger gave: nothing that runs, nothing relative. */
@@ -30,6 +59,8 @@ const KINDS: Record<string, string> = {
   answer_receipt: "Text: what became of an answer by SMS",
   daily_limit: "Text: the daily limit runs out",
   recipient_unreachable: "Text: somebody gets no texts any more",
+  customer_answer: "Text to the customer",
+  customer_unreached: "Text: call the customer, the answer did not reach them",
 };
 
 export function kindOf({ kind }: Delivery): string {
@@ -47,7 +78,8 @@ export interface Outcome {
 /** Who was told, and how it ended: "Owner: delivered 14:02:07". */
 export function outcomeOf(delivery: Delivery): Outcome {
   const { recipient, step, updated_at, explanation, code } = delivery;
-  const who = recipient?.name ?? "Nobody";
+  const who =
+    delivery.kind === "customer_answer" ? (recipient?.phone ?? "Customer") : (recipient?.name ?? "Nobody");
   const at = exactTime(updated_at);
   const why = explanation
     ? `: ${lower(explanation.title)}${code ? ` (${code})` : ""}`
@@ -107,6 +139,10 @@ export function changeOf(
       return whom === who ? `${who} took the chat` : `${who} gave the chat to ${whom}`;
     case "conversation.end_wait":
       return `${who}: no answer needed`;
+    case "conversation.send_now":
+      return `${who} sent the text without waiting for the morning`;
+    case "conversation.edit_contact":
+      return `${who} changed the customer's details`;
     case "conversation.close":
       return `${who} closed the chat`;
     case "conversation.reopen":

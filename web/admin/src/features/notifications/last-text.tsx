@@ -13,7 +13,9 @@ export function LastText() {
   const { deliveries } = data;
   if (deliveries.length === 0)
     return <Notice>No text has been sent yet. Send a test to see one arrive.</Notice>;
-  const last = deliveries.find(({ step }) => step === "delivered" || step === "failed");
+  // A customer's landline says nothing about whether the company is alerted.
+  const alerts = deliveries.filter(({ kind }) => kind !== "customer_answer");
+  const last = alerts.find(({ step }) => step === "delivered" || step === "failed");
   if (!last) return null;
   const who = <bdi>{last.recipient?.name ?? "somebody who was removed"}</bdi>;
   if (last.step === "delivered")

@@ -13,6 +13,7 @@ import { LastText } from "./last-text.tsx";
 import { LogPanel } from "./log/panel.tsx";
 import styles from "./page.module.css";
 import { Recipients } from "./recipients/list.tsx";
+import { Customers } from "./settings/customers.tsx";
 import { Kinds } from "./settings/kinds.tsx";
 import { Limits } from "./settings/limits.tsx";
 import { Master } from "./settings/master.tsx";
@@ -96,6 +97,7 @@ function Setup() {
       <UrgentWords settings={settings} readOnly={readOnly} />
       <QuietHours settings={settings} readOnly={readOnly} />
       <Limits settings={settings} readOnly={readOnly} />
+      <Customers settings={settings} readOnly={readOnly} />
     </div>
   );
 }

@@ -16,6 +16,7 @@ export type Weekly = Schemas["Weekly"];
 export type Slot = Schemas["Slot"];
 export type TestStatus = Schemas["TestStatus"];
 export type Settings = Schemas["NotificationSettings"];
+export type CustomerTexts = Schemas["CustomerTexts"];
 export type Preview = Schemas["Previewed"];
 export type Spend = Schemas["Spend"];
 export type Money = Schemas["Cost"];

@@ -49,7 +49,7 @@ export const TYPE_WORDS: Record<NoticeType, TypeWords> = {
   },
 };
 
-/** Texts that nobody switches off. */
+/** Texts that recipients do not choose. */
 const OTHER_KINDS = {
   test_notification: "Test",
   new_link: "New link",
@@ -57,6 +57,8 @@ const OTHER_KINDS = {
   answer_receipt: "Answer by SMS",
   daily_limit: "Daily limit",
   recipient_unreachable: "Who gets no texts",
+  customer_answer: "Answer to a customer",
+  customer_unreached: "Customer not reached",
 } as const;
 
 export const KINDS: readonly NoticeKind[] = [
@@ -67,6 +69,8 @@ export const KINDS: readonly NoticeKind[] = [
   "answer_receipt",
   "daily_limit",
   "recipient_unreachable",
+  "customer_answer",
+  "customer_unreached",
 ];
 
 export function kindTitle(kind: NoticeKind): string {

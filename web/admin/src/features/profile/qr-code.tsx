@@ -10,6 +10,8 @@ interface Props {
 
 /** Modules of quiet around it, as ISO/IEC 18004 asks for. */
 const QUIET = 4;
+/** Large enough for print. */
+const SAVED_MODULE_PX = 48;
 
 export function QrCode({ text, label, className }: Props) {
   const { size, data } = encode(text, { ecc: "M", border: QUIET });
@@ -24,4 +26,19 @@ export function QrCode({ text, label, className }: Props) {
       <path d={pathOf(data)} fill="#000" />
     </svg>
   );
+}
+
+/** Hands the code to the browser as a PNG file. */
+export function saveQrCode(text: string, fileName: string): void {
+  const { size, data } = encode(text, { ecc: "M", border: QUIET });
+  const canvas = document.createElement("canvas");
+  canvas.width = canvas.height = size * SAVED_MODULE_PX;
+  const pen = canvas.getContext("2d");
+  if (!pen) return;
+  pen.scale(SAVED_MODULE_PX, SAVED_MODULE_PX);
+  pen.fillStyle = "#fff";
+  pen.fillRect(0, 0, size, size);
+  pen.fillStyle = "#000";
+  pen.fill(new Path2D(pathOf(data)));
+  Object.assign(document.createElement("a"), { href: canvas.toDataURL(), download: fileName }).click();
 }

@@ -7,6 +7,10 @@ export function SnippetIsLocal() {
   return <LocalOnly what="This works" setting="PUBLIC_CHAT_URL" who="your customers" />;
 }
 
+export function PageIsLocal() {
+  return <LocalOnly what="The link and the QR code work" setting="PUBLIC_CHAT_URL" who="your customers" />;
+}
+
 /** Texts link to the panel, under the address that it is open at. */
 export function LinksAreLocal() {
   if (!isLocal(window.location.hostname)) return null;

@@ -3,6 +3,7 @@ import { useSuspenseQuery } from "@tanstack/react-query";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { useDraft } from "./draft.ts";
 import { Installed } from "./installed.tsx";
+import { OwnPage } from "./own-page.tsx";
 import styles from "./page.module.css";
 import { siteQuery } from "./queries.ts";
 import { SiteForm } from "./site-form.tsx";
@@ -16,6 +17,7 @@ export function WebsitePage() {
       <PageHeader title="Website" text="The chat that visitors see on your website." />
       <Installed site={site} allow={edited.allow} />
       <Snippet />
+      <OwnPage />
       <SiteForm site={site} edited={edited} />
     </main>
   );

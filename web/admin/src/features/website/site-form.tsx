@@ -24,6 +24,15 @@ const POSITIONS: readonly Option<Position>[] = [
   { id: "end", label: "Automatic" },
 ];
 
+const BEGINNINGS: readonly Option<"words" | "contact">[] = [
+  { id: "words", label: "Customers write first", hint: "They are asked for name and number afterwards." },
+  {
+    id: "contact",
+    label: "Ask for name and number first",
+    hint: "They fill in a short form before the chat begins.",
+  },
+];
+
 export function SiteForm({ site, edited }: { site: Site; edited: Edited }) {
   const canWrite = useMe().role === "admin";
   const { draft, set, dirty, start, save, isSaving, error } = edited;
@@ -84,6 +93,16 @@ export function SiteForm({ site, edited }: { site: Site; edited: Edited }) {
             </div>
             <Preview site={draft} />
           </div>
+        </Card>
+        <Card title="How a chat begins">
+          <Choice
+            label="What comes first"
+            look="cards"
+            options={BEGINNINGS}
+            value={widget.contact_first ? "contact" : "words"}
+            error={fields["widget/contact_first"]}
+            onChange={(first) => look({ contact_first: first === "contact" })}
+          />
         </Card>
         <Origins
           origins={draft.allowed_origins}

@@ -1,6 +1,6 @@
-/** Says that the customer has left the website, and offers to take what was written elsewhere. */
+/** Says that the customer has left the website, and how an answer gets to them: by a text from here, or by hand. */
 import type { Conversation } from "../../../api/types.ts";
-import { nameOf } from "../words.ts";
+import { nameOf, notReached } from "../words.ts";
 import styles from "./composer.module.css";
 
 interface Props {
@@ -10,14 +10,23 @@ interface Props {
 }
 
 export function Away({ conversation, text }: Props) {
-  const { visitor_left_at, phone_uri: call, email_uri: mail } = conversation;
-  if (!visitor_left_at) return null;
+  const { reach, visitor_left_at, phone_uri: call, email_uri: mail } = conversation;
+  if (!visitor_left_at || reach.state === "night" || notReached(conversation)) return null;
+  if (reach.can_text)
+    return (
+      <p className={styles.away}>
+        <span>
+          <bdi>{nameOf(conversation)}</bdi> has left the website. Your answer goes to them by text.
+        </span>
+      </p>
+    );
   const body = text && `?body=${encodeURIComponent(text)}`;
   return (
     <p className={styles.away}>
       <span>
         <bdi>{nameOf(conversation)}</bdi> has left the website
         {call || mail ? "." : " and sees an answer when they come back."}
+        {reach.why && ` ${reach.why}`}
       </span>
       {call && <a href={`${call.replace("tel:", "sms:")}${body}`}>Text</a>}
       {call && <a href={call}>Call</a>}

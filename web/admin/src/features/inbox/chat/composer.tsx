@@ -11,6 +11,7 @@ import { type Draft, type Kind, useDraft } from "../drafts.ts";
 import { keeperOf } from "../words.ts";
 import { Away } from "./away.tsx";
 import styles from "./composer.module.css";
+import { HeldUp } from "./held-up.tsx";
 import { QuickReplyBar } from "./quick-replies.tsx";
 
 /** Where one writes on the screen, Enter begins a line. */
@@ -65,6 +66,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
 
   return (
     <footer className={styles.composer} data-kind={kind}>
+      <HeldUp conversation={conversation} />
       {kind === "reply" && text === "" && (
         <QuickReplyBar
           onPick={(body) => {

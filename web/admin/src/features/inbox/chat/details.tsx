@@ -14,6 +14,9 @@ import { time, waited, when } from "../time.ts";
 import { nameOf, webAddress } from "../words.ts";
 import styles from "./details.module.css";
 
+const ContactDialog = lazy(
+  part(() => import("./contact-dialog.tsx").then((module) => ({ default: module.ContactDialog }))),
+);
 const DeleteDialog = lazy(
   part(() => import("./delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog }))),
 );
@@ -35,9 +38,15 @@ export function Details({ conversation, actions }: Props) {
         <h2>
           <bdi>{nameOf(conversation)}</bdi>
         </h2>
+        <Edit conversation={conversation} actions={actions} />
       </div>
       <ul className={styles.reach}>
-        <Reach icon="phone" href={phone_uri} text={phone} />
+        <Reach
+          icon="phone"
+          href={phone_uri}
+          text={phone}
+          hint={conversation.reach.can_text ? "Unread answers go here by text" : conversation.reach.why}
+        />
         <Reach icon="mail" href={email_uri} text={email} />
         <Reach icon="globe" href={webAddress(page_url)} text={page_url?.replace(/^https?:\/\//, "")} />
       </ul>
@@ -56,14 +65,38 @@ export function Details({ conversation, actions }: Props) {
   );
 }
 
+function Edit({ conversation, actions }: Props) {
+  const [editing, setEditing] = useState(false);
+  const stop = () => setEditing(false);
+  return (
+    <>
+      <Button small look="quiet" aria-label="Edit the customer's details" onClick={() => setEditing(true)}>
+        Edit
+      </Button>
+      {editing && (
+        <Late
+          onMissing={() => {
+            stop();
+            toastMissing();
+          }}
+        >
+          <ContactDialog conversation={conversation} actions={actions} onClose={stop} />
+        </Late>
+      )}
+    </>
+  );
+}
+
 function Reach({
   icon,
   href,
   text,
+  hint,
 }: {
   icon: IconName;
   href: string | null | undefined;
   text: string | null | undefined;
+  hint?: string | null | undefined;
 }) {
   if (!text) return null;
   const elsewhere = href?.startsWith("http") ? { target: "_blank", rel: "noreferrer noopener" } : {};
@@ -77,6 +110,7 @@ function Reach({
       ) : (
         <bdi>{text}</bdi>
       )}
+      {hint && <span className={styles.hint}>{hint}</span>}
     </li>
   );
 }

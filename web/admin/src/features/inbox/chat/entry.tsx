@@ -12,7 +12,7 @@ import { useNow } from "../clock.ts";
 import { usersQuery } from "../data.ts";
 import { useDraft } from "../drafts.ts";
 import { day, exactTime, time } from "../time.ts";
-import { changeOf, kindOf, nameOf, outcomeOf } from "../words.ts";
+import { changeOf, kindOf, nameOf, outcomeOf, progressOf } from "../words.ts";
 import styles from "./entry.module.css";
 import { Linked } from "./linked.tsx";
 import type { Item } from "./stream.ts";
@@ -57,7 +57,7 @@ interface BubbleProps {
 
 function Bubble({ message, follows, conversation, thread }: BubbleProps) {
   const me = useMe();
-  const { author, agent, by_link, body, created_at, seq } = message;
+  const { author, agent, by_link, body, created_at, seq, via } = message;
   const ours = author === "agent";
   const who = ours
     ? agent?.id === me.id
@@ -65,6 +65,8 @@ function Bubble({ message, follows, conversation, thread }: BubbleProps) {
       : (agent?.name ?? (by_link ? `${by_link} (by SMS)` : "By SMS"))
     : nameOf(conversation);
   const isLast = seq === thread.lastSeq;
+  // A new answer is here before the conversation is, which still tells of the one before it.
+  const progress = conversation.last_seq >= seq ? progressOf(conversation) : "Sent";
   return (
     <div
       className={`${styles.message} ${ours ? styles.ours : styles.theirs}`}
@@ -80,7 +82,8 @@ function Bubble({ message, follows, conversation, thread }: BubbleProps) {
         <time dateTime={created_at} title={exactTime(created_at)}>
           {time(created_at)}
         </time>
-        {ours && isLast && <span>{thread.seenByVisitor >= seq ? " · Seen" : " · Sent"}</span>}
+        {via === "text" && <span> · by text</span>}
+        {ours && isLast && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
       </p>
     </div>
   );
@@ -150,7 +153,7 @@ function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
   return (
     <div className={styles.notices}>
       <p className={styles.noticeHead}>
-        <Icon name="bell" size={16} />
+        <Icon name={first.kind === "customer_answer" ? "sms" : "bell"} size={16} />
         {kindOf(first)}
       </p>
       <Outcomes of={told.length > 0 ? told : others} />

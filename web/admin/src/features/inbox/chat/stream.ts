@@ -67,7 +67,7 @@ interface Placed {
   item: Item;
 }
 
-/** Notices of one event stand together. */
+/** Notices of one event stand together; a text to the customer stands alone. */
 function grouped(entries: readonly TimelineEntry[]): readonly Placed[] {
   const placed: Placed[] = [];
   const byEvent = new Map<string, Delivery[]>();
@@ -80,13 +80,14 @@ function grouped(entries: readonly TimelineEntry[]): readonly Placed[] {
       placed.push({ at, item: { kind: "change", key: `change:${at}:${index}`, at, actor, action, detail } });
     }
     if (entry.type !== "notice") continue;
-    const { event_id } = entry.delivery;
-    const known = byEvent.get(event_id);
+    const { id, kind, event_id } = entry.delivery;
+    const key = kind === "customer_answer" ? `text:${id}` : `event:${event_id}`;
+    const known = byEvent.get(key);
     if (known) known.push(entry.delivery);
     else {
       const deliveries = [entry.delivery];
-      byEvent.set(event_id, deliveries);
-      placed.push({ at, item: { kind: "notices", key: `event:${event_id}`, deliveries } });
+      byEvent.set(key, deliveries);
+      placed.push({ at, item: { kind: "notices", key, deliveries } });
     }
   }
   return placed.sort((one, other) => Date.parse(one.at) - Date.parse(other.at));

@@ -12,7 +12,7 @@ import { settingsQuery } from "../../notifications/data.ts";
 import { useNow } from "../clock.ts";
 import { useHasDraft } from "../drafts.ts";
 import { waited, when } from "../time.ts";
-import { keeperOf, nameOf } from "../words.ts";
+import { keeperOf, nameOf, notReached } from "../words.ts";
 import styles from "./chat-row.module.css";
 import { rowOf } from "./use-way-back.ts";
 
@@ -26,7 +26,6 @@ interface Props {
 export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
   const { id, preview, last_seq, seen_by_agent = 0, status, urgent_since } = conversation;
   const unread = status !== "closed" && preview?.author === "visitor" && last_seq > seen_by_agent;
-  const me = useMe();
   return (
     <Link
       id={rowOf(id)}
@@ -45,20 +44,30 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
       </span>
       <span className={styles.said}>
         <Typing id={id} />
-        <span className={styles.preview} dir="auto">
-          {preview?.by && (
-            <span className={styles.us}>
-              {preview.by === me.name ? "You" : <span dir="auto">{preview.by}</span>}
-              {": "}
-            </span>
-          )}
-          {preview?.body ?? ""}
-        </span>
+        <Preview conversation={conversation} />
         <Marks conversation={conversation} />
       </span>
     </Link>
   );
 });
+
+function Preview({ conversation }: { conversation: Conversation }) {
+  const me = useMe();
+  const { preview } = conversation;
+  const trouble = notReached(conversation);
+  if (trouble) return <span className={styles.notReached}>{trouble}</span>;
+  return (
+    <span className={styles.preview} dir="auto">
+      {preview?.by && (
+        <span className={styles.us}>
+          {preview.by === me.name ? "You" : <span dir="auto">{preview.by}</span>}
+          {": "}
+        </span>
+      )}
+      {preview?.body ?? ""}
+    </span>
+  );
+}
 
 function Since({ conversation }: { conversation: Conversation }) {
   const now = useNow();

@@ -20,7 +20,7 @@ interface Props {
 
 export function Entry({ delivery, open, onToggle }: Props) {
   const id = useId();
-  const { created_at, kind, recipient, step, explanation } = delivery;
+  const { created_at, kind, step, explanation } = delivery;
   const { title, tone } = STEP_WORDS[step];
   const later = goesOutAt(delivery);
   const why = [later && `Goes out ${when(later, Date.now())}`, explanation?.title].filter(Boolean).join(": ");
@@ -37,7 +37,7 @@ export function Entry({ delivery, open, onToggle }: Props) {
           {when(created_at, Date.now())}
         </time>
         <span className={styles.who}>
-          <bdi>{recipient?.name ?? "Nobody"}</bdi>
+          <bdi>{whoOf(delivery)}</bdi>
           <span className={styles.kind}>{kindTitle(kind)}</span>
         </span>
         <span className={styles.outcome}>
@@ -58,6 +58,12 @@ export function Entry({ delivery, open, onToggle }: Props) {
       )}
     </article>
   );
+}
+
+/** Customers choose their own name, which may be that of a colleague. */
+function whoOf({ kind, recipient }: Delivery): string {
+  if (kind !== "customer_answer") return recipient?.name ?? "Nobody";
+  return recipient?.name ? `Customer: ${recipient.name}` : "Customer";
 }
 
 function Facts({ delivery }: { delivery: Delivery }) {

@@ -11,7 +11,7 @@ import type { Delivery } from "../types.ts";
 /** With any other reason nobody needs the text any more. */
 const TO_SEE_TO = ["never_found", "provider_silent"];
 
-export function Settle({ delivery: { id, state, reason, acknowledged_at } }: { delivery: Delivery }) {
+export function Settle({ delivery: { id, kind, state, reason, acknowledged_at } }: { delivery: Delivery }) {
   const acknowledge = useMutation({
     mutationFn: () =>
       api.POST("/api/v1/notifications/deliveries/{id}/acknowledge", { params: { path: { id } } }),
@@ -22,7 +22,7 @@ export function Settle({ delivery: { id, state, reason, acknowledged_at } }: { d
         queries.invalidateQueries(healthQuery),
       ]),
   });
-  if (state !== "unknown" || !TO_SEE_TO.includes(reason ?? "")) return null;
+  if (kind === "customer_answer" || state !== "unknown" || !TO_SEE_TO.includes(reason ?? "")) return null;
   if (acknowledged_at) return <p>Settled: {exactly(acknowledged_at)}</p>;
   return (
     <div>

@@ -1,5 +1,6 @@
 /** A setting in words, for whoever has to choose between two. */
-import { counted, price, TYPE_WORDS } from "../words.ts";
+import type { CustomerTexts } from "../types.ts";
+import { counted, countryName, price, TYPE_WORDS } from "../words.ts";
 import type { Change, Field } from "./merge.ts";
 import { summary } from "./nights.ts";
 
@@ -19,6 +20,7 @@ const NAMES: Record<Field, string> = {
   daily_cap_segments: "Daily limit",
   price_per_segment: "Price of a segment",
   currency: "Currency",
+  customer_texts: "Texts to customers",
 };
 
 export function nameOf(field: Field): string {
@@ -52,10 +54,25 @@ export function inWords(field: Field, settings: Change): string {
       const { price_per_segment: amount, currency = "USD" } = settings;
       return amount ? price({ amount, currency }) : "Costs are not shown";
     }
+    case "customer_texts":
+      return settings.customer_texts ? customerWords(settings.customer_texts) : "";
     case "business_name":
     case "time_zone":
     case "country":
     case "currency":
       return settings[field] ?? "";
   }
+}
+
+function customerWords(texts: CustomerTexts): string {
+  const { enabled, daily_cap_segments: cap, countries, terms_url, privacy_url } = texts;
+  return [
+    enabled ? "On" : "Off",
+    `${counted(cap, "segment")} a day`,
+    ...countries.map(countryName),
+    terms_url,
+    privacy_url,
+  ]
+    .filter(Boolean)
+    .join(", ");
 }

@@ -12,14 +12,16 @@ const USD = "USD";
 const CURRENCIES = ["USD", "EUR", "GBP", "CAD", "AUD", "NZD", "CHF", "MXN", "BRL", "INR", "JPY"];
 const PRICE = /^\d{1,4}(\.\d{1,6})?$/;
 
+export function capFault(cap: number): string | undefined {
+  if (Number.isInteger(cap) && cap >= 0 && cap <= CAP_MAX) return undefined;
+  return `A whole number from 0 to ${CAP_MAX.toLocaleString("en")}.`;
+}
+
 export function Limits({ settings, readOnly }: { settings: Settings; readOnly: boolean }) {
   const draft = useDraft(settings);
   const { daily_cap_segments: cap, currency = USD } = draft.value;
   const amount = draft.value.price_per_segment ?? null;
-  const wrongCap =
-    Number.isInteger(cap) && cap >= 0 && cap <= CAP_MAX
-      ? undefined
-      : `A whole number from 0 to ${CAP_MAX.toLocaleString("en")}.`;
+  const wrongCap = capFault(cap);
   const wrongPrice =
     amount === null || (PRICE.test(amount) && Number(amount) <= 1_000)
       ? undefined
@@ -31,7 +33,7 @@ export function Limits({ settings, readOnly }: { settings: Settings; readOnly: b
     <SettingsCard
       title="Limits"
       anchor="limits"
-      text="So that nobody can run up your bill. A tenth is kept for emergencies. At the limit nothing is lost: chats go on in Live Chat, and one text the next day tells who still waits."
+      text="So that nobody can run up your bill. A tenth is kept for emergencies. At the limit nothing is lost: chats go on in Live Chat, and one text the next day tells who still waits. Texts to customers have their own limit."
       draft={draft}
       invalid={wrongCap !== undefined || wrongPrice !== undefined}
     >
@@ -42,7 +44,7 @@ export function Limits({ settings, readOnly }: { settings: Settings; readOnly: b
               label="Segments a day"
               hint={
                 cap === 0
-                  ? "Nobody is texted at all, not even about an emergency."
+                  ? "None of you is texted, not even about an emergency."
                   : dearest
                     ? `At most ${dearest} a day. It ends at midnight where your business is.`
                     : "A day ends at midnight where your business is."

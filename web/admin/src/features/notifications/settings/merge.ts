@@ -1,8 +1,8 @@
 /** Two people change the settings at once: what goes together is put together, and only the rest is asked about. */
 import type { Settings } from "../types.ts";
 
-/** The local time zone follows from others. */
-export type Change = Partial<Omit<Settings, "version" | "local_time_zone">>;
+/** The local time zone and the need for terms follow from others. */
+export type Change = Partial<Omit<Settings, "version" | "local_time_zone" | "needs_text_terms">>;
 export type Field = keyof Change;
 
 /** What somebody else has changed since `base` was read, and we want otherwise. */

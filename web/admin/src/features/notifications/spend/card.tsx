@@ -28,23 +28,28 @@ export function Spend() {
 const NEARLY = 0.8;
 
 function Figures({ spend: { today, month, days, price_per_segment } }: { spend: Spent }) {
-  const { segments, cap_segments: cap } = today;
+  const {
+    segments,
+    cap_segments: cap,
+    customer_segments: customers,
+    customer_cap_segments: customerCap,
+  } = today;
+  const alerts = segments - customers;
   return (
     <>
-      <Meter
-        label="Today"
-        value={segments}
-        max={cap}
-        text={`${segments.toLocaleString("en")} of ${counted(cap, "segment")}`}
-      />
-      {segments >= cap ? (
+      <Used label="Alerts today" segments={alerts} cap={cap} />
+      {alerts >= cap ? (
         <Notice kind="bad">
           {cap === 0
-            ? "The limit is 0: nothing is sent."
-            : "Today’s limit is reached. Texts go on after midnight, or when you raise it."}
+            ? "The limit is 0: no alert is sent."
+            : "Today’s limit is reached. Alerts go on after midnight, or when you raise it."}
         </Notice>
       ) : (
-        segments >= cap * NEARLY && <Notice kind="warning">Today’s limit is nearly reached.</Notice>
+        alerts >= cap * NEARLY && <Notice kind="warning">Today’s limit is nearly reached.</Notice>
+      )}
+      <Used label="Customers today" segments={customers} cap={customerCap} />
+      {customers >= customerCap && (
+        <Notice kind="warning">No more texts go to customers today, unless you raise their limit.</Notice>
       )}
       <dl className={styles.figures}>
         <div>
@@ -57,6 +62,10 @@ function Figures({ spend: { today, month, days, price_per_segment } }: { spend: 
           {month.cost && <dd className={styles.small}>{counted(month.segments, "segment")}</dd>}
         </div>
       </dl>
+      <p className={styles.small}>
+        This month: alerts {counted(month.segments - month.customer_segments, "segment")}, customers{" "}
+        {counted(month.customer_segments, "segment")}.
+      </p>
       {days.some(({ segments }) => segments > 0) && <Days days={days} />}
       {price_per_segment && (
         <p className={styles.small}>
@@ -65,4 +74,9 @@ function Figures({ spend: { today, month, days, price_per_segment } }: { spend: 
       )}
     </>
   );
+}
+
+function Used({ label, segments, cap }: { label: string; segments: number; cap: number }) {
+  const text = `${segments.toLocaleString("en")} of ${counted(cap, "segment")}`;
+  return <Meter label={label} value={segments} max={cap} text={text} />;
 }

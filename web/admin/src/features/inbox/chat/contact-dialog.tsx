@@ -1,0 +1,58 @@
+/** Adds or corrects the customer's name, number and mail address. */
+import { useMutation } from "@tanstack/react-query";
+import { type ChangeEvent, type FormEvent, useState } from "react";
+import { Problem } from "../../../api/problem.ts";
+import type { Conversation, EditContact } from "../../../api/types.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import type { Actions } from "../actions.ts";
+import styles from "./details.module.css";
+
+interface Props {
+  conversation: Conversation;
+  actions: Actions;
+  onClose: () => void;
+}
+
+export function ContactDialog({ conversation, actions, onClose }: Props) {
+  // Only what was typed here is written: the customer may be filling in the rest just now.
+  const [change, setChange] = useState<EditContact>({});
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: () => actions.editContact(conversation, change),
+    onSuccess: onClose,
+  });
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (Object.keys(change).length === 0) onClose();
+    else mutate();
+  };
+  const wrong = Problem.is(error) ? error.fields : {};
+  const field = (name: keyof EditContact) => ({
+    value: change[name] ?? conversation[name] ?? "",
+    error: wrong[name],
+    onChange: ({ target }: ChangeEvent<HTMLInputElement>) => setChange({ ...change, [name]: target.value }),
+  });
+  return (
+    <Dialog open onOpenChange={onClose} title="Edit the customer's details">
+      <form className={styles.details} onSubmit={submit} autoComplete="off" noValidate>
+        {error && !(wrong.name || wrong.phone || wrong.email) && <Notice kind="bad">{error.message}</Notice>}
+        <TextField label="Name" {...field("name")} />
+        <TextField
+          label="Phone number"
+          hint="A corrected number counts from your next answer. Earlier ones are not sent again."
+          type="tel"
+          {...field("phone")}
+        />
+        <TextField label="Email" inputMode="email" {...field("email")} />
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button look="primary" type="submit" busy={isPending}>
+            {isPending ? "Saving…" : "Save"}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

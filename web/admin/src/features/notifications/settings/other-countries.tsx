@@ -1,0 +1,66 @@
+/** The countries, beside the company's own, in which customers are texted. */
+import { useMemo, useState } from "react";
+import { Button } from "../../../ui/button.tsx";
+import { SelectField } from "../../../ui/field.tsx";
+import { countries } from "../../business/countries.ts";
+import { countryName } from "../words.ts";
+import styles from "./other-countries.module.css";
+
+const COUNTRIES_MAX = 50;
+
+interface Props {
+  own: string | null | undefined;
+  chosen: readonly string[];
+  readOnly: boolean;
+  error: string | undefined;
+  onChange: (countries: string[]) => void;
+}
+
+export function OtherCountries({ own, chosen, readOnly, error, onChange }: Props) {
+  const offered = useMemo(countries, []).filter(({ id }) => id !== own && !chosen.includes(id));
+  // Added by a button: the arrow keys pick every country that they pass.
+  const [picked, pick] = useState("");
+  const add = () => {
+    onChange([...chosen, picked]);
+    pick("");
+  };
+  const isFull = chosen.length >= COUNTRIES_MAX;
+  return (
+    <>
+      <SelectField
+        label="Other countries"
+        hint={`Only numbers of your own country${own ? ` (${countryName(own)})` : ""} are texted, and of those that you add. Texts abroad may cost more.`}
+        disabled={readOnly || isFull}
+        value={picked}
+        error={error}
+        onChange={({ target }) => pick(target.value)}
+      >
+        <option value="">{isFull ? `At most ${COUNTRIES_MAX} countries` : "Choose a country…"}</option>
+        {offered.map(({ id, name }) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </SelectField>
+      <div className={styles.chosen}>
+        {picked && (
+          <Button small look="primary" icon="plus" onClick={add}>
+            Add {countryName(picked)}
+          </Button>
+        )}
+        {chosen.map((id) => (
+          <Button
+            key={id}
+            small
+            icon="close"
+            aria-label={`Remove ${countryName(id)}`}
+            disabled={readOnly}
+            onClick={() => onChange(chosen.filter((other) => other !== id))}
+          >
+            {countryName(id)}
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+/** The chat as a page of its own: a link, its HTML and a QR code. */
+import { useQuery } from "@tanstack/react-query";
+import { Button } from "../../ui/button.tsx";
+import { Card } from "../../ui/card.tsx";
+import { CopyBox } from "../../ui/copy.tsx";
+import { QrCode, saveQrCode } from "../profile/qr-code.tsx";
+import { PageIsLocal } from "./local-only.tsx";
+import styles from "./own-page.module.css";
+import { snippetQuery } from "./queries.ts";
+
+export function OwnPage() {
+  const { data } = useQuery(snippetQuery);
+  if (!data) return null;
+  const { page_url: url, local_only } = data;
+  return (
+    <Card
+      title="Link and QR code"
+      text="The chat also has a page of its own: for the van, for mails, and for site builders that allow no scripts."
+    >
+      {local_only && <PageIsLocal />}
+      <div className={styles.ways}>
+        <div className={styles.links}>
+          <CopyBox text={url} what="the link" />
+          <CopyBox text={`<a href="${url}">Chat with us</a>`} what="the HTML" />
+        </div>
+        <div className={styles.code}>
+          <QrCode text={url} label="QR code that opens the chat" />
+          <Button onClick={() => saveQrCode(url, "chat-qr-code.png")}>Download QR code</Button>
+        </div>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,133 @@
+/** An answer follows a customer who has left: how far it has come, and what to do when it does not get there. */
+import { ago, type Desk, type Kept } from "../fake/admin/desk.ts";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
+
+test.use({ timezoneId: "UTC" });
+
+const NO_TEXTS: Kept["reach"] = {
+  can_text: false,
+  state: "not_reached",
+  why: "(415) 555-0101 gets no texts.",
+};
+
+/** Boris has written and left, and was answered. */
+function answered(desk: Desk, change: Partial<Kept> = {}): string {
+  const { id } = desk.begins("Boris", "The tap drips", {
+    minutesAgo: 9,
+    phone: "(415) 555-0101",
+    email: "boris@example.org",
+  });
+  desk.agentSays(id, "I can be there at four.", desk.me, undefined, ago(5));
+  desk.change(id, { visitor_left_at: ago(8), reach: { can_text: true, state: "follows" }, ...change });
+  return id;
+}
+
+test("the text is followed under the answer until the customer has seen it", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const id = answered(desk);
+  await page.goto(`${server.url}/inbox/${id}`);
+  const log = page.getByRole("log");
+  await expect(log).toContainText("Left the website. A text follows.");
+  await expect(chatOf(page)).toContainText("Your answer goes to them by text.");
+  await expect(page.getByRole("link", { name: "Text", exact: true })).toBeHidden();
+  for (const [state, words] of [
+    ["sending", /Sending by text/],
+    ["sent", /Sent by text 2:02/],
+    ["simulated", /no text was really sent/],
+    ["delivered", /Delivered by text 2:02/],
+  ] as const) {
+    desk.textMoves(id, { can_text: true, state, at: "2026-05-28T14:02:00Z" });
+    // Sooner than everything is read anew anyway.
+    await expect(log).toContainText(words, { timeout: 10_000 });
+  }
+  desk.visitorSees(id);
+  await expect(log).toContainText("· Seen");
+  await expect(log).not.toContainText("by text");
+  desk.visitorSays(id, "Four is fine", ago(0), "text");
+  await expect(log).toContainText(/Four is fine.* · by text/);
+});
+
+test("a text that waits for the morning is sent now", async ({ page, server, desk }) => {
+  const id = answered(desk, { reach: { can_text: true, state: "night", at: "2026-05-29T08:00:00Z" } });
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(chatOf(page)).toContainText("It is night there: the text goes at 8:00");
+  await page.getByRole("button", { name: "Send now" }).click();
+  await expect(chatOf(page)).toContainText("Sending by text");
+  await expect(chatOf(page)).toContainText("sent the text without waiting for the morning");
+});
+
+test("a customer who was not reached is to be called, until that is done", async ({ page, server, desk }) => {
+  const id = answered(desk, { reach: NO_TEXTS, waiting_since: ago(4) });
+  await page.goto(`${server.url}/inbox/${id}`);
+  const alert = chatOf(page).getByRole("alert");
+  const row = page.getByRole("link", { name: /^Boris/ });
+  await expect(row).toContainText("Not reached: call");
+  await expect(alert).toContainText("Not reached: (415) 555-0101 gets no texts.");
+  await expect(alert.getByRole("link", { name: "Call" })).toHaveAttribute("href", "tel:+14155550101");
+  await expectAccessible(page);
+  desk.change(id, { phone: null, phone_uri: null });
+  await expect(alert.getByRole("link", { name: "Mail" })).toHaveAttribute("href", "mailto:boris@example.org");
+  await alert.getByRole("button", { name: "Done" }).click();
+  await expect(alert).toBeHidden();
+  await expect(row).toContainText("I can be there at four.");
+  await expect(chatOf(page)).toContainText("has left the website. (415) 555-0101 gets no texts.");
+});
+
+for (const width of [360, 1440])
+  test(`details are corrected at ${width} px, and the rest stays`, async ({ page, server, desk }) => {
+    const id = answered(desk, { name: null });
+    await page.setViewportSize({ width, height: 800 });
+    await page.goto(`${server.url}/inbox/${id}`);
+    if (width === 360) await page.getByRole("button", { name: "Details", exact: true }).click();
+    await page.getByRole("button", { name: "Edit the customer's details" }).click();
+    const dialog = page.getByRole("dialog", { name: "Edit the customer's details" });
+    await dialog.getByLabel("Phone number").fill("(415) 555-0102");
+    await dialog.getByLabel("Email").fill("boris");
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog).toContainText("This is no mail address.");
+    desk.change(id, { name: "Boris B." });
+    await dialog.getByLabel("Email").clear();
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog).toBeHidden();
+    await expect(page.getByRole("link", { name: "(415) 555-0102", exact: true })).toBeVisible();
+    await expect(page.getByText("changed the customer's details")).toBeAttached();
+    expect(desk.find(id)).toMatchObject({ name: "Boris B.", email: null });
+  });
+
+test("a text to a customer is never taken for an alert to a colleague", async ({ page, server, desk }) => {
+  const id = answered(desk);
+  const notices = noticesOf(desk);
+  const recipient = { id: null, name: "Boris", role: "customer", phone: "+14155550101" } as const;
+  const { event_id } = notices.text("customer_unreached", notices.recipient("Dana", "+14155552671"), 4);
+  notices.text("customer_answer", null, 3, {
+    event_id,
+    state: "suppressed",
+    step: "not_sent",
+    reason: "no_number",
+  });
+  notices.text("customer_answer", null, 2, { recipient, state: "failed", step: "failed" });
+  notices.text("customer_answer", null, 1, {
+    recipient,
+    state: "unknown",
+    step: "unknown",
+    reason: "never_found",
+  });
+  for (const delivery of notices.deliveries) desk.note(id, { type: "notice", delivery }, delivery.created_at);
+  await page.goto(`${server.url}/inbox/${id}`);
+  const log = page.getByRole("log");
+  await expect(log.getByText("Text to the customer")).toHaveCount(3);
+  await expect(log).toContainText("call the customer");
+  await expect(log).toContainText("Customer: not sent");
+
+  await page.goto(`${server.url}/notifications`);
+  await expect(page.getByText("Texts arrive. The last one reached Dana")).toBeVisible();
+  await page.getByRole("tab", { name: "Log" }).click();
+  await expect(page.getByRole("button", { name: "Dana Customer not reached" })).toBeVisible();
+  await page.getByRole("button", { name: "Customer: Boris Answer to a customer Not known" }).click();
+  await expect(page.getByRole("list", { name: "Attempts" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Mark as settled" })).toBeHidden();
+});
