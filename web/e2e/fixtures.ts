@@ -10,12 +10,17 @@ export class Visitor {
   readonly panel: Locator;
   readonly log: Locator;
   readonly composer: Locator;
+  readonly question: Locator;
+  /** How the answer will come. */
+  readonly promise: Locator;
 
   constructor(readonly page: Page) {
     this.button = page.locator("deskbell-chat .at > button");
     this.panel = page.getByRole("dialog");
     this.log = page.getByRole("log");
     this.composer = page.locator(".composer textarea");
+    this.question = page.locator("form.question");
+    this.promise = page.locator(".reach p");
   }
 
   async open(): Promise<void> {
@@ -36,6 +41,21 @@ export class Visitor {
     if (urgent) await this.page.getByLabel("This is urgent").check();
     await this.page.locator("button.primary").click();
     await expect(this.composer).toBeVisible();
+  }
+
+  /** Sends the first message from an open window that asks for nothing else. */
+  async writeFirst(body = "My sink is leaking, can you come today?"): Promise<void> {
+    await this.page.locator("#body").fill(body);
+    await this.page.locator("button.primary").click();
+    await expect(this.composer).toBeVisible();
+  }
+
+  /** Answers "How do we reach you if you leave?". */
+  async leaveNumber(phone = "(415) 555-2671", name = "Maria"): Promise<void> {
+    await this.question.locator("#name").fill(name);
+    await this.question.locator("#phone").fill(phone);
+    await this.question.locator("button.primary").click();
+    await expect(this.question).toBeHidden();
   }
 
   async say(body: string): Promise<void> {

@@ -83,6 +83,27 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        ChangeContact: {
+            agrees_to_texts?: boolean;
+            email?: string | null;
+            name?: string | null;
+            phone?: string | null;
+        };
+        Contact: {
+            answers_to: string | null;
+            email: string | null;
+            name: string | null;
+            phone: string | null;
+        };
+        LinkOpened: {
+            conversation_id: components["schemas"]["ConversationId"];
+            locale: string | null;
+            visitor_token: string;
+        };
+        TextTerms: {
+            privacy_url: string;
+            terms_url: string;
+        };
         /** @description What a client sends. */
         ClientFrame: {
             /**
@@ -164,6 +185,7 @@ export interface components {
         };
         /** @description A message of a conversation. */
         Message: {
+            via?: "text";
             /** @enum {string} */
             author: "visitor" | "agent";
             /**
@@ -275,6 +297,7 @@ export interface components {
             seq: number;
             /** @enum {string} */
             type: "message";
+            via?: "text";
         } | {
             /** @description The id that the client chose. */
             client_message_id: components["schemas"]["ClientMessageId"];
@@ -374,6 +397,9 @@ export interface components {
         Timestamp: string;
         /** @description What the chat window shows before there is a conversation. */
         WidgetInfo: {
+            answers_by: "text"[];
+            contact_first: boolean;
+            text_terms: components["schemas"]["TextTerms"] | null;
             /**
              * Format: int64
              * @description How long a first answer took lately (the median, in seconds); null when too few were given to tell.

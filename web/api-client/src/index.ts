@@ -13,3 +13,6 @@ export type ConversationStarted = Schemas["ConversationStarted"];
 export type SendMessage = Schemas["SendMessage"];
 export type WidgetInfo = Schemas["WidgetInfo"];
 export type Problem = Schemas["Problem"];
+export type Contact = Schemas["Contact"];
+export type ChangeContact = Schemas["ChangeContact"];
+export type LinkOpened = Schemas["LinkOpened"];

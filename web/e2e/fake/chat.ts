@@ -1,6 +1,13 @@
 /** One conversation as chat-api keeps it, with levers that make it misbehave. */
 import { randomUUID } from "node:crypto";
-import type { ClientFrame, Message, ServerFrame, WidgetInfo } from "@deskbell/api-client";
+import type {
+  ChangeContact,
+  ClientFrame,
+  Contact,
+  Message,
+  ServerFrame,
+  WidgetInfo,
+} from "@deskbell/api-client";
 import type { WebSocket } from "ws";
 
 export class FakeChat {
@@ -14,6 +21,9 @@ export class FakeChat {
     phone_digits_min: 10,
     greeting: null,
     emergency_phone: null,
+    answers_by: [],
+    text_terms: null,
+    contact_first: true,
   };
   status: Extract<ServerFrame, { type: "status" }> = {
     type: "status",
@@ -28,6 +38,10 @@ export class FakeChat {
   token: string | null = null;
   /** What the visitor said of themselves. */
   started: Record<string, unknown> | null = null;
+  contact: Contact = { name: null, phone: null, email: null, answers_to: null };
+  /** The changes of it that came in. */
+  changes: ChangeContact[] = [];
+  landlines: string[] = [];
   /** Frames that came in, for tests to look at. */
   received: ClientFrame[] = [];
   /** How many copies of the next message frame are sent: 0 loses it, 2 repeats it. */
@@ -47,6 +61,7 @@ export class FakeChat {
     const token = request.visitor_token as string;
     if (this.token !== null && this.token !== token) return "conflict";
     this.token = token;
+    if (!this.started) this.#note(request);
     this.started ??= request;
     return this.store(request.client_message_id as string, request.body as string);
   }
@@ -54,6 +69,23 @@ export class FakeChat {
   store(clientId: string, body: string): Message {
     const known = this.log.find((message) => message.client_message_id === clientId);
     return known ?? this.#append({ author: "visitor", body, client_message_id: clientId });
+  }
+
+  changeContact(change: ChangeContact): void {
+    this.changes.push(change);
+    this.#note(change);
+  }
+
+  #note(change: ChangeContact): void {
+    for (const field of ["name", "phone", "email"] as const)
+      this.contact[field] = change[field] || this.contact[field];
+    const { phone, agrees_to_texts } = change;
+    if (phone) this.contact.answers_to = agrees_to_texts && !this.landlines.includes(phone) ? phone : null;
+  }
+
+  /** Empty words are withheld. */
+  visitorTexts(body: string): void {
+    this.#append({ author: "visitor", body, via: "text" });
   }
 
   agentSays(body: string): void {
@@ -136,7 +168,7 @@ export class FakeChat {
     }
   }
 
-  #append(part: Pick<Message, "author" | "body" | "client_message_id">): Message {
+  #append(part: Pick<Message, "author" | "body" | "client_message_id" | "via">): Message {
     const message = {
       id: randomUUID(),
       seq: this.log.length + 1,

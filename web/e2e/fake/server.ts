@@ -14,6 +14,12 @@ const TYPES: Record<string, string> = {
   ".svg": "image/svg+xml",
 };
 
+const CHAT_POLICY =
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
+  "require-trusted-types-for 'script'; trusted-types 'none'";
+
+type Json = (status: number, body: object) => void;
+
 interface Page {
   html: string;
   headers: Record<string, string>;
@@ -25,11 +31,27 @@ export class FakeServer {
   down = false;
   /** Answers to the API wait for this. */
   gate: Promise<void> = Promise.resolve();
-  /** The next POSTs are answered like this. */
+  /** The next requests that change something are answered like this. */
   refusals: { status: number; body: object; retryAfterS?: number }[] = [];
   /** So many of the next messages are stored, and the connection breaks before the answer. */
   lostAnswers = 0;
   requests: string[] = [];
+  /** A release that knows no contact, no links and no `seen_seq`. */
+  earlier = false;
+  /** The `seen_seq` of each poll that was answered. */
+  polls: (string | null)[] = [];
+  /** The token of the one link that opens the chat. */
+  link = "Ab3_dEf-Gh1jKlMn0pQrSw";
+  linkLocale: string | null = null;
+  /** The reasons for which the link was given back. */
+  withdrawals: (string | null)[] = [];
+  /** What is filled into the chat's own page. */
+  chatPage: Record<string, string> = {
+    name: "Harbor Plumbing",
+    colour: "#0b5c8a",
+    phone: "(415) 555-0100",
+    phone_uri: "tel:+14155550100",
+  };
   #pages = new Map<string, Page>();
   #server = createServer((request, response) => void this.#answer(request, response));
   #connections = new Set<Socket>();
@@ -78,9 +100,11 @@ export class FakeServer {
     if (this.down) return void request.socket.destroy();
     response.setHeader("Access-Control-Allow-Origin", "*");
     response.setHeader("Access-Control-Allow-Headers", "authorization, content-type");
+    response.setHeader("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE");
     response.setHeader("Access-Control-Expose-Headers", "Retry-After");
     if (request.method === "OPTIONS") return void response.writeHead(204).end();
     if (pathname.startsWith("/api/")) return this.#api(request, response, pathname);
+    if (pathname === "/chat" || pathname.startsWith("/c/")) return this.#chatPage(response);
     const page = this.#pages.get(pathname);
     if (page)
       return void response.writeHead(200, { "Content-Type": TYPES[".html"], ...page.headers }).end(page.html);
@@ -97,17 +121,52 @@ export class FakeServer {
     }
   }
 
-  #page(request: IncomingMessage, json: (status: number, body: object) => void): void {
-    const after = Number(new URL(request.url ?? "/", this.url).searchParams.get("after_seq"));
-    json(200, { messages: this.chat.log.slice(after), has_more: false });
+  async #chatPage(response: ServerResponse): Promise<void> {
+    const html = await readFile(new URL("chat/index.html", DIST), "utf8");
+    response.writeHead(200, { "Content-Type": TYPES[".html"], "Content-Security-Policy": CHAT_POLICY });
+    response.end(html.replace(/{{(\w+)}}/g, (_, name) => this.chatPage[name] ?? ""));
+  }
+
+  #info(): object {
+    const { answers_by, text_terms, contact_first, ...earlier } = this.chat.info;
+    return this.earlier ? earlier : this.chat.info;
+  }
+
+  #page(request: IncomingMessage, json: Json): void {
+    const query = new URL(request.url ?? "/", this.url).searchParams;
+    if (this.earlier && query.has("seen_seq")) return json(400, { code: "invalid_query" });
+    this.polls.push(query.get("seen_seq"));
+    json(200, { messages: this.chat.log.slice(Number(query.get("after_seq"))), has_more: false });
+  }
+
+  #contact(request: IncomingMessage, json: Json, change?: string): void {
+    if (this.earlier || request.headers.authorization !== `Bearer ${this.chat.token}`)
+      return json(404, { code: "conversation_not_found" });
+    if (change) this.chat.changeContact(JSON.parse(change));
+    json(200, this.chat.contact);
+  }
+
+  #link(request: IncomingMessage, json: Json): void {
+    const { pathname, searchParams } = new URL(request.url ?? "/", this.url);
+    if (pathname !== `/api/v1/links/${this.link}`) return json(404, { code: "link_not_found" });
+    if (request.method === "DELETE") {
+      this.withdrawals.push(searchParams.get("reason"));
+      return json(204, {});
+    }
+    json(201, {
+      conversation_id: this.chat.conversationId,
+      visitor_token: this.chat.token,
+      locale: this.linkLocale,
+    });
   }
 
   async #api(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
     await this.gate;
     const json = (status: number, body: object) =>
       void response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
-    if (path === "/api/v1/widget") return json(200, this.chat.info);
-    if (request.method === "GET") return this.#page(request, json);
+    if (path === "/api/v1/widget") return json(200, this.#info());
+    const isContact = path.endsWith("/contact");
+    if (request.method === "GET") return isContact ? this.#contact(request, json) : this.#page(request, json);
     let text = "";
     for await (const chunk of request) text += chunk;
     const refusal = this.refusals.shift();
@@ -115,6 +174,8 @@ export class FakeServer {
       if (refusal.retryAfterS) response.setHeader("Retry-After", refusal.retryAfterS);
       return json(refusal.status, refusal.body);
     }
+    if (isContact) return this.#contact(request, json, text);
+    if (path.startsWith("/api/v1/links/")) return this.#link(request, json);
     const body = JSON.parse(text) as Record<string, unknown>;
     if (this.lostAnswers > 0) {
       this.lostAnswers -= 1;

@@ -80,9 +80,14 @@ test("every message is announced once, whatever happens around it", async ({ pag
   await page.goto(`${server.url}/demo`);
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
+  await expect(visitor.promise).toContainText("Our answer");
   await visitor.say("Mine");
   await expect(page.locator(".meta").last()).toContainText("Sent");
-  await expectToHear(["We have it, Maria. You'll hear from us here or by text message.", "You : Mine"]);
+  await expectToHear([
+    "We have it, Maria.",
+    "Our answer will be here. We may also call or write: (415) 555-2671 .",
+    "You : Mine",
+  ]);
 
   server.chat.agentTypes();
   await expect(page.locator(".typing")).toBeVisible();

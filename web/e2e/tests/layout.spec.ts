@@ -162,7 +162,7 @@ for (const width of [1280, 360])
     await visitor.open();
     const places = () =>
       page
-        .locator("#name, #phone, #body, button.primary")
+        .locator("#body, button.primary")
         .evaluateAll((parts) => parts.map((part) => JSON.stringify(part.getBoundingClientRect())));
     await expect(page.locator(".who")).toContainText("Connecting…");
     const before = await places();
@@ -199,9 +199,7 @@ test("the hours are shown in the visitor's words", async ({ page, server, visito
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   await expect(page.locator(".who")).toContainText(/Back Monday/);
-  await expect(page.locator(".notice")).toContainText("You'll hear from us here or by text message.");
-  await page.getByRole("button", { name: "Use email instead" }).click();
-  await expect(page.locator(".notice")).toContainText("or by email");
+  await expect(page.locator(".notice")).toHaveText("We're away right now.");
 });
 
 test("the company's name stands beside its picture, also where the window is read from the right", async ({

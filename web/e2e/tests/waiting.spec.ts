@@ -11,7 +11,8 @@ test("whoever has written knows that it arrived, and how they hear back", async 
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My sink is leaking", false, "Ada");
   const notice = page.locator(".notice");
-  await expect(notice).toHaveText("We have it, Ada. You'll hear from us here or by text message.");
+  await expect(notice).toHaveText("We have it, Ada.");
+  await expect(visitor.promise).toContainText("Our answer will be here.");
   server.chat.agentSays("On my way");
   await expect(page.locator(".bubble")).toHaveCount(2);
   await expect(notice).toHaveCount(0);

@@ -1,4 +1,4 @@
-// Builds the window under a hashed name, the loader that knows this name, and the demo; compresses them all.
+// Builds the window under a hashed name, the loader that knows this name, the chat's page and the demo; compresses them.
 import { createHash } from "node:crypto";
 import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
@@ -80,6 +80,14 @@ async function emit(name, contents) {
 await rm(dist, { recursive: true, force: true });
 await mkdir(new URL("widget/", dist), { recursive: true });
 await mkdir(new URL("demo/", dist));
+await mkdir(new URL("chat/", dist));
+
+// The server fills it in, so it has no compressed forms.
+await cp(new URL("page/index.html.template", root), new URL("chat/index.html", dist));
+const pageStyle = await build({ ...shared, entryPoints: [path(new URL("page/page.css", root))] });
+await emit("chat/page.css", pageStyle.outputFiles[0].text);
+await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ...ANY_BROWSER }));
+await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
 const words = {};
 for (const file of await readdir(new URL("src/window/words/", root))) {

@@ -19,6 +19,14 @@ export interface Options {
   /** Where a visitor who cannot be served here is sent; empty if nowhere. */
   fallbackUrl: string;
   visitor: Identified;
+  /** The window is the whole page, and cannot be closed. */
+  page?: boolean;
+}
+
+/** What opens a conversation. */
+export interface Key {
+  conversationId: string;
+  token: string;
 }
 
 /** What the window gets from the loader. */
@@ -29,6 +37,8 @@ export interface Launcher {
   /** Has the place, the direction and the language; the window puts itself into it. */
   frame: HTMLElement;
   options: Options;
+  /** What a link was exchanged for. It is handed over because the browser may store nothing. */
+  key?: Key | undefined;
   /** `label` names the button while there is something to read. */
   setUnread(count: number, label?: string): void;
   /** The visitor closed the window. */
@@ -77,6 +87,11 @@ export interface Api {
   /** Forgets the visitor and their chat on this device: for whoever logs out. */
   reset(): void;
   push(call: Call): void;
+}
+
+/** What the chat's own page has besides. With `data-page` the loader shows and fetches nothing until `enter`. */
+export interface PageApi extends Api {
+  enter(key?: Key): void;
 }
 
 export type Call =

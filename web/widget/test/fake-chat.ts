@@ -147,6 +147,7 @@ export class FakeChat {
       const messages = this.log.slice(afterSeq, afterSeq + 2);
       return { messages, hasMore: afterSeq + 2 < this.log.length };
     },
+    contact: async () => ({ kind: "gone" }),
     info: async () => null,
   };
 

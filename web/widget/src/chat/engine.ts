@@ -2,7 +2,17 @@
 import type { ClientFrame, WidgetInfo } from "@deskbell/api-client";
 import { parseFrame } from "./frames.ts";
 import { holds } from "./outbox.ts";
-import type { ChatEvent, ChatState, Effect, Identity, Pending, Refusal, Stored, TimerName } from "./state.ts";
+import type {
+  ChatEvent,
+  ChatState,
+  ContactOutcome,
+  Effect,
+  Identity,
+  Pending,
+  Refusal,
+  Stored,
+  TimerName,
+} from "./state.ts";
 import { INITIAL, step } from "./step.ts";
 import type { Message } from "./timeline.ts";
 
@@ -23,7 +33,9 @@ export type Outcome = { kind: "stored"; message: Message; conversationId?: strin
 export interface Server {
   start(identity: Identity, pending: Pending): Promise<Outcome>;
   append(conversationId: string, token: string, pending: Pending): Promise<Outcome>;
-  poll(conversationId: string, token: string, afterSeq: number): Promise<Page | null>;
+  poll(conversationId: string, token: string, afterSeq: number, seenSeq: number): Promise<Page | null>;
+  /** Stores what the visitor has given, if anything, and reads how they are reached. */
+  contact(identity: Identity): Promise<ContactOutcome>;
   info(): Promise<WidgetInfo | null>;
 }
 
@@ -109,9 +121,16 @@ export class Engine {
         return this.#deliver(pending, server.append(conversationId, token, pending));
       }
       case "poll":
-        server.poll(effect.conversationId, effect.token, effect.afterSeq).then((page) => {
+        server.poll(effect.conversationId, effect.token, effect.afterSeq, effect.seenSeq).then((page) => {
           const stillOurs = this.state.identity?.conversationId === effect.conversationId;
           if (page && stillOurs) this.dispatch({ type: "polled", ...page });
+        });
+        return;
+      case "contact":
+        server.contact(effect.identity).then((outcome) => {
+          const { token, given } = effect.identity;
+          if (this.state.identity?.token === token)
+            this.dispatch({ type: "contact_answered", given, outcome });
         });
         return;
       case "timer":

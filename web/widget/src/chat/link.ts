@@ -1,6 +1,7 @@
 /** Keeps the connection to the conversation: opens it, catches up, notices what is missing, comes back. */
 import type { ServerFrame } from "@deskbell/api-client";
 import { CLOSE, waitAfter } from "./backoff.ts";
+import { NO_CONTACT } from "./contact.ts";
 import { messageFrom } from "./frames.ts";
 import { amend, delayed, pendingOf, pump, refused, requeue, settle } from "./outbox.ts";
 import type { Step } from "./state.ts";
@@ -72,10 +73,10 @@ export function closed(step: Step, code: number): void {
 }
 
 export function poll(step: Step): void {
-  const { identity, timeline } = step.state;
+  const { identity, timeline, seenByVisitor } = step.state;
   if (!identity?.conversationId) return;
   const { conversationId, token } = identity;
-  step.effects.push({ type: "poll", conversationId, token, afterSeq: timeline.upTo });
+  step.effects.push({ type: "poll", conversationId, token, afterSeq: timeline.upTo, seenSeq: seenByVisitor });
 }
 
 /** The conversation is out of reach for good; what was not sent is kept for the next one. */
@@ -84,6 +85,7 @@ export function forget(step: Step): void {
   const visitor = step.state.identity?.visitor ?? {};
   step.state.identity = { token: step.token(), conversationId: null, visitor };
   step.state.gone = true;
+  Object.assign(step.state, NO_CONTACT);
   step.state.failures = 0;
   startOver(step, null);
   amend(step, () => true, { phase: "unsent", foreign: false });

@@ -1,5 +1,5 @@
 /** What one tab knows of the visitor's conversation, and the words in which it is told and in which it asks. */
-import type { ClientFrame, ServerFrame, WidgetInfo } from "@deskbell/api-client";
+import type { ClientFrame, Contact, ServerFrame, WidgetInfo } from "@deskbell/api-client";
 import type { Message, Timeline } from "./timeline.ts";
 
 /** What the visitor says of themselves. */
@@ -9,11 +9,20 @@ export interface Visitor {
   email?: string;
 }
 
+/** What they hand in; `agrees_to_texts` if the sentence about texts stood under the number. */
+export interface Given extends Visitor {
+  agrees_to_texts?: boolean;
+}
+
 /** Who the visitor is for the server; `conversationId` is null until the first message is stored. */
 export interface Identity {
   token: string;
   conversationId: string | null;
   visitor: Visitor;
+  /** Not known to be stored. */
+  given?: Given | undefined;
+  /** They have said how to reach them, or that they stay. */
+  asked?: boolean;
 }
 
 /** A message that is not known to be stored. */
@@ -57,6 +66,11 @@ export interface ChatState {
   typingToldAt: number;
   presence: Presence | null;
   info: WidgetInfo | null;
+  /** How the server would reach the visitor. */
+  contact: Contact | null;
+  contactOnItsWay: boolean;
+  /** The server did not take what was given last. */
+  contactRefused: boolean;
   /** The server has nothing to say; set while the first question for `info` fails. */
   unreachable: boolean;
   /** The server takes no message for the moment, and has said when it will. */
@@ -68,7 +82,16 @@ export interface ChatState {
   paused: boolean;
 }
 
-export type TimerName = "reconnect" | "welcome" | "stable" | "ack" | "resend" | "adopt" | "gap" | "typing";
+export type TimerName =
+  | "reconnect"
+  | "welcome"
+  | "stable"
+  | "ack"
+  | "resend"
+  | "adopt"
+  | "gap"
+  | "typing"
+  | "contact";
 
 /** How an attempt to store a message over HTTP ended badly. */
 export type Refusal =
@@ -76,9 +99,14 @@ export type Refusal =
   | { kind: "refused"; fields: readonly string[] }
   | { kind: "gone" };
 
+export type ContactOutcome = { kind: "stored"; contact: Contact } | Refusal;
+
 export type ChatEvent =
   | { type: "restored" | "shared"; identity: Identity | null; outbox: readonly Stored[] }
-  | { type: "submitted"; clientId: string; body: string; urgent: boolean; visitor?: Visitor }
+  | { type: "submitted"; clientId: string; body: string; urgent: boolean; visitor?: Given }
+  | { type: "contact_given"; given: Given | undefined }
+  | { type: "contact_wanted" }
+  | { type: "contact_answered"; given: Given | undefined; outcome: ContactOutcome }
   | { type: "retried"; clientId: string }
   | { type: "left" }
   | { type: "typed" }
@@ -103,7 +131,8 @@ export type Effect =
   | { type: "send"; frame: ClientFrame }
   | { type: "start"; identity: Identity; pending: Pending }
   | { type: "append"; conversationId: string; token: string; pending: Pending }
-  | { type: "poll"; conversationId: string; token: string; afterSeq: number }
+  | { type: "poll"; conversationId: string; token: string; afterSeq: number; seenSeq: number }
+  | { type: "contact"; identity: Identity }
   | { type: "timer"; name: TimerName; ms: number }
   | { type: "cancel"; name: TimerName };
 

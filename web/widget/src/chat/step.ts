@@ -1,4 +1,5 @@
 /** What happens to the state, and what is to be done, when something happens. Pure: time and chance are passed in. */
+import { contactAnswered, contactGiven, exchangeContact, NO_CONTACT, sendGiven } from "./contact.ts";
 import {
   again,
   closed,
@@ -26,7 +27,7 @@ import {
   resend,
   settle,
 } from "./outbox.ts";
-import type { ChatEvent, ChatState, Effect, Env, Refusal, Step, TimerName } from "./state.ts";
+import type { ChatEvent, ChatState, Effect, Env, Given, Refusal, Step, TimerName } from "./state.ts";
 import { EMPTY_TIMELINE, hasGap, unreadAfter } from "./timeline.ts";
 
 const TYPING_TOLD_EVERY_MS = 3_000;
@@ -45,6 +46,7 @@ export const INITIAL: ChatState = {
   typingToldAt: 0,
   presence: null,
   info: null,
+  ...NO_CONTACT,
   unreachable: false,
   busy: false,
   gone: false,
@@ -66,6 +68,12 @@ function handle(current: Step, event: ChatEvent): void {
       return recall(current, event);
     case "submitted":
       return submitted(current, event);
+    case "contact_given":
+      return contactGiven(current, event.given);
+    case "contact_wanted":
+      return exchangeContact(current);
+    case "contact_answered":
+      return contactAnswered(current, event.given, event.outcome);
     case "retried":
       requeue(current);
       amend(current, (one) => one.clientId === event.clientId, {
@@ -133,8 +141,12 @@ function recall(current: Step, event: Extract<ChatEvent, { type: "restored" | "s
   const { identity } = event;
   const isNews = identity?.conversationId || identity?.token !== state.identity?.token;
   if (identity && isNews && !state.identity?.conversationId) {
+    // What was cleared away with an earlier chat does not go into this one.
+    if (identity.token !== state.identity?.token)
+      state.outbox = state.outbox.filter((one) => holds(event.outbox, one));
     state.identity = identity;
     state.gone = false;
+    sendGiven(current);
   }
   if (foreign) state.outbox = state.outbox.filter((one) => !one.foreign || holds(event.outbox, one));
   for (const stored of event.outbox) {
@@ -151,8 +163,9 @@ function submitted(current: Step, event: Extract<ChatEvent, { type: "submitted" 
   state.rejected = null;
   state.gone = false;
   if (!state.identity?.conversationId && state.outbox.length === 0) {
-    const visitor = event.visitor ?? state.identity?.visitor ?? {};
+    const { agrees_to_texts, ...visitor }: Given = event.visitor ?? state.identity?.visitor ?? {};
     state.identity = { token: state.identity?.token ?? current.token(), conversationId: null, visitor };
+    if (agrees_to_texts) state.identity.given = event.visitor;
   }
   requeue(current);
   amend(current, () => true, { foreign: false });
@@ -165,7 +178,7 @@ function submitted(current: Step, event: Extract<ChatEvent, { type: "submitted" 
 /** The visitor has gone, and the device is somebody else's now: nothing of them stays, and nothing of theirs is sent. */
 function left(current: Step): void {
   disconnect(current);
-  for (const name of ["ack", "resend", "adopt", "typing"] as const)
+  for (const name of ["ack", "resend", "adopt", "typing", "contact"] as const)
     current.effects.push({ type: "cancel", name });
   const { info, paused } = current.state;
   current.state = { ...INITIAL, info, paused };
@@ -176,6 +189,7 @@ function stored(current: Step, event: Extract<ChatEvent, { type: "stored" }>): v
   if (event.conversationId && identity && identity.conversationId === null) {
     current.state.identity = { ...identity, conversationId: event.conversationId };
     current.state.historyUpTo = 0;
+    sendGiven(current);
     connect(current);
   }
   settle(current, event.message);
@@ -205,6 +219,8 @@ function expired(current: Step, name: TimerName): void {
     case "adopt":
       amend(current, () => true, { foreign: false });
       return pump(current);
+    case "contact":
+      return exchangeContact(current);
     case "gap":
       if (hasGap(state.timeline)) again(current);
       return;
@@ -217,6 +233,7 @@ function expired(current: Step, name: TimerName): void {
 function woke(current: Step): void {
   if (current.state.link === "live") disconnect(current);
   if (current.state.link === "waiting") current.state.link = "off";
+  sendGiven(current);
   connect(current);
   requeue(current);
   pump(current);

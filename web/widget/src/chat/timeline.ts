@@ -4,6 +4,7 @@ export interface Message {
   id: string;
   seq: number;
   author: "visitor" | "agent";
+  /** Empty if it came by text message and the words are withheld. */
   body: string;
   createdAt: string;
   /** Set for the visitor's own messages; it is also what a message was known by before it was stored. */

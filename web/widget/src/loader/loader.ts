@@ -6,6 +6,7 @@ import {
   IDENTITY_KEY,
   type Launcher,
   type Options,
+  type PageApi,
   type Settings,
   STORED,
   type WindowModule,
@@ -21,11 +22,13 @@ const SLOW_MS = 10_000;
 
 function load({ src, dataset }: HTMLScriptElement): Api {
   const { host, frame, button, note } = drawButton();
+  const isPage = "page" in dataset;
   const options: Options = {
+    page: isPage,
     locale: localeOf(document.documentElement.lang || navigator.language),
     get fallbackUrl() {
       // The address may point anywhere, but it may not run code.
-      return /^(https?|mailto|tel):/.test(note.protocol) ? note.href : contactOfPage();
+      return /^(https?|mailto|tel):/.test(note.protocol) ? note.href : isPage ? "" : contactOfPage();
     },
     visitor: {},
   };
@@ -119,7 +122,11 @@ function load({ src, dataset }: HTMLScriptElement): Api {
     expanded(false);
     chat?.close();
   };
-  const api: Api = {
+  const api: PageApi = {
+    enter(key) {
+      launcher.key = key;
+      open();
+    },
     open,
     close,
     hide() {
@@ -150,6 +157,7 @@ function load({ src, dataset }: HTMLScriptElement): Api {
   };
 
   expanded(false);
+  button.hidden = isPage;
   button.onclick = () => (wanted ? close() : open());
   button.onpointerenter = button.onfocus = warm;
   update(dataset as Settings);
@@ -164,7 +172,7 @@ function load({ src, dataset }: HTMLScriptElement): Api {
     replaced.observe(body, { childList: true });
     // Whoever has a conversation sees what is new in it; nobody else costs a request.
     try {
-      if (localStorage.getItem(IDENTITY_KEY)) warm();
+      if (!isPage && localStorage.getItem(IDENTITY_KEY)) warm();
     } catch {}
   };
   if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", mount);

@@ -1,6 +1,8 @@
 /** chat-api over HTTP. Every call ends within a bounded time and never throws. */
 import type {
   Message as ApiMessage,
+  ChangeContact,
+  Contact,
   ConversationStarted,
   MessagePage,
   Problem,
@@ -23,8 +25,12 @@ interface Answer {
 }
 
 export function httpServer(api: URL, locale: () => string): Server {
-  const call = (path: string, token?: string, body?: StartConversation | SendMessage) =>
-    request(new URL(path, api), token, body);
+  const call = (
+    path: string,
+    token?: string,
+    body?: StartConversation | SendMessage | ChangeContact,
+    method = "POST",
+  ) => request(new URL(path, api), method, token, body);
   return {
     async start({ token, visitor }, pending) {
       const answer = await call("conversations", undefined, {
@@ -43,12 +49,18 @@ export function httpServer(api: URL, locale: () => string): Server {
       if (succeeded(answer)) return stored(answer.body as ApiMessage, pending);
       return answer?.status === 401 || answer?.status === 404 ? { kind: "gone" } : refusal(answer);
     },
-    async poll(conversationId, token, afterSeq) {
+    async poll(conversationId, token, afterSeq, seenSeq) {
       const page = `conversations/${conversationId}/messages?after_seq=${afterSeq}&limit=${PAGE_SIZE}`;
-      const answer = await call(page, token);
+      let answer = await call(`${page}&seen_seq=${seenSeq}`, token);
+      // Servers of earlier releases refuse the parameter.
+      if (answer?.status === 400) answer = await call(page, token);
       if (!succeeded(answer)) return null;
       const { messages, has_more } = answer.body as MessagePage;
       return { messages: messages.map(messageFrom), hasMore: has_more };
+    },
+    async contact({ conversationId, token, given }) {
+      const answer = await call(`conversations/${conversationId}/contact`, token, given, "PUT");
+      return succeeded(answer) ? { kind: "stored", contact: answer.body as Contact } : refusal(answer);
     },
     async info() {
       const answer = await call("widget");
@@ -57,14 +69,14 @@ export function httpServer(api: URL, locale: () => string): Server {
   };
 }
 
-async function request(url: URL, token?: string, body?: unknown): Promise<Answer | null> {
+async function request(url: URL, method: string, token?: string, body?: unknown): Promise<Answer | null> {
   const headers: Record<string, string> = {};
   if (token) headers.Authorization = `Bearer ${token}`;
   if (body) headers["Content-Type"] = "application/json";
   // Safari 15 has no such signals, and limits of its own.
   const signal = AbortSignal.timeout?.(TIMEOUT_MS);
   const init: RequestInit = { headers, credentials: "omit", signal };
-  if (body) Object.assign(init, { method: "POST", body: JSON.stringify(body) });
+  if (body) Object.assign(init, { method, body: JSON.stringify(body) });
   try {
     const response = await fetch(url, init);
     const retryAfterMs = Number(response.headers.get("Retry-After")) * 1_000 || 0;

@@ -7,17 +7,19 @@ import type { View } from "./view.ts";
 import { isFullScreen, trackViewport } from "./viewport.ts";
 
 export function App(view: View) {
-  const { state, act } = view;
+  const { state, options, act } = view;
   const panel = useRef<HTMLDivElement>(null);
   const begun = Boolean(state.identity?.conversationId) || state.outbox.length > 0;
   const full = isFullScreen();
 
   useLayoutEffect(() => trackViewport(panel.current as HTMLDivElement), []);
   useLayoutEffect(() => {
-    focusFirst(panel.current);
+    // Who comes to the page to read an answer needs no keyboard over it.
+    if (!(options.page && full && state.identity?.conversationId)) focusFirst(panel.current);
   }, [begun]);
 
   const pressed = (event: KeyboardEvent) => {
+    if (options.page) return;
     if (event.key === "Escape" && !event.isComposing) {
       event.stopPropagation();
       act.close();
@@ -27,7 +29,7 @@ export function App(view: View) {
   return (
     <div
       ref={panel}
-      class="panel"
+      class={options.page ? "panel page" : "panel"}
       role="dialog"
       aria-modal={full}
       aria-labelledby={TITLE_ID}

@@ -40,7 +40,7 @@ export function Bubble({ item, newest, words, options, act, agent, focusComposer
     <div class={`item ${author}${item.last ? " last" : ""}${failed ? " failed" : ""}`}>
       <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
       <p class="bubble" dir="auto">
-        {author === "agent" ? linked(body) : body}
+        {author === "agent" ? linked(body) : body || <i>{words.byText}</i>}
       </p>
       {troubled.current && (
         <p class="meta trouble">

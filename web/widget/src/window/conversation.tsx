@@ -8,6 +8,7 @@ import { day } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { itemsOf } from "./items.ts";
 import { Notices } from "./notices.tsx";
+import { isToBeAsked, Question, Reach } from "./reach.tsx";
 import type { View } from "./view.ts";
 import { fill } from "./words.ts";
 
@@ -27,6 +28,9 @@ export function Conversation(view: View) {
   const agent = presence?.agent ?? state.info?.business_name ?? words.team;
   const waiting = unread(state);
   const [leaving, setLeaving] = useState(false);
+  /** The message under which the visitor has called up the question. Later ones follow it, so it hides no answer. */
+  const [calledAt, setCalledAt] = useState<number>();
+  const questionAt = calledAt ?? (isToBeAsked(state) ? 0 : undefined);
 
   const toEnd = () => {
     const element = scroller.current;
@@ -34,12 +38,14 @@ export function Conversation(view: View) {
   };
   useLayoutEffect(() => {
     if (atEnd) toEnd();
-  }, [items.length, agentTypes, atEnd]);
+  }, [items.length, agentTypes, atEnd, questionAt]);
   // What the visitor wrote themselves is always shown.
   useLayoutEffect(toEnd, [own.length]);
   // The window may shrink while the reader is at the end: the keyboard opens, the composer grows.
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => atEnd && toEnd());
+    const observer = new ResizeObserver(
+      () => atEnd && !scroller.current?.querySelector("input:focus") && toEnd(),
+    );
     if (scroller.current) observer.observe(scroller.current);
     return () => observer.disconnect();
   }, [atEnd]);
@@ -53,7 +59,10 @@ export function Conversation(view: View) {
     const { scrollTop, scrollHeight, clientHeight } = scroller.current as HTMLDivElement;
     setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX);
   };
-  const visitor = state.identity?.visitor ?? {};
+  const answered = () => {
+    setCalledAt(undefined);
+    composer.current?.focus();
+  };
   return (
     <>
       <div class="stage">
@@ -86,7 +95,7 @@ export function Conversation(view: View) {
             aria-live={complete.current ? "polite" : "off"}
             aria-relevant="additions"
           >
-            {items.map((item) => (
+            {items.map((item, place) => (
               <Fragment key={item.key}>
                 {item.newDay && <h3 class="day">{day(item.at, new Date(), options.locale)}</h3>}
                 <Bubble
@@ -94,6 +103,9 @@ export function Conversation(view: View) {
                   newest={item === newest}
                   focusComposer={() => composer.current?.focus()}
                 />
+                {place === questionAt && (
+                  <Question {...view} called={calledAt !== undefined} done={answered} />
+                )}
               </Fragment>
             ))}
           </div>
@@ -115,7 +127,8 @@ export function Conversation(view: View) {
           </button>
         )}
       </div>
-      <Notices {...view} byMail={!visitor.phone && !!visitor.email} />
+      <Notices {...view} />
+      <Reach {...view} change={() => setCalledAt(items.length - 1)} />
       <Composer {...view} field={composer} />
     </>
   );

@@ -1,117 +1,37 @@
-/** Asks what it is about, who writes, and how to reach them. */
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+/** Asks what it is about and, where the company wants that first, who writes and how to reach them. */
+import { useLayoutEffect, useState } from "preact/hooks";
 import { grow } from "./composer.tsx";
+import { useFields } from "./fields.tsx";
 import { Emergency, Notices } from "./notices.tsx";
-import { type Contact, excess, type View } from "./view.ts";
-import { fill } from "./words.ts";
-
-type Field = "body" | "name" | "phone" | "email";
-
-/** Words around an address are no reason to turn somebody away. */
-const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
-/** Some towns have numbers this short. */
-const PHONE_DIGITS_MIN = 5;
+import type { View } from "./view.ts";
+import { named } from "./visitor.ts";
 
 export function Form(view: View) {
-  const { state, options, words, draft, typed, act } = view;
-  const known = { ...options.visitor, ...state.identity?.visitor, ...typed };
-  const form = useRef<HTMLFormElement>(null);
-  const [byMail, setByMail] = useState(!(state.identity?.visitor ?? known).phone && !!known.email);
+  const { state, words, draft, act } = view;
+  const { info } = state;
   const [urgent, setUrgent] = useState(false);
-  const [wrong, setWrong] = useState<readonly string[]>([]);
-  /** Grows with each try, which leads to what is wrong. */
-  const [tries, setTries] = useState(0);
-  /** The number as it was handed in before: one that seems too short is asked about once, then believed. */
-  const [doubted, setDoubted] = useState(state.identity?.visitor.phone);
-  const reach = byMail ? "email" : "phone";
-  const { rejected, info } = state;
-
-  useLayoutEffect(() => {
-    if (!rejected) return;
-    setWrong(rejected.fields);
-    setTries(tries + 1);
-  }, [rejected]);
-  useLayoutEffect(() => {
-    form.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
-  }, [tries]);
-  useLayoutEffect(() => {
-    grow(form.current?.querySelector("textarea") as HTMLTextAreaElement);
-  }, [draft]);
-
-  const text = (field: Field) => `${new FormData(form.current as HTMLFormElement).get(field) ?? ""}`.trim();
-  const problems = () => {
-    const found: Field[] = [];
-    const phone = text("phone");
-    const digitsMin = (phone !== doubted && info?.phone_digits_min) || PHONE_DIGITS_MIN;
-    if (!text("body") || excess(text("body"))) found.push("body");
-    if (!text("name")) found.push("name");
-    if (byMail && !EMAIL.test(text("email"))) found.push("email");
-    if (!byMail && phone.replace(/\P{N}/gu, "").length < digitsMin) found.push("phone");
-    return found;
-  };
-  const submit = (event: Event) => {
-    event.preventDefault();
-    const found = problems();
-    setWrong(found);
-    setTries(tries + 1);
-    setDoubted(text("phone") || doubted);
-    if (found.length > 0) return;
-    const contact: Contact = { name: text("name"), [reach]: text(reach) };
-    act.send(text("body"), urgent, contact);
-  };
-  const changed = ({ target }: Event) => {
-    const { name, value } = target as HTMLInputElement;
-    if (name === "body") act.typed(value);
-    else Object.assign(typed, { [name]: value });
-    // What is mended is not complained of any more; what is not yet filled in is not complained of while somebody types.
-    setWrong(wrong.filter((one) => one !== name || problems().some((field) => field === one)));
-  };
-
-  const isWrong = (name: Field) => wrong.some((one) => one === name);
-  /** What a field and its complaint have in common. */
-  const field = (name: Field) => ({
-    id: name,
-    name,
-    "aria-invalid": isWrong(name),
-    "aria-describedby": `${name}-problem`,
-  });
-  const problem = (name: Field) => (
-    <span class="problem" id={`${name}-problem`}>
-      {isWrong(name) &&
-        (name === "body" && excess(draft)
-          ? fill(words.tooLong, `${excess(draft)}`)
-          : words[`${name}Problem`])}
-    </span>
+  // Servers of earlier releases do not say, and take no number later; one that is out of reach may be such a one.
+  const contactFirst = info ? info.contact_first !== false : state.unreachable;
+  const { form, field, problem, contact, known } = useFields(view, true, (given, body) =>
+    act.send(body, urgent, contactFirst ? given : named(known)),
   );
 
+  useLayoutEffect(() => {
+    grow(form.ref.current?.querySelector("textarea") as HTMLTextAreaElement);
+  }, [draft, info]);
+
   return (
-    <form ref={form} noValidate onSubmit={submit} onInput={changed} class="stranger">
+    <form {...form} class="stranger">
       <div class="scroll">
         <div class="hello">
           <h3>{words.hello}</h3>
           <p dir="auto">{info?.greeting ?? words.intro}</p>
         </div>
-        <Notices {...view} byMail={byMail} />
+        <Notices {...view} />
         <label for="body">{words.message}</label>
-        <textarea {...field("body")} rows={2} defaultValue={draft} />
+        <textarea {...field("body")} rows={info && !contactFirst ? 5 : 2} defaultValue={draft} />
         {problem("body")}
-        <label for="name">{words.name}</label>
-        <input {...field("name")} autocomplete="name" maxLength={100} defaultValue={known.name} />
-        {problem("name")}
-        <label for={reach}>{words[reach]}</label>
-        <input
-          key={reach}
-          {...field(reach)}
-          inputMode={byMail ? "email" : "tel"}
-          autocomplete={byMail ? "email" : "tel"}
-          maxLength={byMail ? 254 : 100}
-          defaultValue={known[reach]}
-          dir="ltr"
-        />
-        {problem(reach)}
-        <button type="button" class="link" onClick={() => setByMail(!byMail)}>
-          {byMail ? words.usePhone : words.useEmail}
-        </button>
+        {contactFirst && contact}
         {info?.urgent_allowed && (
           <label class="urgent">
             <input type="checkbox" name="urgent" checked={urgent} onChange={() => setUrgent(!urgent)} />

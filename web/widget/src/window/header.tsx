@@ -29,9 +29,11 @@ export function Header({ state, options, words, sound, act }: View) {
       >
         <Icon name={sound ? "sound" : "mute"} />
       </button>
-      <button type="button" class="icon" aria-label={words.close} onClick={act.close}>
-        <Icon name="down" />
-      </button>
+      {!options.page && (
+        <button type="button" class="icon" aria-label={words.close} onClick={act.close}>
+          <Icon name="down" />
+        </button>
+      )}
     </div>
   );
 }

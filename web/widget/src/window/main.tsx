@@ -3,7 +3,7 @@ import { render } from "preact";
 import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL, unread } from "../chat/step.ts";
-import { type ChatWindow, type Launcher, VISITOR_KEY } from "../contract.ts";
+import { type ChatWindow, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
 import { browserMemory } from "../ports/memory.ts";
 import { uuid, visitorToken } from "../ports/random.ts";
 import { httpServer } from "../ports/server.ts";
@@ -30,8 +30,9 @@ export function start(launcher: Launcher): ChatWindow {
   let drawn = 0;
   let heard = 0;
   let words = options.locale === "en" ? ENGLISH : null;
+  let leftToken: string | undefined;
 
-  const memory = browserMemory(() => engine.restore("shared"));
+  const memory = browserMemory(share);
   const engine = new Engine(
     {
       now: Date.now,
@@ -74,6 +75,8 @@ export function start(launcher: Launcher): ChatWindow {
         ...(contact && { visitor: contact }),
       });
     },
+    give: (given) => engine.dispatch({ type: "contact_given", given }),
+    readContact: () => engine.dispatch({ type: "contact_wanted" }),
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),
     typed(text) {
       if (isStranger) {
@@ -130,7 +133,7 @@ export function start(launcher: Launcher): ChatWindow {
     badge.hidden = open || !count;
     badge.textContent = count > 9 ? "9+" : `${count}`;
     const seen = isStranger
-      ? { state: { ...INITIAL, info: state.info, busy: true }, ...next }
+      ? { state: { ...INITIAL, info: state.info, unreachable: state.unreachable, busy: true }, ...next }
       : { state, draft, typed };
     render(open ? <App {...{ ...seen, options, words, sound, act }} key={visit} /> : null, mount);
   }
@@ -156,14 +159,18 @@ export function start(launcher: Launcher): ChatWindow {
 
   /** Goes on with what the next one has written in another tab, if there is something. */
   function beginAnew(): void {
-    const before = engine.state.identity;
+    leftToken = engine.state.identity?.token;
     draft = "";
     typed = {};
     visit = {};
     engine.dispatch({ type: "left" });
-    // Another tab may not be through with clearing.
+    share();
+  }
+
+  /** Another tab's word may come before its clearing of the storage does: the chat that was left is not taken up again. */
+  function share(): void {
     const { identity } = memory.load();
-    if (identity && identity.token !== before?.token) engine.restore("shared");
+    if (engine.state.identity || (identity && identity.token !== leftToken)) engine.restore("shared");
   }
 
   /** What is written here is that of whom the page speaks. */
@@ -202,6 +209,7 @@ export function start(launcher: Launcher): ChatWindow {
   document.addEventListener("visibilitychange", schedule);
   // The visitor has left in another tab.
   window.addEventListener("storage", ({ key, newValue }) => {
+    if (key === IDENTITY_KEY && !engine.state.identity) share();
     if (newValue || (key && key !== VISITOR_KEY)) return;
     // Who is here now is for the page to say again.
     options.visitor = {};
@@ -212,6 +220,13 @@ export function start(launcher: Launcher): ChatWindow {
   // The page may have hidden the widget while this was loading.
   if (launcher.host.hidden) engine.dispatch({ type: "paused" });
   engine.restore();
+  if (launcher.key) {
+    engine.dispatch({
+      type: "restored",
+      identity: { ...launcher.key, visitor: {}, asked: true },
+      outbox: [],
+    });
+  }
   recognise();
   return {
     open() {

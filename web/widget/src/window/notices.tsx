@@ -4,11 +4,12 @@ import { Icon } from "./icons.tsx";
 import { troubleOf, type View } from "./view.ts";
 import { fill } from "./words.ts";
 
-export function Notices({ state, options, words, byMail }: View & { byMail: boolean }) {
+export function Notices({ state, options, words }: View) {
   const { info, presence, gone, timeline, identity } = state;
   const trouble = troubleOf(state);
   const alerted = presence?.alerted;
   const open = alerted || (presence?.open ?? info?.open ?? true);
+  const name = identity?.visitor.name;
   const { messages } = timeline;
   const unanswered =
     messages.length > 0 && !presence?.closed && !messages.some(({ author }) => author === "agent");
@@ -18,23 +19,24 @@ export function Notices({ state, options, words, byMail }: View & { byMail: bool
       {!trouble && presence?.closed && <Notice>{words.ended}</Notice>}
       {!trouble && (unanswered || !open) && (
         <Notice icon={open ? undefined : "moon"}>
-          {unanswered && <strong>{fill(words.got, identity?.visitor.name ?? words.you)} </strong>}
+          {unanswered && <strong>{name ? fill(words.got, name) : words.gotIt} </strong>}
           {!open && `${words.away}. `}
           {alerted && `${words.urgentHint} `}
-          {byMail ? words.hearMail : words.hearText}
           <Emergency {...{ info, words }} />
         </Notice>
       )}
       {trouble && (
         <Notice icon="alert">
           {words[trouble]} <Emergency {...{ info, words }} />
-          <a
-            href={options.fallbackUrl}
-            target={options.fallbackUrl.startsWith("http") ? "_blank" : undefined}
-            rel="noopener"
-          >
-            {words.contact}
-          </a>
+          {options.fallbackUrl && (
+            <a
+              href={options.fallbackUrl}
+              target={options.fallbackUrl.startsWith("http") ? "_blank" : undefined}
+              rel="noopener"
+            >
+              {words.contact}
+            </a>
+          )}
         </Notice>
       )}
     </div>

@@ -1,5 +1,5 @@
 /** What every part of the window is given. */
-import type { ChatState } from "../chat/state.ts";
+import type { ChatState, Given } from "../chat/state.ts";
 import type { Options } from "../contract.ts";
 import type { Words } from "./words.ts";
 
@@ -21,7 +21,10 @@ export interface Contact {
 }
 
 export interface Actions {
-  send(body: string, urgent: boolean, contact?: Contact): void;
+  send(body: string, urgent: boolean, contact?: Given): void;
+  /** Says how to reach the visitor; with nothing, that they stay. */
+  give(given?: Given): void;
+  readContact(): void;
   retry(clientId: string): void;
   typed(text: string): void;
   looked(): void;

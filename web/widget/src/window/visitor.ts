@@ -4,7 +4,7 @@ import type { Visitor } from "../chat/state.ts";
 const FIELDS = ["email", "phone", "name"] as const;
 
 /** What the page says of the visitor, as far as it is text: some pages hand over `null` and numbers. */
-export function named(given: Visitor): Visitor {
+export function named(given: Partial<Record<keyof Visitor, unknown>>): Visitor {
   const visitor: Visitor = {};
   for (const field of FIELDS) {
     const text = given[field];

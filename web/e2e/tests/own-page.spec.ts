@@ -1,0 +1,175 @@
+/** `/chat`, and the link in a text. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../accessible.ts";
+import type { FakeServer } from "../fake/server.ts";
+import { expect, test } from "../fixtures.ts";
+
+const SAID = ["My sink is leaking", "Tomorrow at ten"] as const;
+
+const tap = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+/** The link to a chat that was begun elsewhere, and answered. */
+function linkOf({ chat, url, link }: FakeServer): string {
+  chat.start({ visitor_token: "key", client_message_id: randomUUID(), body: SAID[0] });
+  chat.changeContact({ phone: "(415) 555-2671", agrees_to_texts: true });
+  chat.agentSays(SAID[1]);
+  return `${url}/c/${link}`;
+}
+
+test.use({ viewport: { width: 360, height: 720 } });
+test.beforeEach(({ server }) => {
+  Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
+});
+
+test("the page is the window, open for good, and tells where one came from", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const complaints: string[] = [];
+  page.on("console", (message) => complaints.push(message.text()));
+  await page.goto(`${server.url}/chat?from=van`);
+  await visitor.writeFirst();
+  await page.keyboard.press("Escape");
+  await expect(page.getByText("We have it.")).toBeVisible();
+  await expect(visitor.button).toBeHidden();
+  await expect(page.getByLabel("Minimise chat")).toHaveCount(0);
+  expect(server.chat.started?.page_url).toBe(`${server.url}/chat?from=van`);
+  expect(complaints).toEqual([]);
+  expect(await visitor.panel.boundingBox()).toEqual({ x: 0, y: 0, width: 360, height: 720 });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await expect.poll(() => visitor.panel.boundingBox()).toEqual({ x: 300, y: 0, width: 680, height: 800 });
+  await expectAccessible(page);
+});
+
+for (const file of ["*.js", "widget.js", "window-*"])
+  test(`without ${file} one can call`, async ({ page, server }) => {
+    await page.route(`**/${file}`, (route) => route.abort());
+    await page.goto(`${server.url}/chat`);
+    await expect(page.getByRole("link")).toHaveAttribute("href", "tel:+14155550100");
+  });
+
+test("a link asks nothing before the tap, whatever is glued to it", async ({ page, server }) => {
+  server.linkLocale = "de-AT";
+  await page.goto(`${linkOf(server)}).%E2%80%9D`, { waitUntil: "networkidle" });
+  await expect(page.getByText("Harbor Plumbing has answered you.")).toBeVisible();
+  expect(server.requests.join()).not.toContain("/api/");
+  await tap(page, "Open the chat");
+  await expect(page.locator(".bubble")).toHaveText(SAID);
+  await expect(page).toHaveURL(`${server.url}/chat`);
+  await page.reload();
+  await expect(page.locator(".bubble")).toHaveText(SAID);
+  await tap(page, "Chat beenden");
+  await tap(page, "Diesen Chat von diesem Gerät entfernen?");
+  await expect(page.locator("#body")).toBeVisible();
+  expect(await page.evaluate(() => localStorage.length)).toBe(0);
+});
+
+test("a link opens the chat where nothing can be stored", async ({ page, server, visitor }) => {
+  await page.addInitScript(
+    `Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked") } })`,
+  );
+  await page.goto(linkOf(server));
+  await tap(page, "Open the chat");
+  await visitor.say("Fine");
+  await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual([...SAID, "Fine"]);
+});
+
+test("nothing of another chat goes into that of the link, also from another tab", async ({
+  page,
+  context,
+  server,
+  visitor,
+}) => {
+  await context.route("**/conversations", (route) => route.abort());
+  await page.goto(`${server.url}/chat`);
+  await visitor.writeFirst("Unsent");
+  await visitor.composer.fill("A draft");
+  const other = await context.newPage();
+  await other.goto(linkOf(server));
+  await tap(other, "Open the chat");
+  for (const tab of [other, page]) {
+    await expect(tab.locator(".bubble")).toHaveText(SAID);
+    await expect(tab.locator(".composer textarea")).toHaveValue("");
+  }
+  expect(server.chat.log).toHaveLength(2);
+});
+
+test("the next link to the same chat keeps the draft", async ({ page, server, visitor }) => {
+  const link = linkOf(server);
+  await page.goto(link);
+  await tap(page, "Open the chat");
+  await visitor.composer.fill("A draft");
+  await page.goto(link);
+  await tap(page, "Open the chat");
+  await expect(visitor.composer).toHaveValue("A draft");
+});
+
+test("a link that fails is tried again, and one that is gone offers a new chat", async ({ page, server }) => {
+  server.refusals.push({ status: 503, body: { code: "storage_unavailable" } });
+  await page.goto(`${server.url}/c/Ab3`);
+  await tap(page, "Open the chat");
+  await expect(page.getByRole("alert")).toContainText("Please try again");
+  await tap(page, "Open the chat");
+  await expect(page.getByText("This link no longer works.")).toBeVisible();
+  await tap(page, "Start a new chat");
+  await expect(page.locator("#body")).toBeFocused();
+  await expect(page).toHaveURL(`${server.url}/chat`);
+});
+
+for (const [reason, label] of Object.entries({ not_theirs: "This is not for me", stopped: "No more texts" }))
+  test(`"${label}" is asked about once more`, async ({ page, server }) => {
+    await page.goto(linkOf(server));
+    await tap(page, label);
+    await tap(page, "Back");
+    await page.getByRole("button", { name: label }).dblclick();
+    await expectAccessible(page);
+    expect(server.withdrawals).toEqual([]);
+    await tap(page, "Yes, no more texts");
+    await expect(page.getByText(/You get no more texts from us\.$/)).toBeFocused();
+    expect(server.withdrawals).toEqual([reason]);
+  });
+
+for (const [locale, colorScheme] of [
+  ["de", "light"],
+  ["ar", "dark"],
+] as const)
+  test(`no axe violation in ${locale}, ${colorScheme}: link, chat, question`, async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    server.chatPage.locale = locale;
+    server.chat.info.text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
+    await page.emulateMedia({ colorScheme });
+    await page.goto(linkOf(server));
+    await expectAccessible(page);
+    await page.getByRole("button").first().click();
+    await expect(visitor.promise).toContainText("(415) 555-2671");
+    await expect(page.locator(".bubble")).toHaveText(SAID);
+    await page.locator(".reach button").click();
+    await expect(page.locator("#phone")).toHaveValue("(415) 555-2671");
+    await expect(page.locator("#phone")).toBeInViewport();
+    await expectAccessible(page);
+  });
+
+test("a tab does not take up a chat again that another is still clearing away", async ({
+  page,
+  context,
+  server,
+  visitor,
+}) => {
+  await context.route("**/conversations", (route) => route.abort());
+  await page.goto(`${server.url}/chat`);
+  await visitor.writeFirst("Unsent");
+  await page.evaluate(async () => {
+    dispatchEvent(new StorageEvent("storage", { key: "deskbell:visitor" }));
+    await new Promise((heard) => {
+      new BroadcastChannel("deskbell").onmessage = heard;
+      new BroadcastChannel("deskbell").postMessage(0);
+    });
+    await new Promise(requestAnimationFrame);
+  });
+  expect(await visitor.bubbles()).toEqual([]);
+});

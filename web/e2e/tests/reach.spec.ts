@@ -1,0 +1,196 @@
+/** Words first, the question how to reach the visitor, and what is promised. */
+import { expectAccessible } from "../accessible.ts";
+import { expect, test } from "../fixtures.ts";
+
+const NUMBER = "(415) 555-2671";
+const PROMISE = `Leave this page if you like: we text ${NUMBER}.`;
+const AGREED = { name: "Maria", phone: NUMBER, agrees_to_texts: true };
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+test.beforeEach(async ({ page, server }) => {
+  Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
+  await page.clock.install();
+  await page.goto(`${server.url}/demo`);
+});
+
+test("one writes at once, and is asked for a number without being held up", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  await visitor.open();
+  await page.getByLabel("This is urgent").check();
+  await expect(page.locator("#name, #phone")).toHaveCount(0);
+  await expectAccessible(page);
+  await visitor.writeFirst();
+  await expect(visitor.question).toContainText("We text you our answer if you leave this page.");
+  await expect(page.locator(".notice")).toHaveText("We have it.");
+  await expect(visitor.promise).toHaveText("Our answer will be here.");
+  await expect(visitor.composer).toBeFocused();
+  expect(server.chat.started).toMatchObject({ urgent: true });
+  await expectAccessible(page);
+
+  await visitor.say("It is getting worse");
+  server.chat.agentSays("On my way");
+  await expect(page.getByText("On my way")).toBeInViewport();
+  await visitor.leaveNumber();
+  await expect(visitor.promise).toHaveText(PROMISE);
+  expect(server.chat.changes).toEqual([AGREED]);
+});
+
+test("the question outlives the page until it is skipped, and is found again", async ({ page, visitor }) => {
+  await visitor.open();
+  await visitor.writeFirst();
+  await page.reload();
+  await visitor.open();
+  await page.getByRole("button", { name: "I stay here" }).click();
+  await page.reload();
+  await visitor.open();
+  await expect(visitor.promise).toHaveText("Our answer will be here.");
+  await expect(visitor.log).toContainText("My sink");
+  await expect(visitor.question).toBeHidden();
+  await page.getByRole("button", { name: "Leave a number" }).click();
+  await expect(page.locator("#phone")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(visitor.question).toContainText("Please enter your full phone number.");
+  await visitor.leaveNumber(NUMBER, "");
+  await expect(visitor.promise).toHaveText(PROMISE);
+});
+
+for (const reloads of [false, true])
+  test(`a number waits for the network${reloads ? ", also over a reload" : ""}`, async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    await visitor.open();
+    await visitor.writeFirst();
+    await expect(visitor.promise).toHaveText("Our answer will be here.");
+    server.die();
+    const failed = page.waitForEvent("requestfailed", (request) => request.method() === "PUT");
+    await visitor.leaveNumber();
+    await failed;
+    await expect(visitor.promise).toHaveText(`${NUMBER} · Sending…`);
+    server.down = false;
+    if (reloads) await page.reload();
+    else await visitor.waitFor(page.getByText(PROMISE));
+    await expect.poll(() => server.chat.changes).toEqual([AGREED]);
+  });
+
+test("a number is corrected until the server has had enough", async ({ page, server, visitor }) => {
+  const change = page.getByRole("button", { name: "Change" });
+  server.chat.landlines = ["(415) 555-0199"];
+  await visitor.open();
+  await visitor.writeFirst();
+  await visitor.leaveNumber("(415) 555-0199");
+  await expect(visitor.promise).toHaveText(
+    "Our answer will be here. We may also call or write: (415) 555-0199.",
+  );
+  await change.click();
+  await expect(page.locator("#phone")).toHaveValue("(415) 555-0199");
+  await visitor.leaveNumber();
+  await expect(visitor.promise).toHaveText(PROMISE);
+  server.refusals.push({ status: 409, body: { code: "too_many_corrections" } });
+  await change.click();
+  await visitor.leaveNumber("(415) 555-0000");
+  await expect(visitor.promise).toHaveText(
+    `We could not change that. Please write it in the chat. ${PROMISE}`,
+  );
+});
+
+test("an address agrees to no texts, and no mail is promised", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await visitor.writeFirst();
+  await page.getByRole("button", { name: "Use email instead" }).click();
+  await page.locator("#email").fill("maria@example.com");
+  await page.keyboard.press("Enter");
+  await expect(visitor.promise).toHaveText(
+    "Our answer will be here. We may also call or write: maria@example.com.",
+  );
+  expect(server.chat.changes).toEqual([{ email: "maria@example.com" }]);
+});
+
+test("where no texts are sent, none are spoken of", async ({ server, visitor }) => {
+  server.chat.info.answers_by = [];
+  await visitor.open();
+  await visitor.writeFirst();
+  await expect(visitor.question).not.toContainText("text");
+  await visitor.leaveNumber();
+  await expect(visitor.promise).toContainText("We may also call");
+  expect(server.chat.changes).toEqual([{ name: "Maria", phone: NUMBER }]);
+});
+
+test("what the page knows goes along, and is no consent", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
+  await visitor.writeFirst();
+  await expect(visitor.promise).toContainText("We may also call");
+  await expect(visitor.question).toBeHidden();
+  expect(server.chat.started).toMatchObject({ name: "Maria", phone: NUMBER });
+  expect(server.chat.changes).toEqual([]);
+});
+
+test("the form shows the carriers' sentence, and the consent follows the chat", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
+  Object.assign(server.chat.info, { contact_first: true, text_terms });
+  await visitor.open();
+  await expect(page.locator("#phone")).toHaveAccessibleDescription(
+    /agree to text messages from Harbor Plumbing/,
+  );
+  await expect(page.getByRole("link", { name: "Terms" })).toHaveAttribute("href", text_terms.terms_url);
+  await expect(page.getByRole("link", { name: "Privacy" })).toHaveAttribute("href", text_terms.privacy_url);
+  await page.keyboard.press("Escape");
+  await visitor.begin();
+  await expect(visitor.promise).toHaveText(PROMISE);
+  expect(server.chat.changes).toEqual([AGREED]);
+  expect(server.chat.started).not.toHaveProperty("agrees_to_texts");
+});
+
+test("words that came by text are shown, or said to have come", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await visitor.writeFirst("Hello");
+  await expect(page.getByText("We have it.")).toBeVisible();
+  server.chat.visitorTexts("");
+  server.chat.visitorTexts("At ten");
+  await expect(page.locator(".visitor .bubble")).toHaveText([
+    "Hello",
+    "You answered by text message",
+    "At ten",
+  ]);
+});
+
+test("a poll tells only what was looked at", async ({ page, server, visitor }) => {
+  const nextPoll = async () => {
+    server.polls = [];
+    await expect.poll(() => page.clock.runFor(4_000).then(() => server.polls.length)).toBeGreaterThan(0);
+    return server.polls.at(-1);
+  };
+  server.chat.withoutSockets = true;
+  await visitor.open();
+  await visitor.writeFirst();
+  await expect.poll(() => server.chat.log.length).toBe(1);
+  await page.keyboard.press("Escape");
+  server.chat.agentSays("On my way");
+  await visitor.waitFor(page.getByRole("button", { name: "1 new" }));
+  expect(await nextPoll()).toBe("0");
+  await visitor.open();
+  await expect.poll(nextPoll).toBe("2");
+});
+
+test("a server of an earlier release gets the form, and polls that it understands", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  server.earlier = server.chat.withoutSockets = true;
+  await visitor.begin();
+  await expect.poll(() => server.chat.log.length).toBe(1);
+  server.chat.agentSays("On my way");
+  await visitor.catchUpWith(server.chat);
+  await expect(page.locator(".reach")).toHaveText("Our answer will be here.");
+  expect(server.requests.join()).not.toContain("/contact");
+});

@@ -1,0 +1,132 @@
+/** What the first form and the later question share: the fields for name and number, and the complaints about them. */
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Given } from "../chat/state.ts";
+import { excess, type View } from "./view.ts";
+import { named } from "./visitor.ts";
+import { fill } from "./words.ts";
+
+type Field = "body" | "name" | "phone" | "email";
+
+/** Words around an address are no reason to turn somebody away. */
+const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
+/** Some towns have numbers this short. */
+const PHONE_DIGITS_MIN = 5;
+
+/** Only the fields that are drawn are checked. */
+export function useFields(view: View, needsName: boolean, handIn: (given: Given, body: string) => void) {
+  const { state, options, words, draft, typed, act } = view;
+  const { rejected, info } = state;
+  const said = state.contact ? named(state.contact) : state.identity?.visitor;
+  const known = { ...options.visitor, ...said, ...typed };
+  const ref = useRef<HTMLFormElement>(null);
+  const [byMail, setByMail] = useState(!(said ?? known).phone && !!known.email);
+  const [wrong, setWrong] = useState<readonly string[]>([]);
+  /** Grows with each try, which leads to what is wrong. */
+  const [tries, setTries] = useState(0);
+  /** The number as it was handed in before: one that seems too short is asked about once, then believed. */
+  const [doubted, setDoubted] = useState(said?.phone);
+  const reach = byMail ? "email" : "phone";
+  const ways = info?.answers_by ?? [];
+  const texts = !byMail && ways.some((way) => way === "text");
+
+  useLayoutEffect(() => {
+    if (!rejected) return;
+    setWrong(rejected.fields);
+    setTries(tries + 1);
+  }, [rejected]);
+  useLayoutEffect(() => {
+    ref.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
+  }, [tries]);
+
+  const input = (name: Field) => ref.current?.querySelector<HTMLInputElement>(`#${name}`);
+  const text = (name: Field) => input(name)?.value.trim() ?? "";
+  const problems = () => {
+    const found: Field[] = [];
+    const phone = text("phone");
+    const digitsMin = (phone !== doubted && info?.phone_digits_min) || PHONE_DIGITS_MIN;
+    if (!text("body") || excess(text("body"))) found.push("body");
+    if (needsName && !text("name")) found.push("name");
+    if (!EMAIL.test(text("email"))) found.push("email");
+    if (phone.replace(/\P{N}/gu, "").length < digitsMin) found.push("phone");
+    return found.filter(input);
+  };
+  const onSubmit = (event: Event) => {
+    event.preventDefault();
+    const found = problems();
+    setWrong(found);
+    setTries(tries + 1);
+    setDoubted(text("phone") || doubted);
+    if (found.length > 0) return;
+    const given: Given = named({ name: text("name"), [reach]: text(reach) });
+    if (texts) given.agrees_to_texts = true;
+    handIn(given, text("body"));
+  };
+  const onInput = ({ target }: Event) => {
+    const { name, value } = target as HTMLInputElement;
+    if (name === "body") act.typed(value);
+    else Object.assign(typed, { [name]: value });
+    // What is mended is not complained of any more; what is not yet filled in is not complained of while somebody types.
+    setWrong(wrong.filter((one) => one !== name || problems().some((field) => field === one)));
+  };
+
+  const isWrong = (name: Field) => wrong.some((one) => one === name);
+  /** What a field and its complaint have in common. */
+  const field = (name: Field) => ({
+    id: name,
+    name,
+    "aria-invalid": isWrong(name),
+    "aria-describedby": `${name}-problem${texts && name === "phone" ? " terms" : ""}`,
+  });
+  const problem = (name: Field) => (
+    <span class="problem" id={`${name}-problem`}>
+      {isWrong(name) &&
+        (name === "body" && excess(draft)
+          ? fill(words.tooLong, `${excess(draft)}`)
+          : words[`${name}Problem`])}
+    </span>
+  );
+  const contact = (
+    <>
+      <label for="name">{words.name}</label>
+      <input {...field("name")} autocomplete="name" maxLength={100} defaultValue={known.name} />
+      {problem("name")}
+      <label for={reach}>{words[reach]}</label>
+      <input
+        key={reach}
+        {...field(reach)}
+        inputMode={byMail ? "email" : "tel"}
+        autocomplete={byMail ? "email" : "tel"}
+        maxLength={byMail ? 254 : 100}
+        defaultValue={known[reach]}
+        dir="ltr"
+      />
+      {problem(reach)}
+      {texts && <Terms {...view} />}
+      <button type="button" class="link" onClick={() => setByMail(!byMail)}>
+        {byMail ? words.usePhone : words.useEmail}
+      </button>
+    </>
+  );
+  return { form: { ref, noValidate: true, onSubmit, onInput }, field, problem, contact, known };
+}
+
+/** What one agrees to by giving a number; carriers in the US and Canada ask for the longer sentence. */
+function Terms({ state: { info }, words }: View) {
+  const link = (address: string, text: string) => (
+    <a href={address} target="_blank" rel="noopener noreferrer nofollow">
+      {text}
+    </a>
+  );
+  return (
+    <p class="terms" id="terms">
+      {info?.text_terms ? (
+        <>
+          {fill(words.consent, info.business_name)} {link(info.text_terms.terms_url, words.terms)},{" "}
+          {link(info.text_terms.privacy_url, words.privacy)}.
+        </>
+      ) : (
+        words.texts
+      )}
+    </p>
+  );
+}

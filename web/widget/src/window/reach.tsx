@@ -1,0 +1,92 @@
+/** Asks how to reach a visitor who leaves, and says how the answer will come. Only the server's word is promised. */
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { ChatState, Given } from "../chat/state.ts";
+import { useFields } from "./fields.tsx";
+import type { View } from "./view.ts";
+
+/** Servers of earlier releases take no contact after the first message. */
+const takesContact = ({ info }: ChatState) => !!info?.answers_by;
+
+function addressOf({ contact, identity }: ChatState) {
+  const known = identity?.given ?? contact ?? identity?.visitor;
+  return known?.phone || known?.email;
+}
+
+/** Not before the first message is stored: the question would push "Not sent" out of sight. */
+export function isToBeAsked(state: ChatState): boolean {
+  return takesContact(state) && state.timeline.upTo > 0 && !state.identity?.asked && !addressOf(state);
+}
+
+/** It takes the focus only if the visitor has `called` it up. */
+export function Question(view: View & { called: boolean; done: () => void }) {
+  const { state, words, act, called, done } = view;
+  const answer = (given?: Given) => {
+    act.give(given);
+    done();
+  };
+  const { form, contact } = useFields(view, false, answer);
+  useLayoutEffect(() => {
+    if (called) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
+  }, [called]);
+  return (
+    <form {...form} class="question" aria-label={words.question} aria-live="off">
+      <h3>{words.question}</h3>
+      {contact}
+      <div class="row">
+        <button type="submit" class="primary">
+          {words.save}
+        </button>
+        <button type="button" class="link" onClick={() => answer()}>
+          {addressOf(state) ? words.cancel : words.stay}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+export function Reach({ state, words, act, change }: View & { change: () => void }) {
+  const { identity, contact, contactRefused, info } = state;
+  const changeable = takesContact(state);
+  const address = addressOf(state);
+  /** Screen readers tell it after the first message and after a change, not at each opening. */
+  const isNews = useRef(state.historyUpTo === 0 && !contact);
+  isNews.current ||= !identity?.conversationId || !!identity.given;
+  // Whoever comes back to the page may have changed the number in another tab, or texted STOP.
+  useLayoutEffect(() => {
+    if (changeable && !document.hidden) act.readContact();
+  }, [changeable, identity?.conversationId, document.hidden]);
+
+  const promise = contact?.answers_to
+    ? around(words.weText, contact.answers_to)
+    : contact && address
+      ? around(`${words.here} ${words.mayReach}`, address)
+      : words.here;
+  return (
+    <div class="reach row">
+      <p>
+        {identity?.given && around(`% · ${words.sending}`, address)}
+        <span role="status" aria-live={isNews.current ? "polite" : "off"}>
+          {contactRefused && <span class="problem">{words.notChanged} </span>}
+          {!identity?.given && (changeable ? contact : info) && promise}
+        </span>
+      </p>
+      {changeable && (
+        <button type="button" class="link" onClick={change}>
+          {address ? words.change : words.leaveContact}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** A number reads from left to right in Arabic, too. The key makes screen readers tell a changed sentence as a whole. */
+function around(text: string, address: string | null | undefined) {
+  const [before, after] = text.split("%");
+  return (
+    <span key={text + address}>
+      {before}
+      <bdi dir="ltr">{address}</bdi>
+      {after}
+    </span>
+  );
+}
