@@ -125,23 +125,34 @@ impl SenderBudget {
         rules: &SpendRules,
         now: Timestamp,
     ) -> Admission {
-        self.next_free_at = self.next_free_at.within(rules.longest_text(), now);
-        self.circuit_until = self.circuit_until.map(|until| until.within(CIRCUIT_MAX, now));
-        if let Some(until) = self.circuit_until.filter(|until| *until > now) {
+        if let Some(until) = self.open_circuit(now) {
             return Admission::Wait(until);
         }
         self.roll_over(rules.today);
-        let cap = rules.cap(reserve);
-        if self.segments.saturating_add(segments) > cap {
+        if self.segments.saturating_add(segments) > rules.cap(reserve) {
             return Admission::CapReached;
         }
-        let admitted_from = self.next_free_at.minus(rules.slack());
+        let admission = self.admit_beside_cap(segments, rules, now);
+        if admission == Admission::Granted {
+            self.segments += segments;
+        }
+        admission
+    }
+
+    /// Asks for the sender's time alone: texts to customers have a cap of their own.
+    pub fn admit_beside_cap(&mut self, segments: u32, rules: &SpendRules, now: Timestamp) -> Admission {
+        self.next_free_at = self.next_free_at.within(rules.longest_text(), now);
+        let admitted_from = self.open_circuit(now).unwrap_or(self.next_free_at.minus(rules.slack()));
         if admitted_from > now {
             return Admission::Wait(admitted_from);
         }
         self.next_free_at = self.next_free_at.max(now).plus(rules.segment_time.saturating_mul(segments));
-        self.segments += segments;
         Admission::Granted
+    }
+
+    fn open_circuit(&mut self, now: Timestamp) -> Option<Timestamp> {
+        self.circuit_until = self.circuit_until.map(|until| until.within(CIRCUIT_MAX, now));
+        self.circuit_until.filter(|until| *until > now)
     }
 
     /// Gives back what was reserved on a day for a message that certainly was not sent.

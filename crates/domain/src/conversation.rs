@@ -38,6 +38,26 @@ pub enum Author {
 crate::stable_names!(ConversationStatus { Waiting = "waiting", Open = "open", Closed = "closed" });
 crate::stable_names!(Author { Visitor = "visitor", Agent = "agent" });
 
+/// How a customer's message came, if not through the chat window.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum Via {
+    /// By SMS.
+    Text,
+}
+
+/// Who may read what a customer has sent by SMS.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TextPrivacy {
+    /// Everybody in the chat: that phone began it.
+    Shown,
+    /// Only the company: whoever began the chat may have typed somebody else's number.
+    Withheld,
+}
+
+crate::stable_names!(TextPrivacy { Shown = "text", Withheld = "withheld_text" });
+
 /// Why a message is urgent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {

@@ -22,6 +22,7 @@ pub mod opening_hours;
 pub mod phone;
 pub mod planning;
 pub mod quick_reply;
+pub mod reaching;
 pub mod recipient;
 pub mod recovery_code;
 pub mod settings;

@@ -62,11 +62,15 @@ pub enum NoticeKind {
     RecipientUnreachable,
     /// What became of an answer by SMS, where that is not plain.
     AnswerReceipt,
+    /// An answer, texted to the customer who has not seen it.
+    CustomerAnswer,
+    /// An answer has not reached its customer.
+    CustomerUnreached,
 }
 
 impl NoticeKind {
     /// Every kind.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 13] = [
         Self::Chat(NoticeType::NewChat),
         Self::Chat(NoticeType::UrgentChat),
         Self::Chat(NoticeType::OfflineHours),
@@ -78,6 +82,8 @@ impl NoticeKind {
         Self::DailyLimit,
         Self::RecipientUnreachable,
         Self::AnswerReceipt,
+        Self::CustomerAnswer,
+        Self::CustomerUnreached,
     ];
 
     /// Whether it ignores quiet hours and is sent before all other notices.
@@ -92,14 +98,14 @@ impl NoticeKind {
             Self::Test | Self::DailyLimit | Self::AnswerReceipt => Reserve::Whole,
             Self::Chat(NoticeType::UrgentChat) if facts.is_only_marked => Reserve::Nothing,
             Self::Chat(NoticeType::UrgentChat) if facts.emergency_share.is_untouched() => Reserve::Whole,
-            Self::Chat(NoticeType::UrgentChat) => Reserve::Half,
+            Self::Chat(NoticeType::UrgentChat) | Self::CustomerUnreached => Reserve::Half,
             _ => Reserve::Nothing,
         }
     }
 
     /// Whether somebody has to be told of it however late: a customer waits, or would.
     pub const fn is_of_use_tomorrow(self) -> bool {
-        matches!(self, Self::Chat(_) | Self::RecipientUnreachable)
+        matches!(self, Self::Chat(_) | Self::RecipientUnreachable | Self::CustomerUnreached)
     }
 
     /// The stable name, as stored and shown.
@@ -112,6 +118,8 @@ impl NoticeKind {
             Self::DailyLimit => "daily_limit",
             Self::RecipientUnreachable => "recipient_unreachable",
             Self::AnswerReceipt => "answer_receipt",
+            Self::CustomerAnswer => "customer_answer",
+            Self::CustomerUnreached => "customer_unreached",
         }
     }
 }
@@ -162,6 +170,20 @@ pub struct NoticeFacts {
     /// Of an emergency: what its network has raised before.
     #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
     pub emergency_share: EmergencyShare,
+    /// Of answers that are texted to a customer, or have not reached them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<AnswerFacts>,
+}
+
+/// What is known of answers beside their words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AnswerFacts {
+    /// The number of the last of them in its chat.
+    pub seq: i64,
+    /// The chat's language tag.
+    pub locale: Option<String>,
+    /// Whether somebody has texted from the customer's number, or opened a link that was sent there.
+    pub is_confirmed: bool,
 }
 
 impl NoticeFacts {

@@ -2,7 +2,7 @@
 //!
 //! A [`PhoneNumber`] is always valid by Google's libphonenumber metadata (the `phonenumber` crate), in E.164 form,
 //! without extension, and never one that costs its owner's callers extra. Numbers that visitors type in are no
-//! `PhoneNumber`s: they are [`ContactPhone`](crate::body::ContactPhone)s and are never texted.
+//! `PhoneNumber`s: they are [`ContactPhone`](crate::body::ContactPhone)s, until [`crate::reaching`] has looked at them.
 
 mod country;
 mod dialled;
@@ -124,6 +124,18 @@ impl PhoneNumber {
             Ok(number) => number.format().mode(Mode::National).to_string(),
             Err(_) => self.0.clone(),
         }
+    }
+
+    /// The number as somebody in that country dials it.
+    pub fn written_in(&self, country: Country) -> String {
+        if self.country() == Some(country) { self.national() } else { self.0.clone() }
+    }
+
+    /// Whether it is a mobile phone's, or of a country whose numbers do not tell, such as the United States.
+    pub fn may_be_mobile(&self) -> bool {
+        phonenumber::parse(None, &self.0).is_ok_and(|number| {
+            matches!(number.number_type(&DATABASE), Type::Mobile | Type::FixedLineOrMobile)
+        })
     }
 
     /// The country that the number belongs to, where that can be told.

@@ -124,7 +124,9 @@ pub fn look_again<'a>(
         Disposition::Send { not_before, .. } => not_before,
     };
     match kind {
-        NoticeKind::Chat(_) if chat.is_settled => Err(DeliveryReason::Answered),
+        NoticeKind::Chat(_) | NoticeKind::CustomerUnreached if chat.is_settled => {
+            Err(DeliveryReason::Answered)
+        }
         NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_overtaken => {
             Err(DeliveryReason::Overtaken)
         }
@@ -141,7 +143,7 @@ fn decide(
     if recipient.disabled_reason.is_some() {
         return Disposition::Suppress(DeliveryReason::RecipientDisabled);
     }
-    if !matches!(notice.kind, NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable) {
+    if !notice.kind.is_of_use_tomorrow() {
         return Disposition::Send { kind: notice.kind, not_before: now };
     }
     if !settings.enabled {

@@ -10,6 +10,7 @@ use crate::money::{Amount, Currency};
 use crate::notice::{NoticeType, known_types};
 use crate::opening_hours::{OpeningHours, QuietHours};
 use crate::phone::Country;
+use crate::reaching::CustomerTexts;
 use crate::sms::OtherScripts;
 use crate::time::Timestamp;
 use crate::time_zone::NamedTimeZone;
@@ -66,6 +67,9 @@ pub struct NotificationSettings {
     pub opening_hours: Option<OpeningHours>,
     /// Most segments sent in a day of the company's.
     pub daily_cap_segments: u32,
+    /// Texts to customers who have not seen an answer.
+    #[serde(default)]
+    pub customer_texts: CustomerTexts,
     /// What a segment costs; none: costs are not shown.
     #[serde(default = "list_price")]
     pub price_per_segment: Option<Amount>,
@@ -102,6 +106,7 @@ impl Default for NotificationSettings {
             quiet_hours: None,
             opening_hours: None,
             daily_cap_segments: 500,
+            customer_texts: CustomerTexts::default(),
             price_per_segment: list_price(),
             currency: list_currency(),
         }
@@ -146,7 +151,7 @@ impl NotificationSettings {
         if self.daily_cap_segments > DAILY_CAP_SEGMENTS_MAX {
             return refuse("daily_cap_segments", format!("at most {DAILY_CAP_SEGMENTS_MAX}"));
         }
-        Ok(())
+        self.customer_texts.validate()
     }
 
     /// The day on which an instant falls for the company.

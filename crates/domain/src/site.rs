@@ -127,6 +127,9 @@ pub struct WidgetLook {
     /// The language tag; none: the page's language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locale: Option<String>,
+    /// Whether customers are asked for their name and number before they write, and not afterwards.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub contact_first: bool,
 }
 
 /// A corner of the page.
@@ -146,7 +149,13 @@ crate::stable_names!(WidgetPosition { Left = "left", Right = "right", End = "end
 
 impl Default for WidgetLook {
     fn default() -> Self {
-        Self { colour: "#0f6b66".to_owned(), position: WidgetPosition::End, greeting: None, locale: None }
+        Self {
+            colour: "#0f6b66".to_owned(),
+            position: WidgetPosition::End,
+            greeting: None,
+            locale: None,
+            contact_first: false,
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The text of an SMS: which characters it may use, what it costs, and how a notice is worded.
 
+mod customer;
 mod direction;
 pub mod gsm7;
 mod segments;
@@ -7,6 +8,7 @@ mod text;
 mod transliterate;
 mod unlink;
 
+pub use customer::CustomerText;
 pub(crate) use direction::LEFT_TO_RIGHT;
 pub use segments::{Encoding, SegmentCount, count};
 pub use text::{Budget, ComposeInput, Headline, OtherScripts, SmsText, as_sent};

@@ -21,6 +21,7 @@ mod names;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
+pub use automatic::is_automatic;
 pub use label::{label, same_beginning};
 pub use meaning::Phone;
 

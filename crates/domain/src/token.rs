@@ -24,6 +24,9 @@ pub struct TokenError;
 pub struct TokenHash([u8; 32]);
 
 impl TokenHash {
+    /// The hash of no token. A chat that began by text has it.
+    pub const NONE: Self = Self([0; 32]);
+
     /// A hash from the store.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)

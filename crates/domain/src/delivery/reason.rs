@@ -66,6 +66,28 @@ pub enum DeliveryReason {
     CarrierBusy,
     /// Undelivered or failed: the carrier did not deliver it.
     CarrierRefused,
+    /// Suppressed: the customer has read the answer in the chat meanwhile.
+    Seen,
+    /// Suppressed: the customer left no number.
+    NoNumber,
+    /// Suppressed: the customer's number is not that of a mobile phone.
+    NotTextable,
+    /// Suppressed: the customer's number is of a country that is not texted.
+    Country,
+    /// Suppressed: the customer's number is a recipient's.
+    OwnNumber,
+    /// Suppressed: the customer has asked for no more texts.
+    Silenced,
+    /// Suppressed: the number has turned out not to be the customer's.
+    WrongNumber,
+    /// Suppressed: the number has had as many texts as one may get.
+    NumberLimit,
+    /// Suppressed: as many new numbers were texted as may be in a day.
+    NewNumbersLimit,
+    /// Suppressed: the day's limit of texts to customers is used up.
+    CustomerCap,
+    /// Suppressed: customers are not texted.
+    CustomerTextsOff,
 }
 
 crate::stable_names!(DeliveryReason {
@@ -97,6 +119,17 @@ crate::stable_names!(DeliveryReason {
     ProviderSilent = "provider_silent",
     CarrierBusy = "carrier_busy",
     CarrierRefused = "carrier_refused",
+    Seen = "seen",
+    NoNumber = "no_number",
+    NotTextable = "not_textable",
+    Country = "country",
+    OwnNumber = "own_number",
+    Silenced = "silenced",
+    WrongNumber = "wrong_number",
+    NumberLimit = "number_limit",
+    NewNumbersLimit = "new_numbers_limit",
+    CustomerCap = "customer_cap",
+    CustomerTextsOff = "customer_texts_off",
 });
 
 impl DeliveryReason {
@@ -115,8 +148,10 @@ impl DeliveryReason {
         self.words().1
     }
 
+    #[expect(clippy::too_many_lines, reason = "a table")]
     const fn words(self) -> (&'static str, &'static str) {
         const NOTHING: &str = "Nothing to do.";
+        const CALL: &str = "Call the customer.";
         const AGAIN: &str = "Nothing to do: it is tried again by itself.";
         const LOOKED_UP: &str = "Nothing to do: it is looked up before anything is sent again.";
         const ASK: &str = "Ask the recipient whether it arrived, and see whether the customer was answered.";
@@ -183,6 +218,27 @@ impl DeliveryReason {
             Self::CarrierRefused => (
                 "The carrier did not deliver it.",
                 "See that the phone is on and has a signal, then send it a test notification.",
+            ),
+            Self::Seen => ("The customer has read it in the chat.", NOTHING),
+            Self::NoNumber => ("The customer left no number.", "Write to them, if they left an address."),
+            Self::NotTextable => ("This is not a mobile number.", CALL),
+            Self::Country => (
+                "Numbers of this country are not texted.",
+                "Call, or add the country under Texts to customers.",
+            ),
+            Self::OwnNumber => ("This is a phone of yours: not texted.", "Try it with another number."),
+            Self::Silenced => {
+                ("The customer wants no texts.", "Call them. They get texts again after START.")
+            }
+            Self::WrongNumber => ("The number was not the customer's.", "Answer again once it is corrected."),
+            Self::NumberLimit => ("This number has had its limit of texts.", CALL),
+            Self::NewNumbersLimit => ("Today's limit of new numbers is reached.", CALL),
+            Self::CustomerCap => {
+                ("Today's limit of texts to customers is reached.", "Call, or raise it and answer again.")
+            }
+            Self::CustomerTextsOff => (
+                "Texts to customers are off, or not set up.",
+                "Call. They need a Twilio account, and the settings under Texts to customers.",
             ),
         }
     }

@@ -16,8 +16,8 @@ const BETWEEN_NUMBERS: [&str; 4] = [" / ", " - ", " – ", "&"];
 /// The first number in a text, to dial: in E.164 form where libphonenumber knows it, otherwise its digits as they stand.
 /// Extensions and words are left out; `None` if there is no number.
 ///
-/// A number without international prefix is read as one of `country`. It is for links that a person taps, never the
-/// destination of an SMS.
+/// A number without international prefix is read as one of `country`. Whether it may be texted is for
+/// [`Texting::number`](crate::reaching::Texting::number) to say.
 pub fn dialled(text: &str, country: Country) -> Option<String> {
     parts(&plain_digits(text)).find_map(|part| number(part, country))
 }

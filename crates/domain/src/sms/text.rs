@@ -60,6 +60,8 @@ pub enum Headline<'a> {
     RecipientUnreachable,
     /// What became of an answer by SMS.
     AnswerReceipt,
+    /// An answer has not reached its customer.
+    CustomerUnreached,
     /// Several customers wait, and were not told of before.
     SeveralWaiting {
         /// Whether each of them has an emergency.
@@ -88,7 +90,8 @@ impl Headline<'_> {
             NoticeKind::ChatTaken => Self::ChatTaken,
             NoticeKind::DailyLimit => Self::DailyLimit,
             NoticeKind::RecipientUnreachable => Self::RecipientUnreachable,
-            NoticeKind::AnswerReceipt => Self::AnswerReceipt,
+            NoticeKind::AnswerReceipt | NoticeKind::CustomerAnswer => Self::AnswerReceipt,
+            NoticeKind::CustomerUnreached => Self::CustomerUnreached,
             NoticeKind::Chat(NoticeType::UrgentChat) if waiting_s > 0 => {
                 Self::UrgentUnanswered { waiting_min }
             }
@@ -117,6 +120,7 @@ impl Headline<'_> {
             Self::DailyLimit => "Daily limit of texts".into(),
             Self::RecipientUnreachable => "Texts no longer reach".into(),
             Self::AnswerReceipt => "Your answer".into(),
+            Self::CustomerUnreached => "The answer has not reached".into(),
             Self::SeveralWaiting { is_urgent, customers, longest_since } => {
                 let urgent = if is_urgent { "URGENT, " } else { "" };
                 format!("{urgent}{customers} customers wait, the longest since {longest_since}").into()
@@ -145,7 +149,7 @@ impl Headline<'_> {
             | Self::AnswerReceipt
             | Self::SeveralWaiting { .. } => ": ",
             Self::NewLink | Self::ChatTaken => " with ",
-            Self::RecipientUnreachable => " ",
+            Self::RecipientUnreachable | Self::CustomerUnreached => " ",
         }
     }
 }
@@ -209,6 +213,10 @@ pub struct SmsText {
 }
 
 impl SmsText {
+    pub(super) fn new(body: String) -> Self {
+        Self { segments: count(&body).segments, body }
+    }
+
     /// Words a notice. Exceeds the budget only when headline and link alone do.
     pub fn compose(input: &ComposeInput<'_>) -> Self {
         let customer = input.customer_name.unwrap_or_default();
@@ -288,7 +296,7 @@ impl SmsText {
         push_part(&mut body, &shorten(encoding, preview, room.saturating_sub(2)), ": ", "");
         body.push(' ');
         body.push_str(input.link);
-        Self { segments: count(&body).segments, body }
+        Self::new(body)
     }
 
     /// What is sent.
@@ -354,7 +362,7 @@ fn push_part(body: &mut String, part: &str, before: &str, behind: &str) {
 }
 
 /// The text within `max`: whole, cut and marked, or nothing when too little would be left.
-fn shorten(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str> {
+pub(super) fn shorten(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str> {
     if encoding.cost(text) <= max {
         return text.into();
     }

@@ -20,6 +20,17 @@ pub(super) fn to_gsm7(text: &str, enough: usize) -> String {
     translate(text, enough, false)
 }
 
+/// As [`readable`], line by line, and only where no sign would be lost or changed: "1½ hours ✅" is worth its segments.
+pub(super) fn faithful(text: &str) -> String {
+    let is_plain = |c: char| {
+        c.is_alphabetic() || c.is_whitespace() || gsm7::septets(c).is_some() || typography(c).is_some()
+    };
+    if !text.chars().all(is_plain) {
+        return text.to_owned();
+    }
+    text.lines().map(|line| readable(line, usize::MAX)).collect::<Vec<_>>().join("\n")
+}
+
 /// What people call the script that most of a text is written in, if it is not the Latin one.
 pub(super) fn other_script(text: &str) -> Option<String> {
     let (latin, other): (Vec<char>, Vec<char>) =

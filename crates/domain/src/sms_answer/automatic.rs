@@ -1,5 +1,7 @@
 //! What phones write by themselves.
 
+use std::time::Duration;
+
 use crate::fold::fold_text;
 use crate::sms::{self, LEFT_TO_RIGHT};
 
@@ -13,8 +15,7 @@ const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '‘', '’', '
 const CERTAIN: [&str; 3] =
     ["Driving Focus turned on", "Do Not Disturb While Driving turned on", "I'm not receiving notifications"];
 
-/// What phones in cars and answering services write, and strangers whose number was typed by mistake. Others may, too, so they
-/// are asked.
+/// What phones in cars and answering services write. People may, too, so they are asked.
 #[rustfmt::skip]
 const LIKELY: &[&str] = &[
     "driving right now", "driving at the moment", "currently driving", "driving mode", "auto-reply", "autoreply",
@@ -25,11 +26,25 @@ const LIKELY: &[&str] = &[
     "ich fahre gerade", "bin gerade am steuer", "automatische Antwort", "automatische Nachricht", "Abwesenheitsnotiz",
     "estou dirigindo", "estou conduzindo", "estou a conduzir", "resposta automática", "mensagem automática",
     "fora do escritório",
+    "أقود الآن", "أقود السيارة", "أقود حاليا", "رد تلقائي", "رد آلي", "رسالة تلقائية",
+];
+
+/// What strangers write whose number was typed by mistake.
+#[rustfmt::skip]
+const OF_STRANGERS: &[&str] = &[
     "wrong number", "who is this", "who's this", "stop texting", "stop messaging", "número equivocado", "quién es",
     "mauvais numéro", "faux numéro", "qui est-ce", "falsche Nummer", "wer ist da", "número errado", "quem é",
     "الرقم غلط", "مين معي",
-    "أقود الآن", "أقود السيارة", "أقود حاليا", "رد تلقائي", "رد آلي", "رسالة تلقائية",
 ];
+
+/// A phone that answers by itself does so within this time of being texted.
+const AT_ONCE: Duration = Duration::from_secs(20);
+
+/// Whether a customer's phone has written this by itself, so long after it was texted. "I'm out of office until five, come
+/// then" takes a person longer.
+pub fn is_automatic(words: &str, company: &str, after: Duration) -> bool {
+    is_nothing(words, company) || (after <= AT_ONCE && says(words, LIKELY))
+}
 
 /// Whether nobody has written it, or only that they like a text.
 pub(super) fn is_nothing(words: &str, company: &str) -> bool {
@@ -39,8 +54,12 @@ pub(super) fn is_nothing(words: &str, company: &str) -> bool {
 
 /// Whether it may be a machine's.
 pub(super) fn is_likely(words: &str) -> bool {
+    says(words, LIKELY) || says(words, OF_STRANGERS)
+}
+
+fn says(words: &str, phrases: &[&str]) -> bool {
     let words = fold_text(words);
-    LIKELY.iter().any(|phrase| words.contains(&fold_text(phrase)))
+    phrases.iter().any(|phrase| words.contains(&fold_text(phrase)))
 }
 
 /// A text of ours in quotation marks is what phones write when somebody likes or dislikes it, whatever their language. Ours

@@ -1,0 +1,64 @@
+//! How much customers may be texted. It is counted apart from alerts, so that neither uses up what the other needs.
+
+use std::collections::HashSet;
+use std::time::Duration;
+
+use crate::delivery::DeliveryReason;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+/// For so long texts to one number count.
+pub const LIMITS_LOOK_BACK: Duration = Duration::from_secs(30 * 86_400);
+/// A number from which nobody has reacted may be a stranger's.
+const UNCONFIRMED_PER_DAY: usize = 3;
+const UNCONFIRMED_PER_MONTH: usize = 10;
+const UNCONFIRMED_NUMBERS_PER_DAY: usize = 40;
+const CONFIRMED_PER_DAY: usize = 30;
+
+/// A text to a customer that was sent, may have been, or is about to be.
+#[derive(Clone, Debug)]
+pub struct SentText {
+    /// E.164.
+    pub phone: String,
+    /// Whether somebody had texted from that number by then, or opened a link that was sent there.
+    pub is_confirmed: bool,
+    /// What it is billed as.
+    pub segments: u32,
+    /// When its request began.
+    pub at: Timestamp,
+}
+
+/// Whether there is room for a text after those of that day, and those to the same number within [`LIMITS_LOOK_BACK`].
+///
+/// # Errors
+/// The limit that is reached.
+pub fn check_limits(
+    text: &SentText,
+    earlier: &[SentText],
+    settings: &NotificationSettings,
+) -> Result<(), DeliveryReason> {
+    let day = settings.day_at(text.at);
+    let today: Vec<&SentText> = earlier.iter().filter(|sent| settings.day_at(sent.at) == day).collect();
+
+    let to_number_today = today.iter().filter(|sent| sent.phone == text.phone).count();
+    let to_number = earlier.iter().filter(|sent| sent.phone == text.phone).count();
+    let is_number_used_up = if text.is_confirmed {
+        to_number_today >= CONFIRMED_PER_DAY
+    } else {
+        to_number_today >= UNCONFIRMED_PER_DAY || to_number >= UNCONFIRMED_PER_MONTH
+    };
+    if is_number_used_up {
+        return Err(DeliveryReason::NumberLimit);
+    }
+
+    let with_this = || today.iter().copied().chain([text]);
+    if with_this().map(|sent| sent.segments).sum::<u32>() > settings.customer_texts.daily_cap_segments {
+        return Err(DeliveryReason::CustomerCap);
+    }
+    let unconfirmed: HashSet<&str> =
+        with_this().filter(|sent| !sent.is_confirmed).map(|sent| &*sent.phone).collect();
+    if !text.is_confirmed && unconfirmed.len() > UNCONFIRMED_NUMBERS_PER_DAY {
+        return Err(DeliveryReason::NewNumbersLimit);
+    }
+    Ok(())
+}

@@ -1,0 +1,157 @@
+//! Whether customers are texted at all, and which numbers may be.
+
+use serde::{Deserialize, Serialize};
+use url::Url;
+
+use crate::delivery::DeliveryReason;
+use crate::phone::{Country, PhoneNumber, dialled};
+use crate::recipient::Recipient;
+use crate::settings::{NotificationSettings, SettingsError};
+
+const COUNTRIES_MAX: usize = 50;
+const DAILY_CAP_SEGMENTS_MAX: u32 = 10_000;
+const URL_CHARS_MAX: usize = 500;
+
+/// Texts to customers who have not seen an answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct CustomerTexts {
+    /// Whether they are sent.
+    pub enabled: bool,
+    /// Countries (ISO 3166) whose numbers are texted beside the company's own; at most 50.
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
+    pub countries: Vec<Country>,
+    /// Most segments a day, counted apart from those to recipients; at most 10,000.
+    pub daily_cap_segments: u32,
+    /// The company's terms. Carriers in the United States and Canada want them linked where a number is asked for.
+    pub terms_url: Option<String>,
+    /// Its privacy policy, likewise.
+    pub privacy_url: Option<String>,
+}
+
+impl Default for CustomerTexts {
+    fn default() -> Self {
+        Self {
+            enabled: true,
+            countries: Vec::new(),
+            daily_cap_segments: 100,
+            terms_url: None,
+            privacy_url: None,
+        }
+    }
+}
+
+impl CustomerTexts {
+    /// Whether a company there has to link its terms and its privacy policy before it texts customers.
+    pub fn need_terms_in(country: Country) -> bool {
+        matches!(country.code(), "US" | "CA")
+    }
+
+    /// The addresses of terms and privacy policy, if both are given.
+    fn terms(&self) -> Option<(&str, &str)> {
+        self.terms_url.as_deref().zip(self.privacy_url.as_deref())
+    }
+
+    pub(crate) fn validate(&self) -> Result<(), SettingsError> {
+        let refuse = |field, expected: String| Err(SettingsError { field, expected });
+        if self.countries.len() > COUNTRIES_MAX {
+            return refuse("customer_texts/countries", format!("at most {COUNTRIES_MAX} countries"));
+        }
+        if self.daily_cap_segments > DAILY_CAP_SEGMENTS_MAX {
+            return refuse("customer_texts/daily_cap_segments", format!("at most {DAILY_CAP_SEGMENTS_MAX}"));
+        }
+        let pages = [
+            ("customer_texts/terms_url", &self.terms_url),
+            ("customer_texts/privacy_url", &self.privacy_url),
+        ];
+        match pages.into_iter().find(|(_, url)| url.as_deref().is_some_and(|url| !is_page(url))) {
+            Some((field, _)) => refuse(field, "the address of a page, beginning with https://".to_owned()),
+            None => Ok(()),
+        }
+    }
+}
+
+fn is_page(address: &str) -> bool {
+    address.len() <= URL_CHARS_MAX
+        && !address.contains(char::is_control)
+        && Url::parse(address).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
+}
+
+/// What the notifier can do for customers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SenderKind {
+    /// It only shows texts, to somebody who tries Deskbell out.
+    Simulated,
+    /// It sends under a name, which nobody can answer, not even with STOP.
+    OneWay,
+    /// It sends from a number.
+    TwoWay,
+}
+
+crate::stable_names!(SenderKind { Simulated = "simulated", OneWay = "one_way", TwoWay = "two_way" });
+
+/// All that decides whether a number is texted, but for its owner's wish and the limits.
+#[derive(Clone, Copy, Debug)]
+pub struct Texting<'a> {
+    /// What the company has decided.
+    pub settings: &'a NotificationSettings,
+    /// For a company that has not said where it is.
+    pub default_country: Country,
+    /// None while no notifier can text customers.
+    pub sender: Option<SenderKind>,
+    /// Their numbers are not texted as customers': what they answer is meant for a customer.
+    pub recipients: &'a [Recipient],
+}
+
+impl Texting<'_> {
+    /// Where the company is.
+    pub fn country(&self) -> Country {
+        self.settings.country.unwrap_or(self.default_country)
+    }
+
+    /// Whether any customer is texted.
+    pub fn is_on(&self) -> bool {
+        let texts = &self.settings.customer_texts;
+        let lacks_terms = CustomerTexts::need_terms_in(self.country()) && texts.terms().is_none();
+        self.sender.is_some()
+            && self.settings.enabled
+            && texts.enabled
+            && texts.daily_cap_segments > 0
+            && !lacks_terms
+    }
+
+    /// The addresses of terms and privacy policy, if they have to stand under the field for the number.
+    pub fn terms_to_show(&self) -> Option<(&str, &str)> {
+        self.settings
+            .customer_texts
+            .terms()
+            .filter(|_| self.is_on() && CustomerTexts::need_terms_in(self.country()))
+    }
+
+    /// Names the sentence that the chat window has there, for the proof of consent. Other words need another name.
+    pub fn consent_sentence(&self) -> Option<&'static str> {
+        self.is_on().then_some(if self.terms_to_show().is_some() { "carriers-1" } else { "short-1" })
+    }
+
+    /// Where answers are texted to a customer who typed this, such as "(415) 555-0101, after five".
+    ///
+    /// # Errors
+    /// Why they are not.
+    pub fn number(&self, typed: Option<&str>) -> Result<PhoneNumber, DeliveryReason> {
+        let country = self.country();
+        let first = typed.and_then(|typed| dialled(typed, country)).ok_or(DeliveryReason::NoNumber)?;
+        if !self.is_on() {
+            return Err(DeliveryReason::CustomerTextsOff);
+        }
+        let number = PhoneNumber::parse(&first, country).ok().filter(PhoneNumber::may_be_mobile);
+        let number = number.ok_or(DeliveryReason::NotTextable)?;
+        let others = &self.settings.customer_texts.countries;
+        if !number.country().is_some_and(|theirs| theirs == country || others.contains(&theirs)) {
+            return Err(DeliveryReason::Country);
+        }
+        if self.recipients.iter().any(|recipient| recipient.phone == number) {
+            return Err(DeliveryReason::OwnNumber);
+        }
+        Ok(number)
+    }
+}

@@ -1,0 +1,128 @@
+use std::time::Duration;
+
+use super::*;
+use crate::delivery::DeliveryReason::{
+    self, CustomerCap, CustomerTextsOff, NewNumbersLimit, NoNumber, NotTextable, NumberLimit,
+};
+use crate::phone::Country;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+fn company_in(country: &str) -> NotificationSettings {
+    let page = || Some("https://miller.example/terms".to_owned());
+    let customer_texts = CustomerTexts { terms_url: page(), privacy_url: page(), ..CustomerTexts::default() };
+    NotificationSettings { country: country.parse().ok(), customer_texts, ..NotificationSettings::default() }
+}
+
+fn number(settings: &NotificationSettings, typed: &str) -> Result<String, DeliveryReason> {
+    let texting =
+        Texting { settings, default_country: Country::US, sender: Some(SenderKind::TwoWay), recipients: &[] };
+    texting.number(Some(typed)).map(|number| number.as_e164().to_owned())
+}
+
+/// British clocks go forward in the night after the 28th.
+fn march(day_and_time: &str) -> Timestamp {
+    format!("2026-03-{day_and_time}Z").parse().unwrap()
+}
+
+#[test]
+fn only_mobile_numbers_of_the_country_are_texted() {
+    for (country, typed, expected) in [
+        ("US", "(415) 555-0101, after five", Ok("+14155550101")),
+        ("US", "٤١٥ ٥٥٥ ٠١٠١", Ok("+14155550101")),
+        ("US", "1-900-555-0101", Err(NotTextable)),
+        ("US", "1-800-555-0101", Err(NotTextable)),
+        ("US", "555-0101", Err(NotTextable)),
+        ("US", "876 210 1234", Err(DeliveryReason::Country)),
+        ("US", "+44 7400 123456", Err(DeliveryReason::Country)),
+        ("US", "ask my wife", Err(NoNumber)),
+        ("GB", "07400 123456", Ok("+447400123456")),
+        ("GB", "020 7946 0018", Err(NotTextable)),
+        ("GB", "056 1234 5678", Err(NotTextable)),
+        ("DE", "0151/23456789", Ok("+4915123456789")),
+        ("MX", "+52 1 55 1234 5678", Ok("+525512345678")),
+        ("BR", "(11) 96123-4567", Ok("+5511961234567")),
+        ("FR", "06 12 34 56 78", Ok("+33612345678")),
+    ] {
+        assert_eq!(number(&company_in(country), typed), expected.map(str::to_owned), "{typed}");
+    }
+}
+
+#[test]
+fn the_company_decides_and_american_carriers_want_its_terms() {
+    let mut settings = company_in("CA");
+    settings.customer_texts.countries = vec!["GB".parse().unwrap()];
+    assert!(number(&settings, "+44 7400 123456").is_ok());
+    settings.customer_texts.privacy_url = None;
+    assert_eq!(number(&settings, "+44 7400 123456"), Err(CustomerTextsOff));
+    settings.country = "GB".parse().ok();
+    assert!(number(&settings, "+44 7400 123456").is_ok());
+    settings.customer_texts.enabled = false;
+    assert_eq!(number(&settings, "+44 7400 123456"), Err(CustomerTextsOff));
+    settings.customer_texts.privacy_url = Some("javascript:alert(1)".to_owned());
+    assert_eq!(settings.validate().unwrap_err().field, "customer_texts/privacy_url");
+}
+
+fn answered_at(at: Timestamp) -> UnseenAnswers {
+    let (whereabouts, asked_at) = (Whereabouts::Left, march("28T10:00:00"));
+    UnseenAnswers { first_at: at, last_at: at, whereabouts, asked_at, is_urgent: false, can_be_texted: true }
+}
+
+fn sent_at(answers: UnseenAnswers) -> Timestamp {
+    let settings = company_in("GB");
+    std::iter::successors(Some(answers.last_at), |now| answers.wait_until(&settings, *now)).last().unwrap()
+}
+
+#[test]
+fn a_text_waits_for_a_pause_but_not_for_ever() {
+    let noon = march("28T12:00:00");
+    for (whereabouts, last_s, sent_s) in [
+        (Whereabouts::Left, 0, 30),
+        (Whereabouts::Left, 110, 120),
+        (Whereabouts::OnWebsite, 0, 120),
+        (Whereabouts::OnWebsite, 290, 300),
+        (Whereabouts::Texting, 0, 10),
+        (Whereabouts::Texting, 25, 30),
+    ] {
+        let last_at = noon.plus(Duration::from_secs(last_s));
+        let sent_at = sent_at(UnseenAnswers { whereabouts, last_at, ..answered_at(noon) });
+        assert_eq!(sent_at.since(noon).as_secs(), sent_s, "{whereabouts:?}");
+    }
+    let by_a_clock_that_was_ahead = answered_at(march("31T12:00:00"));
+    assert_eq!(by_a_clock_that_was_ahead.wait_until(&company_in("GB"), noon), None);
+}
+
+#[test]
+fn nobody_is_woken_who_does_not_wait_for_it() {
+    let late = answered_at(march("28T22:00:00"));
+    assert_eq!(sent_at(late), march("29T07:00:00"));
+    assert_eq!(sent_at(answered_at(march("29T05:00:00"))), march("29T07:00:00"));
+    for awake in [
+        UnseenAnswers { is_urgent: true, ..late },
+        UnseenAnswers { asked_at: march("28T20:30:00"), ..late },
+        UnseenAnswers { can_be_texted: false, ..late },
+    ] {
+        assert_eq!(sent_at(awake), march("28T22:00:30"), "{awake:?}");
+    }
+}
+
+#[test]
+fn each_limit_ends_where_it_says() {
+    let text = |phone: usize, is_confirmed, segments, day: usize| SentText {
+        phone: phone.to_string(),
+        is_confirmed,
+        segments,
+        at: march(&format!("{day:02}T12:00:00")),
+    };
+    let settings = company_in("GB");
+    let first_refused = |nth: &dyn Fn(usize) -> SentText| {
+        let texts: Vec<SentText> = (0..50).map(nth).collect();
+        (0..50).find_map(|sent| Some((sent, check_limits(&texts[sent], &texts[..sent], &settings).err()?)))
+    };
+    assert_eq!(first_refused(&|_| text(0, false, 1, 1)), Some((3, NumberLimit)));
+    assert_eq!(first_refused(&|n| text(0, false, 1, 1 + n / 2)), Some((10, NumberLimit)));
+    assert_eq!(first_refused(&|_| text(0, true, 1, 1)), Some((30, NumberLimit)));
+    assert_eq!(first_refused(&|n| text(n, false, 1, 1)), Some((40, NewNumbersLimit)));
+    assert_eq!(first_refused(&|n| text(n, true, 3, 1)), Some((33, CustomerCap)));
+    assert_eq!(first_refused(&|n| text(n, true, 3, 1 + n / 30)), None);
+}
