@@ -3,7 +3,8 @@
 --
 -- chat-api, which everybody can reach, sees neither who is told nor their numbers, and of the panel's users no more than
 -- the names that visitors are shown. sms-notifier, which strangers' events reach, sees of conversations only whether
--- their customers still wait, and nothing of the panel's users. Tables and columns stand here by name: what is not here
+-- their customers still wait and where they are texted,
+-- and nothing of the panel's users. Tables and columns stand here by name: what is not here
 -- is not granted, so a new column that a service reads or writes is added here with its migration.
 
 DO $$
@@ -38,10 +39,10 @@ GRANT SELECT, INSERT, UPDATE (beat_at) ON heartbeats TO chat_api, admin_api, sms
 -- in an agent's name, nor change a visitor's token.
 GRANT SELECT, INSERT, UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, closed_at, unassigned_due_at, unassigned_repeat,
-    seen_by_visitor, told_seq, added_due_at
+    seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone
 ) ON conversations TO chat_api;
 GRANT SELECT, INSERT (
-    conversation_id, seq, id, author, client_message_id, body, created_at
+    conversation_id, seq, id, author, client_message_id, body, created_at, via
 ) ON messages TO chat_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO chat_api;
 GRANT SELECT, DELETE ON inbox TO chat_api;
@@ -51,6 +52,13 @@ GRANT SELECT, INSERT, UPDATE (allowed, last_seen_at), DELETE ON installations TO
 GRANT SELECT, INSERT, UPDATE (online_until) ON visitor_presence TO chat_api;
 GRANT SELECT, INSERT, UPDATE (secret) ON daily_secrets TO chat_api;
 GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
+GRANT SELECT (kind) ON sender_budgets TO chat_api;
+GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
+    delivery_id, unreached_reason, phone, texted_at, confirmed_at, corrections, consent_phone, consent_sentence, consent_at
+) ON customer_reach TO chat_api;
+GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
+GRANT SELECT, DELETE ON customer_texts TO chat_api;
+GRANT SELECT, INSERT, UPDATE (reason, since) ON silenced TO chat_api, admin_api, sms_notifier;
 
 -- sms-notifier: what is to be sent, and to whom. Of the outbox it sees only how much waits there, of the links only that
 -- it has written them, and of what recipients answer nothing that came before.
@@ -62,13 +70,14 @@ GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) O
 GRANT SELECT, INSERT, UPDATE (
     phone, state, reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with
 ) ON deliveries TO sms_notifier;
-GRANT SELECT (id, status, waiting_since) ON conversations TO sms_notifier;
+GRANT SELECT (id, status, waiting_since, seen_by_visitor, unreached_seq) ON conversations TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) ON attempts TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
 GRANT INSERT, SELECT (conversation_id) ON link_chats TO sms_notifier;
 GRANT SELECT, INSERT ON inbound_sms TO sms_notifier;
-GRANT INSERT ON sms_answers TO sms_notifier;
+GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
+GRANT SELECT (conversation_id, phone) ON customer_reach TO sms_notifier;
 
 -- admin-api: what people see and change, the relay of their events, and forgetting what is old or whom a customer asked to
 -- forget: events about them then count as recorded, and texts that they shared become those of the others. It never sees a
@@ -76,10 +85,11 @@ GRANT INSERT ON sms_answers TO sms_notifier;
 GRANT DELETE, SELECT (
     id, status, name, email, phone, page_url, locale, created_at, last_seq, last_message_at, waiting_since, urgent_since,
     assignee_id, taker_id, first_reply_at, closed_at, unassigned_repeat, seen_by_visitor, seen_by_agent, known_email,
-    known_phone
+    known_phone, unreached_seq
 ), UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, assignee_id, taker_id, first_reply_at, closed_at,
-    unassigned_due_at, unassigned_repeat, seen_by_agent, known_email, known_phone, added_due_at
+    unassigned_due_at, unassigned_repeat, seen_by_agent, known_email, known_phone, added_due_at, unreached_seq,
+    name, email, phone
 ) ON conversations TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO admin_api;
@@ -91,11 +101,13 @@ GRANT SELECT, DELETE ON visitor_presence TO admin_api;
 GRANT SELECT (ends_at), DELETE ON daily_secrets TO admin_api;
 GRANT SELECT (message_id, raised_at), DELETE ON emergencies TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON recipients TO admin_api;
-GRANT SELECT, UPDATE (
+GRANT SELECT, INSERT, UPDATE (
     acknowledged_at, event_id, conversation_id, kind, priority, facts, created_at, due_at
 ), DELETE ON deliveries TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
 GRANT SELECT ON sender_budgets TO admin_api;
+GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
+GRANT SELECT (conversation_id, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;
 GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT (received_at), DELETE ON inbound_sms TO admin_api;

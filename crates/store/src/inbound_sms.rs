@@ -8,7 +8,7 @@ use crate::model::inbound_sms::{SmsWish, TakenIn};
 use crate::model::sms_answer::InboundSms;
 
 impl Store {
-    /// Keeps an SMS until it is settled; false when it was taken in before, or nobody on the list has the number.
+    /// Keeps an SMS until it is settled; false when it was taken in before, or is for no chat.
     pub async fn keep_sms_answer(&self, sms: &InboundSms<'_>) -> StoreResult<bool> {
         change!(self, |conn, queries| queries::inbound_sms::keep(conn, sms))
     }

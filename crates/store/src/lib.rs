@@ -24,6 +24,7 @@ mod panel;
 pub mod people;
 mod pg;
 mod prepared;
+mod reach;
 mod retention;
 mod schema;
 mod site;

@@ -13,6 +13,7 @@ pub mod link;
 pub mod live;
 pub mod note;
 pub mod person;
+pub mod reach;
 pub mod recipient;
 pub mod site;
 pub mod sms_answer;

@@ -1,8 +1,10 @@
 //! The tables, as both databases have them. Kept equal to the migrations by a test.
 
 mod accounts;
+mod reach;
 
 pub use accounts::*;
+pub use reach::*;
 
 diesel::table! {
     use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
@@ -33,6 +35,7 @@ diesel::table! {
         known_phone -> Nullable<Text>,
         told_seq -> BigInt,
         added_due_at -> Nullable<Instant>,
+        unreached_seq -> BigInt,
     }
 }
 
@@ -48,6 +51,7 @@ diesel::table! {
         body -> Text,
         created_at -> Instant,
         recipient_id -> Nullable<Id>,
+        via -> Nullable<Text>,
     }
 }
 
@@ -192,6 +196,7 @@ diesel::table! {
         circuit_until -> Nullable<Instant>,
         circuit_code -> Nullable<Integer>,
         told_segments -> Integer,
+        kind -> Nullable<Text>,
     }
 }
 

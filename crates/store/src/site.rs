@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::site::SiteSettings;
 
@@ -40,8 +41,9 @@ impl Store {
     pub async fn segments_by_day(
         &self,
         first: i64,
+        only: Option<NoticeKind>,
         settings: &NotificationSettings,
     ) -> StoreResult<BTreeMap<i64, u64>> {
-        read!(self, |conn, queries| queries::site::segments_by_day(conn, first, settings))
+        read!(self, |conn, queries| queries::site::segments_by_day(conn, first, only, settings))
     }
 }

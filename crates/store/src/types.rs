@@ -215,6 +215,7 @@ macro_rules! enums {
 enums! {
     deskbell_domain::conversation::Author
     deskbell_domain::conversation::ConversationStatus
+    deskbell_domain::conversation::TextPrivacy
     deskbell_domain::delivery::AttemptOutcome
     deskbell_domain::delivery::DeliveryReason
     deskbell_domain::delivery::DeliveryState

@@ -64,6 +64,7 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         now: db.now(),
         needs_answer: true,
         is_over: false,
+        by_text: None,
         raise_urgent: None,
     }
 }

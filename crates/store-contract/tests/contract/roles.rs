@@ -7,6 +7,7 @@ use diesel_async::{AsyncConnection as _, AsyncPgConnection, SimpleAsyncConnectio
 use crate::db::Db;
 
 mod people;
+mod reach;
 mod services;
 
 const DEPLOY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/postgres");
@@ -74,20 +75,23 @@ async fn each_role_sees_its_own_tables_only() {
     let expected = [
         (
             "chat_api",
-            "__diesel_schema_migrations conversations daily_secrets emergencies heartbeats inbox installations messages outbox \
-             settings users visitor_presence",
+            "__diesel_schema_migrations conversations customer_reach customer_texts daily_secrets \
+             emergencies heartbeats inbox installations messages outbox \
+             sender_budgets settings silenced users visitor_keys visitor_presence",
         ),
         (
             "sms_notifier",
-            "__diesel_schema_migrations attempts conversations dead_letters deliveries heartbeats inbound_sms inbox link_chats links \
-             outbox recipients sender_budgets settings sms_answers",
+            "__diesel_schema_migrations attempts conversations customer_reach customer_texts \
+             dead_letters deliveries heartbeats inbound_sms inbox link_chats links \
+             outbox recipients sender_budgets settings silenced sms_answers visitor_keys",
         ),
         (
             "admin_api",
-            "__diesel_schema_migrations attempts audit conversations daily_secrets dead_letters deliveries emergencies heartbeats inbound_sms inbox \
+            "__diesel_schema_migrations attempts audit conversations customer_reach \
+             daily_secrets dead_letters deliveries emergencies heartbeats inbound_sms inbox \
              installations invitations link_chats links messages notes opened_chats outbox passkey_challenges passkeys \
-             recipients recovery_codes sender_budgets sessions settings setup_codes sms_answers sms_choices totp users \
-             visitor_presence",
+             recipients recovery_codes sender_budgets sessions settings setup_codes silenced sms_answers sms_choices totp users \
+             visitor_keys visitor_presence",
         ),
     ];
     for (role, tables) in expected {
@@ -154,7 +158,9 @@ async fn chat_api_sees_no_numbers_of_recipients_and_of_users_no_more_than_names(
         "UPDATE settings SET version = 1",
         "UPDATE outbox SET payload = ''",
         "UPDATE conversations SET assignee_id = NULL",
-        "UPDATE conversations SET name = ''",
+        "UPDATE customer_reach SET look_at = now()",
+        "UPDATE customer_reach SET told_seq = 0",
+        "INSERT INTO deliveries (id) VALUES (gen_random_uuid())",
         "DELETE FROM conversations",
         "INSERT INTO messages (conversation_id, seq, id, author, author_id, client_message_id, body, created_at) \
          SELECT id, 9, id, 'agent', id, id, '', now() FROM conversations",
@@ -169,6 +175,8 @@ async fn sms_notifier_sees_of_chats_only_who_waits_and_no_users() {
         "SELECT token_hash FROM conversations",
         "UPDATE conversations SET status = 'closed'",
         "SELECT body FROM messages",
+        "SELECT body FROM customer_texts",
+        "SELECT token_hash FROM visitor_keys",
         "SELECT email FROM users",
         "SELECT token_hash FROM sessions",
         "SELECT actor FROM audit",
@@ -189,12 +197,12 @@ async fn sms_notifier_sees_of_chats_only_who_waits_and_no_users() {
 }
 
 #[tokio::test]
-async fn admin_api_sees_no_visitors_tokens_and_writes_no_texts() {
+async fn admin_api_sees_no_visitors_tokens_and_sends_no_texts() {
     let statements = [
         "SELECT token_hash FROM conversations",
         "SELECT * FROM conversations",
         "INSERT INTO conversations (id) VALUES (gen_random_uuid())",
-        "INSERT INTO deliveries (id) VALUES (gen_random_uuid())",
+        "SELECT token_hash FROM visitor_keys",
         "UPDATE deliveries SET state = 'ready'",
         "UPDATE deliveries SET phone = ''",
         "INSERT INTO attempts (id) VALUES (gen_random_uuid())",

@@ -11,7 +11,8 @@ type Columns = BTreeMap<String, String>;
 
 const SCHEMA: &str = concat!(
     include_str!("../../../store/src/schema.rs"),
-    include_str!("../../../store/src/schema/accounts.rs")
+    include_str!("../../../store/src/schema/accounts.rs"),
+    include_str!("../../../store/src/schema/reach.rs")
 );
 /// Diesel's own table.
 const OWN: &str = "__diesel_schema_migrations";

@@ -135,7 +135,7 @@ async fn what_was_sent_or_may_have_been_is_counted_by_day(db: Db) {
     db.store.apply(SENDER, &[unclear, not_sent]).await.unwrap();
     let today = db.now().utc_day();
     let in_utc = NotificationSettings::default();
-    let counted = async |first, of: &_| db.store.segments_by_day(first, of).await.unwrap();
+    let counted = async |first, of: &_| db.store.segments_by_day(first, None, of).await.unwrap();
     assert_eq!(counted(today, &in_utc).await, BTreeMap::from([(today, 4)]));
     assert_eq!(counted(today - 20, &in_utc).await, BTreeMap::from([(today - 1, 2), (today, 4)]));
     // 20:26 in London is the next morning in Tokyo.

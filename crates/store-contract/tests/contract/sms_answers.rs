@@ -26,7 +26,6 @@ on_both_databases![
     what_waits_for_too_long_is_not_sent_and_its_sender_knows,
     what_is_settled_keeps_no_words,
     what_the_phone_was_not_told_is_not_answered,
-    its_sender_knows_that_the_customer_has_left,
     a_machine_that_answers_every_text_is_answered_no_more,
 ];
 
@@ -195,21 +194,6 @@ async fn what_the_phone_was_not_told_is_not_answered(db: Db) {
     settle(&db, &db.store, "SM2").await;
     let answered = found().await;
     assert_eq!((answered.waiting_since, answered.seen_by_agent), (None, answered.last_seq));
-}
-
-async fn its_sender_knows_that_the_customer_has_left(db: Db) {
-    let (person, chat) = told(&db).await;
-    for (sid, online_until, left) in [("SM1", 0, false), ("SM2", 0, true), ("SM3", 60, false)] {
-        if online_until > 0 || !left {
-            db.store.set_visitors_online_until(&[chat.conversation_id], db.in_s(online_until)).await.unwrap();
-        } else {
-            db.advance_s(11);
-        }
-        keep(&db, &db.store, &person, sid, "On my way").await;
-        let settled = settle(&db, &db.store, sid).await;
-        let Some(SettledAnswer::Sent { has_left, .. }) = settled else { panic!("{settled:?}") };
-        assert_eq!(has_left, left, "{sid}");
-    }
 }
 
 async fn a_machine_that_answers_every_text_is_answered_no_more(db: Db) {

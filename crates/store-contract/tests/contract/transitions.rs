@@ -64,7 +64,7 @@ pub fn accepted(db: &Db, attempt: AttemptId) -> DeliveryChange {
     answer(db, attempt, SendOutcome::Accepted { sid, report: ProviderStatus::Accepted.into() })
 }
 
-fn rejected(db: &Db, attempt: AttemptId, code: u32, rejection: Rejection) -> DeliveryChange {
+pub fn rejected(db: &Db, attempt: AttemptId, code: u32, rejection: Rejection) -> DeliveryChange {
     answer(db, attempt, SendOutcome::Rejected { code: Some(code), rejection })
 }
 

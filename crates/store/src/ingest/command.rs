@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversation::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::waiting::{rings_as_urgent, stays_urgent};
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
@@ -100,6 +100,8 @@ pub struct AppendMessage {
     pub body: String,
     /// When it came in.
     pub now: Timestamp,
+    /// Set if it came by SMS.
+    pub by_text: Option<TextPrivacy>,
     /// Whether somebody should answer it. "Thank you" begins no wait, and opens no conversation again.
     pub needs_answer: bool,
     /// Whether an emergency is over with it.
@@ -232,6 +234,7 @@ fn decide_append(
         body: command.body,
         created_at: command.now,
         recipient_id: None,
+        by_text: command.by_text,
     };
     state.last_message_at = state.last_message_at.max(command.now);
     // Of one that nobody has looked after people hear all the same.
@@ -272,6 +275,10 @@ fn wait(state: &mut ConversationState, now: Timestamp) {
 }
 
 impl StartConversation {
+    pub(crate) fn by_text(&self) -> Option<TextPrivacy> {
+        (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
+    }
+
     /// The message as it is stored.
     pub(crate) fn first_message(&self) -> Message {
         Message {
@@ -284,6 +291,7 @@ impl StartConversation {
             body: self.body.clone(),
             created_at: self.now,
             recipient_id: None,
+            by_text: self.by_text(),
         }
     }
 }

@@ -1,11 +1,12 @@
 //! Conversations and messages.
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversation::{Author, ConversationStatus, TextPrivacy, Via};
+use deskbell_domain::waiting::stays_urgent;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 
 use crate::schema::{conversations, messages};
-use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
+use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
 /// A conversation.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
@@ -21,7 +22,7 @@ pub struct Conversation {
     pub name: Option<String>,
     /// The customer's mail address.
     pub email: Option<String>,
-    /// The customer's phone, as they wrote it; never a destination of texts.
+    /// The customer's phone, as they wrote it.
     pub phone: Option<String>,
     /// The page they wrote from.
     pub page_url: Option<String>,
@@ -60,9 +61,27 @@ pub struct Conversation {
     pub seen_by_visitor: i64,
     /// Number of the last message that the company has seen; 0 for none.
     pub seen_by_agent: i64,
+    /// Number of an answer that could not be sent after the customer, until somebody sees to it; 0 for none.
+    pub unreached_seq: i64,
 }
 
 impl Conversation {
+    /// Whether somebody has to reach the customer in another way.
+    pub fn is_unreached(&self) -> bool {
+        self.unreached_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
+    }
+
+    /// Since when the customer waits: for an answer to be written, or for one that has not reached them.
+    pub fn needs_answer_since(&self) -> Option<Timestamp> {
+        let unanswered = self.waiting_since.filter(|_| self.status != ConversationStatus::Closed);
+        unanswered.or(self.is_unreached().then_some(self.last_message_at))
+    }
+
+    /// Whether it has rung as urgent lately.
+    pub fn is_urgent(&self, now: Timestamp) -> bool {
+        self.urgent_since.is_some_and(|since| stays_urgent(since, now))
+    }
+
     /// Who looks after it.
     pub fn assignee(&self) -> Option<Assignee> {
         let taker = self.taker_id.filter(|_| self.status == ConversationStatus::Open);
@@ -160,6 +179,21 @@ pub struct Message {
     /// Whose link in a text message it was written through.
     #[diesel(deserialize_as = MaybeSqlUuid)]
     pub recipient_id: Option<RecipientId>,
+    /// Set if the customer sent it by SMS.
+    #[diesel(column_name = via, deserialize_as = MaybeSqlEnum)]
+    pub by_text: Option<TextPrivacy>,
+}
+
+impl Message {
+    /// How it came, if not through the chat window.
+    pub fn via(&self) -> Option<Via> {
+        self.by_text.map(|_| Via::Text)
+    }
+
+    /// The words that the chat window may show.
+    pub fn body_for_visitor(&self) -> &str {
+        if self.by_text == Some(TextPrivacy::Withheld) { "" } else { &self.body }
+    }
 }
 
 /// A page of messages, by number.

@@ -2,7 +2,7 @@
 
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Progress, Resend};
 use deskbell_domain::notice::{NoticeFacts, NoticeKind};
-use deskbell_domain::recipient::RecipientRole;
+use deskbell_domain::recipient::{Recipient, RecipientRole};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
@@ -11,6 +11,10 @@ use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlJs
 
 /// Priorities below this are urgent.
 pub(crate) const URGENT_BELOW: i32 = 2;
+/// Texts to customers go after all others.
+const CUSTOMER_PRIORITY: i32 = 4;
+/// The role of whoever gets such a text.
+pub(crate) const CUSTOMER_ROLE: &str = "customer";
 
 /// A delivery as it stands in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
@@ -113,8 +117,21 @@ impl Delivery {
 
     /// Urgent before all else, then the owner before managers.
     pub(crate) fn priority(&self) -> i32 {
+        if self.is_to_customer() {
+            return CUSTOMER_PRIORITY;
+        }
         let urgent = if self.kind.is_urgent() { 0 } else { URGENT_BELOW };
         urgent + i32::from(self.recipient_role != RecipientRole::Owner.as_str())
+    }
+
+    /// Whether it goes to a customer, and not to somebody of the company.
+    pub fn is_to_customer(&self) -> bool {
+        self.kind == NoticeKind::CustomerAnswer
+    }
+
+    /// The number of the last answer that it brings to a customer, or of which it tells; 0 for other kinds.
+    pub(crate) fn answer_seq(&self) -> i64 {
+        self.facts.0.answer.as_ref().map_or(0, |answer| answer.seq)
     }
 
     /// What decides about its next move.
@@ -175,6 +192,12 @@ pub struct DeliveryRecipient {
     pub role: RecipientRole,
     /// Their number, E.164.
     pub phone: String,
+}
+
+impl From<&Recipient> for DeliveryRecipient {
+    fn from(Recipient { id, name, role, phone, .. }: &Recipient) -> Self {
+        Self { id: *id, name: name.clone(), role: *role, phone: phone.as_e164().to_owned() }
+    }
 }
 
 /// One request to the provider.
@@ -249,6 +272,8 @@ pub struct DeliveryFilter {
 
 /// The provider of notices that are shown instead of sent.
 pub const DRY_RUN: &str = "dry_run";
+/// The provider of texts that are sent.
+pub const TWILIO: &str = "twilio";
 
 /// How the notices stand, at one glance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -20,6 +20,6 @@ pub enum TakenIn {
     Nothing,
     /// Its sender gets no more texts, or gets them again.
     Heeded,
-    /// It is kept as an answer to a customer.
+    /// It is kept for a chat: as an answer, or as a customer's message.
     Kept,
 }

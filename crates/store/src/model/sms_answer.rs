@@ -51,8 +51,6 @@ pub enum SettledAnswer {
         is_confirmed: bool,
         /// What a colleague has answered just before.
         before: Option<Message>,
-        /// Whether the customer has left the website, and so does not read it yet.
-        has_left: bool,
     },
     /// Its sender has the chat now, or somebody else had it before.
     Taken {

@@ -2,6 +2,7 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::budget::{CIRCUIT_MAX, SenderBudget};
+use deskbell_domain::reaching::SenderKind;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -9,7 +10,7 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, Link};
 use crate::prepared::Prepared;
 use crate::schema::sender_budgets::dsl;
-use crate::types::{MaybeSqlTimestamp, SqlTimestamp};
+use crate::types::{MaybeSqlTimestamp, SqlEnum, SqlTimestamp};
 
 type BudgetRow = (SqlTimestamp, i64, i32, i32, MaybeSqlTimestamp);
 
@@ -79,4 +80,29 @@ pub(crate) async fn open_circuit(
         .await
         .optional()?;
     Ok(open.map(|(until, code)| (until.into(), code)))
+}
+
+pub(crate) async fn announce(
+    conn: &mut Conn,
+    sender: &str,
+    kind: Option<SenderKind>,
+    is_alone: bool,
+) -> QueryResult<()> {
+    lock(conn, sender).await?;
+    diesel::update(dsl::sender_budgets.find(sender))
+        .set(dsl::kind.eq(kind.map(SenderKind::as_str)))
+        .execute(conn)
+        .await?;
+    if is_alone {
+        let others = dsl::sender_budgets.filter(dsl::sender.ne(sender));
+        diesel::update(others).set(dsl::kind.eq(None::<&str>)).execute(conn).await?;
+    }
+    Ok(())
+}
+
+/// Of several notifiers, that of the one which can do most.
+pub(crate) async fn sender_kind(conn: &mut impl Link) -> QueryResult<Option<SenderKind>> {
+    let in_use = dsl::sender_budgets.filter(dsl::kind.is_not_null());
+    let kinds: Vec<SqlEnum> = in_use.select(dsl::kind.assume_not_null()).load(conn).await?;
+    Ok(kinds.into_iter().flat_map(SqlEnum::read).max())
 }

@@ -230,6 +230,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation
             dsl::waiting_since.eq(None::<SqlTimestamp>),
             dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
             dsl::added_due_at.eq(None::<SqlTimestamp>),
+            dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
         ))
         .execute(conn)
@@ -243,6 +244,7 @@ async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResu
             dsl::status.eq("closed"),
             dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
             dsl::added_due_at.eq(None::<SqlTimestamp>),
+            dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
             dsl::closed_at.eq(Some(SqlTimestamp(now))),
         ))

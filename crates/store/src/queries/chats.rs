@@ -8,7 +8,7 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, changes};
+use super::{Conn, changes, reach, visitor_keys};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
 use crate::schema::{conversations, messages};
 use crate::types::sql::Instant;
@@ -24,15 +24,19 @@ pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<Opt
 }
 
 pub(crate) async fn token_fits(conn: &mut Conn, id: ConversationId, token: TokenHash) -> QueryResult<bool> {
+    let is_first = token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
+    Ok(is_first || visitor_keys::opens(conn, id, token).await?)
+}
+
+/// Of the token with which a conversation began.
+pub(super) async fn token_hash(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<TokenHash>> {
     let stored: Option<Vec<u8>> = conversations::table
         .filter(conversations::id.eq(SqlUuid::from(id)))
         .select(conversations::token_hash)
         .first(conn)
         .await
         .optional()?;
-    Ok(stored
-        .and_then(|stored| <[u8; 32]>::try_from(stored.as_slice()).ok())
-        .is_some_and(|stored| TokenHash::from_bytes(stored).matches(&token)))
+    Ok(stored.and_then(|stored| stored.try_into().ok()))
 }
 
 pub(crate) async fn messages(
@@ -114,6 +118,8 @@ async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult
         changes::claim_by_link_if_free(conn, reply.conversation_id, recipient, reply.now).await?;
     }
     end_the_wait(conn, reply, seq).await?;
+    reach::ensure(conn, reply.conversation_id, seq - 1).await?;
+    reach::look_at(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
     Ok(message)
 }
 
@@ -159,6 +165,7 @@ async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             conversations::added_due_at.eq(None::<SqlTimestamp>),
             conversations::closed_at.eq(None::<SqlTimestamp>),
             conversations::seen_by_agent.eq(seq),
+            conversations::unreached_seq.eq(0),
         ))
         .execute(conn)
         .await?;

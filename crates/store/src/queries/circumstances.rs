@@ -31,6 +31,8 @@ pub(super) struct Circumstances {
     pub(super) settings: NotificationSettings,
     pub(super) people: Vec<Recipient>,
     settled: HashSet<Uuid>,
+    /// The answers that have reached nobody, and that nobody has seen to.
+    unreached: Vec<(SqlUuid, i64)>,
     /// The latest notice to somebody about a chat: the urgent ones by themselves, since only they ring at night.
     latest: HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>,
 }
@@ -55,6 +57,7 @@ impl Circumstances {
             settings,
             people,
             settled: settled(conn, &chats).await?,
+            unreached: unreached(conn, due).await?,
             latest: latest(conn, &chats, planned, now).await?,
         })
     }
@@ -76,7 +79,12 @@ impl Circumstances {
                     latest.is_none_or(|latest| *latest <= place(delivery))
                 };
                 ChatSince {
-                    is_settled: self.settled.contains(&chat.as_uuid()),
+                    is_settled: match delivery.kind {
+                        NoticeKind::CustomerUnreached => {
+                            !self.unreached.contains(&(chat.into(), delivery.answer_seq()))
+                        }
+                        _ => self.settled.contains(&chat.as_uuid()),
+                    },
                     is_overtaken: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),
                 }
             },
@@ -122,6 +130,21 @@ async fn settled(conn: &mut Conn, chats: &[SqlUuid]) -> QueryResult<HashSet<Uuid
         .load(conn)
         .await?;
     Ok(ids.into_iter().map(|id| id.0).collect())
+}
+
+async fn unreached(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(SqlUuid, i64)>> {
+    let told_of = due.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerUnreached);
+    let chats: Vec<SqlUuid> =
+        told_of.filter_map(|delivery| delivery.conversation_id).map(SqlUuid::from).collect();
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    conversations::table
+        .filter(conversations::id.eq_any(chats))
+        .filter(conversations::unreached_seq.gt(conversations::seen_by_visitor))
+        .select((conversations::id, conversations::unreached_seq))
+        .load(conn)
+        .await
 }
 
 /// Of those that are written, and of those that are being planned.

@@ -14,11 +14,12 @@ use diesel::QueryResult;
 use super::super::write_deliveries;
 use super::circumstances::Circumstances;
 use super::company::Company;
+use super::customer_claim::CustomerChecks;
 use super::events::{insert_deliveries, insert_inbox};
 use super::recent_texts::RecentTexts;
 use super::texts::{DueText, add_companions};
 use super::transitions::apply_transition;
-use super::{Conn, Link, admin, budgets, due, recipients};
+use super::{Conn, Link, admin, budgets, due, recipients, visitor_keys};
 use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::insert::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::notices::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
@@ -121,12 +122,16 @@ async fn grant(
         insert_deliveries(conn, &later).await?;
         return Ok(Claim::default());
     }
+    let (to_customers, mut due): (Vec<_>, Vec<_>) = due.into_iter().partition(Delivery::is_to_customer);
     add_companions(conn, &mut due, request).await?;
     let circumstances = Circumstances::read(conn, company, &due, &planned, request.now).await?;
     let recent = RecentTexts::read(conn, request.flood, &due, request.now).await?;
     let rules = request.rules(&circumstances.settings);
     let texts = texts_of(due, new, &circumstances, &recent, request);
-    let decisions = admit(texts, recent, &circumstances.settings, &mut budget, &rules, request);
+    let mut decisions = admit(texts, recent, &circumstances.settings, &mut budget, &rules, request);
+    if !to_customers.is_empty() {
+        admit_to_customers(conn, to_customers, &mut decisions, &mut budget, request).await?;
+    }
     let news = budget.news(decisions.is_cap_reached, &rules);
     write(conn, &decisions, &later, request, &budget).await?;
     if let Some(news) = news {
@@ -272,6 +277,37 @@ fn admit(
         }
     }
     decisions
+}
+
+/// Gives texts to customers the sender's time that alerts have left. Those that have to wait stay due.
+async fn admit_to_customers(
+    conn: &mut Conn,
+    texts: Vec<Delivery>,
+    decisions: &mut ClaimDecisions,
+    budget: &mut SenderBudget,
+    request: &ClaimRequest<'_>,
+) -> QueryResult<()> {
+    let mut checks = CustomerChecks::read(conn, &texts, request).await?;
+    let (rules, now) = (request.rules(&checks.setup.settings), request.now);
+    for mut delivery in texts {
+        if decisions.granted.len() >= request.limit {
+            break;
+        }
+        let attempt = (request.prepare)(&delivery, None, &checks.setup.settings);
+        if let Err(reason) = checks.check(&delivery, attempt.segments) {
+            let end = no_longer_due(&delivery.progress(), reason);
+            apply_transition(&mut delivery, &end, now);
+            decisions.withdrawn.push(delivery);
+        } else if let Admission::Wait(until) = budget.admit_beside_cap(attempt.segments, &rules, now) {
+            decisions.wait_until = Some(until);
+        } else {
+            checks.count(&delivery, attempt.segments);
+            visitor_keys::add_link(conn, &delivery, &attempt, now).await?;
+            apply_transition(&mut delivery, &begin(request.policy, now), now);
+            decisions.granted.push((DueText { delivery, others: Vec::new() }, attempt));
+        }
+    }
+    Ok(())
 }
 
 async fn write(

@@ -5,8 +5,9 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, recipients};
+use super::{Conn, customer_texts, recipients, silenced};
 use crate::model::inbound_sms::{SmsWish, TakenIn};
+use crate::model::reach::Silence;
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{inbound_sms, sms_answers};
 use crate::types::{SqlTimestamp, SqlUuid};
@@ -23,6 +24,9 @@ pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -
         if !note(conn, sms).await? {
             return Ok(TakenIn::Nothing);
         }
+        if recipients::texted_at(conn, sms.from).await?.is_none() && heed_customer(conn, sms, wish).await? {
+            return Ok(TakenIn::Kept);
+        }
         let opted_out = match wish {
             SmsWish::Stop => true,
             SmsWish::Start | SmsWish::Yes => false,
@@ -37,6 +41,17 @@ pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -
     .await
 }
 
+/// Tells whether it is kept for a chat as well: a customer's "Yes", "Help" or "Cancel" is likely to be about the job.
+async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> QueryResult<bool> {
+    let is_stop = wish == SmsWish::Stop;
+    if is_stop || wish == SmsWish::Start || (wish == SmsWish::Yes && silenced::has(conn, sms.from).await?) {
+        silenced::set(conn, sms.from, is_stop.then_some(Silence::Stopped), sms.received_at).await?;
+    }
+    let says_more =
+        matches!(wish, SmsWish::Yes | SmsWish::Help) || sms.body.to_lowercase().contains("cancel");
+    Ok(says_more && customer_texts::keep(conn, sms).await?)
+}
+
 /// Whether it is new.
 async fn note(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let noted = diesel::insert_into(inbound_sms::table)
@@ -48,7 +63,9 @@ async fn note(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
 }
 
 async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    let Some(sender) = recipients::texted_at(conn, sms.from).await? else { return Ok(false) };
+    let Some(sender) = recipients::texted_at(conn, sms.from).await? else {
+        return customer_texts::keep(conn, sms).await;
+    };
     let kept = diesel::insert_into(sms_answers::table)
         .values((
             sms_answers::sid.eq(sms.sid),

@@ -2,7 +2,7 @@
 
 use deskbell_domain::{ConversationId, UserId};
 use diesel::QueryResult;
-use diesel::dsl::{count, sql};
+use diesel::dsl::{count, not, sql};
 use diesel::prelude::*;
 use diesel::sql_types::{Bool, Nullable, Text};
 use diesel_async::RunQueryDsl;
@@ -14,7 +14,7 @@ use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
 use crate::schema::{conversations, messages};
-use crate::types::sql::{lower, substr};
+use crate::types::sql::{Instant, lower, substr};
 use crate::types::{MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
 /// Most characters of a preview.
@@ -22,6 +22,10 @@ const PREVIEW_CHARS: i32 = 120;
 /// Whose customer waits for an answer: after a message that nobody has answered, whatever became of the conversation
 /// before. Written out, since an index of some rows serves only those who say which.
 const NEEDS_ANSWER: &str = "conversations.waiting_since IS NOT NULL AND conversations.status <> 'closed'";
+
+/// Whose customer has been answered, but not reached.
+const ONLY_UNREACHED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \
+    AND conversations.waiting_since IS NULL AND conversations.status <> 'closed'";
 
 /// A telephone number without what people put between its digits.
 const BARE_PHONE_LIKE: &str = "replace(replace(replace(replace(replace(replace(conversations.phone, ' ', ''), '-', ''), \
@@ -49,15 +53,41 @@ enum SearchIn {
     Messages,
 }
 
+/// Why a customer waits.
+#[derive(Clone, Copy)]
+enum Wait {
+    Unanswered,
+    Unreached,
+}
+
+impl Wait {
+    /// As SQL: who waits so, and the column that says since when.
+    const fn sql(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Unanswered => (NEEDS_ANSWER, "conversations.waiting_since"),
+            Self::Unreached => (ONLY_UNREACHED, "conversations.last_message_at"),
+        }
+    }
+}
+
 pub(crate) async fn list(
     conn: &mut Conn,
     filter: &ConversationFilter,
     limit: u16,
 ) -> QueryResult<Vec<Conversation>> {
-    let Some(text) = &filter.text else { return page(conn, filter, None, limit).await };
-    // Each in its own query, with the index that it needs; a page of both is a page of the two pages.
-    let mut found = page(conn, filter, Some((SearchIn::Customer, text)), limit).await?;
-    found.extend(page(conn, filter, Some((SearchIn::Messages, text)), limit).await?);
+    let searches = match &filter.text {
+        Some(text) => vec![Some((SearchIn::Customer, text)), Some((SearchIn::Messages, text))],
+        None => vec![None],
+    };
+    let is_of_waiting = filter.needs_answer == Some(true) || filter.order == ConversationOrder::Waiting;
+    let waits: &[_] = if is_of_waiting { &[Some(Wait::Unanswered), Some(Wait::Unreached)] } else { &[None] };
+    // Each in its own query, with the index that it needs; a page of all is a page of their pages.
+    let mut found = Vec::new();
+    for search in searches {
+        for wait in waits {
+            found.extend(page(conn, filter, search, *wait, limit).await?);
+        }
+    }
     found.sort_by(|one, next| {
         let (one, next) = (filter.order.place(one), filter.order.place(next));
         match filter.order {
@@ -74,19 +104,19 @@ async fn page(
     conn: &mut Conn,
     filter: &ConversationFilter,
     search: Option<(SearchIn, &String)>,
+    wait: Option<Wait>,
     limit: u16,
 ) -> QueryResult<Vec<Conversation>> {
     let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
     if let Some(status) = filter.status {
         query = query.filter(conversations::status.eq(status.as_str()));
     }
-    query = match filter.needs_answer {
-        Some(true) => query.filter(sql::<Bool>(NEEDS_ANSWER)),
-        Some(false) => {
-            query.filter(conversations::status.eq("open")).filter(conversations::waiting_since.is_null())
-        }
-        None => query,
-    };
+    if let Some(wait) = wait {
+        query = query.filter(sql::<Bool>(wait.sql().0));
+    }
+    if filter.needs_answer == Some(false) {
+        query = query.filter(conversations::status.eq("open")).filter(is_answered());
+    }
     query = match filter.assignee {
         Some(Some(user)) => query.filter(is_with(SqlUuid::from(user), phone_of(conn, user).await?)),
         Some(None) => query.filter(conversations::assignee_id.is_null()).filter(has_no_taker()),
@@ -118,6 +148,7 @@ async fn page(
         }
         None => query,
     };
+    let since = || sql::<Instant>(wait.unwrap_or(Wait::Unanswered).sql().1);
     // The first condition on a place is implied by the second, but only with it does an index lead there.
     query = match (filter.order, filter.after) {
         (ConversationOrder::Recent, Some((at, id))) => {
@@ -127,23 +158,25 @@ async fn page(
                     .or(conversations::id.lt(SqlUuid::from(id))),
             )
         }
-        (ConversationOrder::Waiting, Some((at, id))) => {
-            let since = conversations::waiting_since.assume_not_null();
-            query
-                .filter(since.ge(SqlTimestamp(at)))
-                .filter(since.gt(SqlTimestamp(at)).or(conversations::id.gt(SqlUuid::from(id))))
-        }
+        (ConversationOrder::Waiting, Some((at, id))) => query
+            .filter(since().ge(SqlTimestamp(at)))
+            .filter(since().gt(SqlTimestamp(at)).or(conversations::id.gt(SqlUuid::from(id)))),
         (_, None) => query,
     };
     query = match filter.order {
         ConversationOrder::Recent => {
             query.order((conversations::last_message_at.desc(), conversations::id.desc()))
         }
-        ConversationOrder::Waiting => {
-            query.filter(sql::<Bool>(NEEDS_ANSWER)).order((conversations::waiting_since, conversations::id))
-        }
+        ConversationOrder::Waiting => query.order((since(), conversations::id)),
     };
     query.limit(i64::from(limit)).load(conn).await
+}
+
+#[diesel::dsl::auto_type(no_type_alias)]
+fn is_answered() -> _ {
+    conversations::waiting_since
+        .is_null()
+        .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
 }
 
 /// Whoever takes a conversation by a link has it while it is open.
@@ -173,8 +206,8 @@ pub(crate) async fn counts(conn: &mut Conn, user: UserId) -> QueryResult<Convers
     let (waiting, answered, mine, unassigned, urgent) = conversations::table
         .filter(conversations::status.eq_any(["waiting", "open"]))
         .select((
-            count(conversations::id).aggregate_filter(conversations::waiting_since.is_not_null()),
-            count(conversations::id).aggregate_filter(conversations::waiting_since.is_null()),
+            count(conversations::id).aggregate_filter(not(is_answered())),
+            count(conversations::id).aggregate_filter(is_answered()),
             count(conversations::id).aggregate_filter(is_with(SqlUuid::from(user), phone)),
             count(conversations::id)
                 .aggregate_filter(conversations::assignee_id.is_null().and(has_no_taker())),

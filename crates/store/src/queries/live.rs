@@ -10,7 +10,7 @@ use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
+use super::{Conn, visitor_keys};
 use crate::model::live::{FirstAnswer, LiveView};
 use crate::schema::{conversations, settings, users};
 use crate::types::{MaybeSqlTimestamp, SqlEnum, SqlJson, SqlTimestamp, SqlUuid};
@@ -62,7 +62,7 @@ pub(crate) async fn opened_by(
     let Some((hash, row)) = found else { return Ok(None) };
     let own =
         <[u8; 32]>::try_from(hash.as_slice()).is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&token));
-    own.then(|| view(row)).transpose()
+    (own || visitor_keys::opens(conn, id, token).await?).then(|| view(row)).transpose()
 }
 
 pub(crate) async fn views(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<LiveView>> {

@@ -157,6 +157,7 @@ async fn texts(
         .filter(attempts::started_at.gt(SqlTimestamp(now.minus(WINDOW))))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
+        .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
         .order(attempts::started_at)
         .select((Delivery::as_select(), attempts::started_at))
         .load(conn)

@@ -139,7 +139,7 @@ pub(crate) async fn place(conn: &mut Conn, id: RecipientId, position: i32) -> Qu
 }
 
 /// An SMS is heard of so soon. A STOP or START that was sent later than that after another was dated by a clock that was ahead.
-const HEARD_OF_WITHIN: Duration = Duration::from_secs(25 * 3_600);
+pub(super) const HEARD_OF_WITHIN: Duration = Duration::from_secs(25 * 3_600);
 
 /// Heeds a STOP or START that was sent then, unless a later one is known; false when it changes nothing. Opting in clears only
 /// `OptedOut`, no other reason, and that texts failed until then.

@@ -7,7 +7,8 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use crate::schema::{
-    audit, conversations, dead_letters, deliveries, link_chats, links, opened_chats, visitor_presence,
+    audit, conversations, dead_letters, deliveries, link_chats, links, opened_chats, visitor_keys,
+    visitor_presence,
 };
 use crate::types::{SqlTimestamp, SqlUuid};
 
@@ -48,6 +49,8 @@ pub(super) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -
     diesel::delete(shared).execute(conn).await?;
     let open = opened_chats::table.filter(opened_chats::conversation_id.eq_any(ids.clone()));
     diesel::delete(open).execute(conn).await?;
+    let keys = visitor_keys::table.filter(visitor_keys::conversation_id.eq_any(ids.clone()));
+    diesel::delete(keys).execute(conn).await?;
     let present = visitor_presence::table.filter(visitor_presence::conversation_id.eq_any(ids));
     diesel::delete(present).execute(conn).await?;
     Ok(())
@@ -71,6 +74,8 @@ pub(crate) async fn forget_audit(conn: &mut Conn, before: Timestamp) -> QueryRes
 pub(crate) async fn forget_links(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let opened = opened_chats::table.filter(opened_chats::expires_at.lt(SqlTimestamp(before)));
     diesel::delete(opened).execute(conn).await?;
+    let of_customers = visitor_keys::table.filter(visitor_keys::link_expires_at.lt(SqlTimestamp(before)));
+    diesel::delete(of_customers).execute(conn).await?;
     forget_some!(conn, links::token_hash as Vec<u8>, links::expires_at.lt(SqlTimestamp(before)))
 }
 

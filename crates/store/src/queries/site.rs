@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::AttemptOutcome;
+use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::site::SiteSettings;
 use diesel::QueryResult;
@@ -18,7 +19,7 @@ use super::{Conn, admin, events};
 use crate::model::admin::VersionedSettings;
 use crate::model::document::read_settings;
 use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
-use crate::schema::{attempts, installations, settings as table};
+use crate::schema::{attempts, deliveries, installations, settings as table};
 use crate::types::{SqlJson, SqlTimestamp};
 
 const SITE: &str = "site";
@@ -132,13 +133,17 @@ pub(crate) async fn installations(conn: &mut Conn) -> QueryResult<Vec<Installati
 pub(crate) async fn segments_by_day(
     conn: &mut Conn,
     first: i64,
+    only: Option<NoticeKind>,
     settings: &NotificationSettings,
 ) -> QueryResult<BTreeMap<i64, u64>> {
     let free =
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
     // In no time zone does a day begin earlier.
     let from = Timestamp::of_utc_day(first - 1);
+    let other_kinds = NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| only != *kind));
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
         .filter(attempts::started_at.ge(SqlTimestamp(from)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .group_by(sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT))

@@ -11,7 +11,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, changes, chats, events, known_chats, live, presence, recipients, waits};
+use super::{Conn, admin, changes, chats, events, known_chats, live, recipients, waits};
 use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow, TextedCustomer};
@@ -21,8 +21,7 @@ use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
 
 /// Within this time the sender knows already that pictures reach nobody.
 const PICTURES_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
-/// So long a browser may take from one page of the website to the next.
-const BETWEEN_PAGES: Duration = Duration::from_secs(10);
+
 /// Nobody types more texts than this within this time.
 const ANSWERED_MAX: i64 = 20;
 const LATELY: Duration = Duration::from_secs(10 * 60);
@@ -217,21 +216,14 @@ async fn send(
     if let Some(unknown) = &unknown {
         waits::go_on(conn, unknown, how.clock.now()).await?;
     }
-    let has_left = has_left(conn, id, how.clock.now()).await?;
+
     let customer = customer(conn, known, id).await?;
     Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Sent {
         customer,
         messages,
         is_confirmed,
         before,
-        has_left,
     }))
-}
-
-/// Whether the customer is known to have left the website, and not only for its next page.
-async fn has_left(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<bool> {
-    let online_until = presence::online_until(conn, vec![id.into()]).await?;
-    Ok(online_until.get(&id).is_some_and(|until| now.since(*until) > BETWEEN_PAGES))
 }
 
 /// What a colleague has answered to the customer's last words: the sender may not know of it.

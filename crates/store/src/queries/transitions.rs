@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use deskbell_domain::budget::SenderBudget;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transition};
+use deskbell_domain::reaching::TRIED_FOR;
 use deskbell_domain::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use deskbell_domain::{AttemptId, Timestamp};
 use diesel::QueryResult;
@@ -93,6 +94,10 @@ pub(super) fn apply_transition(delivery: &mut Delivery, transition: &Transition,
     delivery.resend = transition.resend.or(delivery.resend);
     delivery.code = transition.code.and_then(|code| i32::try_from(code).ok());
     delivery.next_at = transition.next_at;
+    if delivery.is_to_customer() && transition.state == DeliveryState::Ready {
+        // Whatever the pause, it is given up in time for somebody to call.
+        delivery.next_at = delivery.next_at.min(Some(delivery.created_at.plus(TRIED_FOR)));
+    }
     delivery.due_at = transition.due_at.unwrap_or(delivery.due_at);
     delivery.updated_at = now;
 }
@@ -118,6 +123,10 @@ struct Consequences {
 
 impl Consequences {
     fn note(&mut self, transition: &Transition, delivery: &Delivery, attempt: &Attempt) {
+        // It has drawn nothing on the cap of alerts, and whatever is wrong with it must not stop them.
+        if delivery.is_to_customer() {
+            return;
+        }
         if transition.refund {
             self.refunds.push((u32::try_from(attempt.segments).unwrap_or(0), attempt.started_at));
         }

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use deskbell_domain::conversation::TextPrivacy;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -75,6 +76,7 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
             dsl::author.eq(message.author.as_str()),
             dsl::client_message_id.eq(SqlUuid::from(message.client_message_id)),
             dsl::body.eq(&message.body),
+            dsl::via.eq(message.by_text.map(TextPrivacy::as_str)),
             dsl::created_at.eq(SqlTimestamp(message.created_at)),
         ))
         .execute(conn)

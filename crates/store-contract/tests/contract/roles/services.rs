@@ -45,7 +45,7 @@ pub(super) async fn seen_by(role: &str) -> (Db, Store) {
     (db, owner)
 }
 
-fn as_seen_by(role: &str, db: &Db) -> Store {
+pub(super) fn as_seen_by(role: &str, db: &Db) -> Store {
     Store::open(&StoreOptions::new(url_of(db, role))).unwrap()
 }
 
@@ -350,7 +350,7 @@ async fn admin_api_can_do_its_work_on_notices_and_links() {
     assert_eq!(store.attempts_of(&deliveries).await.unwrap().len(), 2);
     let today = db.now().utc_day();
     let settings = store.settings().await.unwrap().settings;
-    let segments = store.segments_by_day(today, &settings).await.unwrap();
+    let segments = store.segments_by_day(today, None, &settings).await.unwrap();
     assert_eq!(segments, BTreeMap::from([(today, 2)]));
     assert_eq!(store.deliveries_of_event(deliveries[0].event_id, 10).await.unwrap().len(), 1);
     assert_eq!(store.notice_health(db.now()).await.unwrap().unsettled, 0);

@@ -11,6 +11,7 @@ use crate::model::event::OutboxEvent;
 use crate::types::sql::{Id, Instant};
 use crate::types::{SqlTimestamp, SqlUuid};
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversation::TextPrivacy;
 
 /// Conversations, first messages and events.
 pub(super) struct InsertStarts<'a> {
@@ -27,6 +28,7 @@ pub(super) struct InsertStarts<'a> {
     unassigned_due_at: Vec<Option<SqlTimestamp>>,
     message_ids: Vec<SqlUuid>,
     bodies: Vec<&'a str>,
+    vias: Vec<Option<&'static str>>,
     events: EventColumns<'a>,
     lease_until: SqlTimestamp,
 }
@@ -57,6 +59,7 @@ impl<'a> InsertStarts<'a> {
             unassigned_due_at: column(starts, |start| start.unassigned_due_at.map(SqlTimestamp)),
             message_ids: column(starts, |start| start.message_id.into()),
             bodies: column(starts, |start| start.body.as_str()),
+            vias: column(starts, |start| start.by_text().map(TextPrivacy::as_str)),
             events: EventColumns::new(events),
             lease_until: SqlTimestamp(lease_until),
         }
@@ -95,17 +98,19 @@ impl QueryFragment<Pg> for InsertStarts<'_> {
         out.push_sql(", ");
         out.push_bind_param::<Array<Text>, _>(&self.bodies)?;
         out.push_sql(", ");
+        out.push_bind_param::<Array<Nullable<Text>>, _>(&self.vias)?;
+        out.push_sql(", ");
         self.events.walk(&mut out)?;
         out.push_sql(
             ") AS t (id, client_id, hash, name, email, phone, page, locale, now, urgent_since, unassigned_due_at, \
-             message_id, body, event_id, event_name, payload)), \
+             message_id, body, via, event_id, event_name, payload)), \
              fresh AS (INSERT INTO conversations (id, start_client_message_id, token_hash, status, name, email, phone, \
              page_url, locale, created_at, last_seq, last_message_at, waiting_since, urgent_since, unassigned_due_at, \
              unassigned_repeat) \
              SELECT id, client_id, hash, 'waiting', name, email, phone, page, locale, now, 1, now, now, urgent_since, \
              unassigned_due_at, 0 FROM input ON CONFLICT (start_client_message_id) DO NOTHING RETURNING id), \
-             message AS (INSERT INTO messages (conversation_id, seq, id, author, client_message_id, body, created_at) \
-             SELECT id, 1, message_id, 'visitor', client_id, body, now FROM input JOIN fresh USING (id)), \
+             message AS (INSERT INTO messages (conversation_id, seq, id, author, client_message_id, body, via, created_at) \
+             SELECT id, 1, message_id, 'visitor', client_id, body, via, now FROM input JOIN fresh USING (id)), \
              event AS (INSERT INTO outbox (id, name, payload, created_at, lease_until) \
              SELECT event_id, event_name, payload, now, ",
         );
@@ -132,6 +137,7 @@ pub(super) struct InsertAppends<'a> {
     message_ids: Vec<SqlUuid>,
     client_ids: Vec<SqlUuid>,
     bodies: Vec<&'a str>,
+    vias: Vec<Option<&'static str>>,
     created_at: Vec<SqlTimestamp>,
     events: EventColumns<'a>,
     raised_at: SqlTimestamp,
@@ -156,6 +162,7 @@ impl<'a> InsertAppends<'a> {
             message_ids: messages.iter().map(|message| message.id.into()).collect(),
             client_ids: messages.iter().map(|message| message.client_message_id.into()).collect(),
             bodies: messages.iter().map(|message| message.body.as_str()).collect(),
+            vias: messages.iter().map(|message| message.by_text.map(TextPrivacy::as_str)).collect(),
             created_at: messages.iter().map(|message| SqlTimestamp(message.created_at)).collect(),
             events: EventColumns::new(&plan.events),
             raised_at: SqlTimestamp(plan.created_at),
@@ -203,8 +210,8 @@ impl QueryFragment<Pg> for InsertAppends<'_> {
         self.events.walk(&mut out)?;
         out.push_sql(
             ") AS t (id, name, payload) WHERE EXISTS (SELECT FROM moved)) \
-             INSERT INTO messages (conversation_id, seq, id, author, client_message_id, body, created_at) \
-             SELECT conversation_id, seq, t.id, 'visitor', client_id, body, created_at FROM unnest(",
+             INSERT INTO messages (conversation_id, seq, id, author, client_message_id, body, via, created_at) \
+             SELECT conversation_id, seq, t.id, 'visitor', client_id, body, via, created_at FROM unnest(",
         );
         out.push_bind_param::<Array<Id>, _>(&self.message_conversations)?;
         out.push_sql(", ");
@@ -216,9 +223,11 @@ impl QueryFragment<Pg> for InsertAppends<'_> {
         out.push_sql(", ");
         out.push_bind_param::<Array<Text>, _>(&self.bodies)?;
         out.push_sql(", ");
+        out.push_bind_param::<Array<Nullable<Text>>, _>(&self.vias)?;
+        out.push_sql(", ");
         out.push_bind_param::<Array<Instant>, _>(&self.created_at)?;
         out.push_sql(
-            ") AS t (conversation_id, seq, id, client_id, body, created_at) JOIN moved ON moved.id = conversation_id",
+            ") AS t (conversation_id, seq, id, client_id, body, via, created_at) JOIN moved ON moved.id = conversation_id",
         );
         Ok(())
     }

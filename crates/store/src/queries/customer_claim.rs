@@ -1,0 +1,108 @@
+//! What is asked once more of a text to a customer in the transaction that claims it, under the sender's lock.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason};
+use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::reaching::{LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, reach, silenced};
+use crate::model::delivery::Delivery;
+use crate::model::reach::TextingSetup;
+use crate::notices::ClaimRequest;
+use crate::schema::{attempts, conversations, customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// The day on which clocks go back.
+const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
+
+pub(super) struct CustomerChecks {
+    pub(super) setup: TextingSetup,
+    seen: HashMap<SqlUuid, i64>,
+    phones: HashMap<SqlUuid, Option<String>>,
+    silenced: Vec<String>,
+    sent: Vec<SentText>,
+    now: Timestamp,
+}
+
+impl CustomerChecks {
+    pub(super) async fn read(
+        conn: &mut Conn,
+        texts: &[Delivery],
+        request: &ClaimRequest<'_>,
+    ) -> QueryResult<Self> {
+        let chats: Vec<SqlUuid> =
+            texts.iter().filter_map(|text| text.conversation_id).map(SqlUuid::from).collect();
+        let numbers: Vec<&str> = texts.iter().map(|text| &*text.phone).collect();
+        let seen: Vec<(SqlUuid, i64)> = conversations::table
+            .filter(conversations::id.eq_any(chats.clone()))
+            .select((conversations::id, conversations::seen_by_visitor))
+            .load(conn)
+            .await?;
+        let phones: Vec<(SqlUuid, Option<String>)> = customer_reach::table
+            .filter(customer_reach::conversation_id.eq_any(chats))
+            .select((customer_reach::conversation_id, customer_reach::phone))
+            .load(conn)
+            .await?;
+        Ok(Self {
+            setup: reach::setup(conn, request.default_country).await?,
+            seen: seen.into_iter().collect(),
+            phones: phones.into_iter().collect(),
+            silenced: silenced::among(conn, numbers.clone()).await?,
+            sent: sent_lately(conn, numbers, request.now).await?,
+            now: request.now,
+        })
+    }
+
+    /// # Errors
+    /// Why the text is not to be sent any more.
+    pub(super) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
+        let chat = SqlUuid::from(text.conversation_id.ok_or(DeliveryReason::WrongNumber)?);
+        if self.seen.get(&chat).is_some_and(|seen| *seen >= text.answer_seq()) {
+            return Err(DeliveryReason::Seen);
+        }
+        if self.phones.get(&chat).and_then(Option::as_ref) != Some(&text.phone) {
+            return Err(DeliveryReason::WrongNumber);
+        }
+        if self.silenced.contains(&text.phone) {
+            return Err(DeliveryReason::Silenced);
+        }
+        if self.now.since(text.created_at) >= TRIED_FOR {
+            return Err(DeliveryReason::TooOld);
+        }
+        self.setup.rules().number(Some(&text.phone))?;
+        check_limits(&as_sent(text, segments, self.now), &self.sent, &self.setup.settings)
+    }
+
+    /// From now on it counts for those that follow.
+    pub(super) fn count(&mut self, text: &Delivery, segments: u32) {
+        self.sent.push(as_sent(text, segments, self.now));
+    }
+}
+
+fn as_sent(text: &Delivery, segments: u32, at: Timestamp) -> SentText {
+    let is_confirmed = text.facts.0.answer.as_ref().is_some_and(|answer| answer.is_confirmed);
+    SentText { phone: text.phone.clone(), is_confirmed, segments, at }
+}
+
+/// Today's texts to customers, and the earlier ones to these numbers.
+async fn sent_lately(conn: &mut Conn, numbers: Vec<&str>, now: Timestamp) -> QueryResult<Vec<SentText>> {
+    let free =
+        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let within = |time| attempts::started_at.gt(SqlTimestamp(now.minus(time)));
+    let sent: Vec<(Delivery, i32, SqlTimestamp)> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(within(LIMITS_LOOK_BACK))
+        .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
+        .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
+        .select((Delivery::as_select(), attempts::segments, attempts::started_at))
+        .load(conn)
+        .await?;
+    Ok(sent.iter().map(|(text, segments, at)| as_sent(text, segments.unsigned_abs(), at.0)).collect())
+}

@@ -1,0 +1,78 @@
+//! Texts of customers, from the notifier, which may not write into chats, to chat-api, which does.
+
+use std::time::Duration;
+
+use deskbell_domain::conversation::TextPrivacy;
+use deskbell_domain::reaching::message_of_text;
+use deskbell_domain::token::TokenHash;
+use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, chats, reach};
+use crate::model::reach::{InboundText, ReachRow, TextedChat};
+use crate::model::sms_answer::InboundSms;
+use crate::schema::{customer_reach, customer_texts, recipients};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// A text that comes later than this after ours begins a new chat.
+const GOES_ON_FOR: Duration = Duration::from_secs(30 * 86_400);
+
+/// False if it says nothing, or is not a customer's.
+pub(super) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+    let Some(body) = message_of_text(sms.from, sms.body, sms.has_picture) else { return Ok(false) };
+    let listed = recipients::table.filter(recipients::phone.eq(sms.from));
+    if diesel::select(diesel::dsl::exists(listed)).get_result(conn).await? {
+        return Ok(false);
+    }
+    let text = (
+        customer_texts::id.eq(SqlUuid::from(ClientMessageId::mint(&ManualClock::new(sms.received_at)))),
+        customer_texts::phone.eq(sms.from),
+        customer_texts::body.eq(body.into_string()),
+        customer_texts::received_at.eq(SqlTimestamp(sms.received_at)),
+    );
+    Ok(diesel::insert_into(customer_texts::table).values(text).execute(conn).await? > 0)
+}
+
+pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<InboundText>> {
+    let oldest_first = customer_texts::table.order((customer_texts::received_at, customer_texts::id));
+    oldest_first.limit(limit).select(InboundText::as_select()).load(conn).await
+}
+
+pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<Option<TextedChat>> {
+    let latest: Option<ReachRow> = customer_reach::table
+        .filter(customer_reach::phone.eq(&text.phone))
+        .filter(customer_reach::texted_at.gt(SqlTimestamp(text.received_at.minus(GOES_ON_FOR))))
+        .order(customer_reach::texted_at.desc())
+        .select(ReachRow::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+    let Some(ReachRow { conversation_id: id, texted_at: Some(texted_at), corrections, .. }) = latest else {
+        return Ok(None);
+    };
+    Ok(chats::token_hash(conn, id).await?.map(|token_hash| {
+        let has_begun_it = token_hash == TokenHash::NONE && corrections == 0;
+        let privacy = if has_begun_it { TextPrivacy::Shown } else { TextPrivacy::Withheld };
+        TextedChat { id, token_hash, privacy, texted_at }
+    }))
+}
+
+pub(crate) async fn settle(
+    conn: &mut Conn,
+    text: &InboundText,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        if let Some((_, row)) = reach::lock(conn, id).await? {
+            if row.texted_at.is_none() {
+                reach::bind(conn, id, &text.phone, text.received_at).await?;
+            }
+            reach::confirm(conn, id, &text.phone, now).await?;
+        }
+        diesel::delete(customer_texts::table.find(SqlUuid::from(text.id))).execute(conn).await.map(drop)
+    })
+    .await
+}

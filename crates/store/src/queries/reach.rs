@@ -1,0 +1,130 @@
+//! What is known of how a customer is reached.
+
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, admin, budgets, recipients, silenced};
+use crate::model::conversation::Conversation;
+use crate::model::delivery::Delivery;
+use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
+use crate::schema::{conversations, customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+pub(super) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, SqlUuid> {
+    customer_reach::table.find(SqlUuid::from(id))
+}
+
+/// Answers up to `told_seq` of a chat that has no row yet were written before answers followed anybody, and stay where they are.
+pub(super) async fn ensure(conn: &mut Conn, id: ConversationId, told_seq: i64) -> QueryResult<()> {
+    let new = (customer_reach::conversation_id.eq(SqlUuid::from(id)), customer_reach::told_seq.eq(told_seq));
+    diesel::insert_into(customer_reach::table)
+        .values(new)
+        .on_conflict_do_nothing()
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+/// Holds a conversation until the transaction ends.
+pub(super) async fn lock(
+    conn: &mut Conn,
+    id: ConversationId,
+) -> QueryResult<Option<(Conversation, ReachRow)>> {
+    let chat = conversations::table.find(SqlUuid::from(id)).select(Conversation::as_select());
+    let chat: Option<Conversation> = locked!(chat).get_result(conn).await.optional()?;
+    let Some(chat) = chat else { return Ok(None) };
+    ensure(conn, id, chat.last_seq).await?;
+    Ok(Some((chat, row(id).select(ReachRow::as_select()).first(conn).await?)))
+}
+
+pub(super) async fn look_at(
+    conn: &mut Conn,
+    id: ConversationId,
+    at: Option<Timestamp>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let when = (
+        customer_reach::look_at.eq(at.map(SqlTimestamp)),
+        customer_reach::looked_at.eq(Some(SqlTimestamp(now))),
+    );
+    diesel::update(row(id)).set(when).execute(conn).await.map(drop)
+}
+
+/// Texts from the number belong to this chat from now on.
+pub(super) async fn bind(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let texted = (customer_reach::phone.eq(phone), customer_reach::texted_at.eq(Some(SqlTimestamp(now))));
+    diesel::update(row(id)).set(texted).execute(conn).await.map(drop)
+}
+
+/// Somebody has shown that they hold the chat's phone.
+pub(super) async fn confirm(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let confirmed = customer_reach::confirmed_at.eq(Some(SqlTimestamp(now)));
+    diesel::update(row(id).filter(customer_reach::phone.eq(phone)))
+        .set(confirmed)
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+pub(super) async fn setup(conn: &mut Conn, default_country: Country) -> QueryResult<TextingSetup> {
+    let (stored, sender, recipients) =
+        run_all!(conn, admin::settings(conn), budgets::sender_kind(conn), recipients::list(conn))?;
+    Ok(TextingSetup { settings: stored.settings, default_country, sender, recipients })
+}
+
+/// In the order of the chats.
+pub(crate) async fn of(
+    conn: &mut Conn,
+    chats: &[Conversation],
+    default_country: Country,
+) -> QueryResult<Vec<Reach>> {
+    let setup = setup(conn, default_country).await?;
+    let numbers: Vec<_> = chats.iter().map(|chat| setup.rules().number(chat.phone.as_deref())).collect();
+    let silenced =
+        silenced::among(conn, numbers.iter().flatten().map(PhoneNumber::as_e164).collect()).await?;
+    let ids: Vec<SqlUuid> = chats.iter().map(|chat| chat.id.into()).collect();
+    let rows = customer_reach::table.filter(customer_reach::conversation_id.eq_any(ids));
+    let rows: Vec<ReachRow> = rows.select(ReachRow::as_select()).load(conn).await?;
+    let ids: Vec<SqlUuid> = rows.iter().filter_map(|row| row.delivery_id).map(SqlUuid::from).collect();
+    let texts: Vec<Delivery> =
+        deliveries::table.filter(deliveries::id.eq_any(ids)).select(Delivery::as_select()).load(conn).await?;
+
+    let reach = chats.iter().zip(numbers).map(|(chat, number)| Reach {
+        obstacle: match number {
+            Ok(number) => {
+                silenced.iter().any(|phone| phone == number.as_e164()).then_some(DeliveryReason::Silenced)
+            }
+            Err(reason) => Some(reason),
+        },
+        progress: rows
+            .iter()
+            .find(|row| row.conversation_id == chat.id)
+            .and_then(|row| progress(chat, row, &texts)),
+    });
+    Ok(reach.collect())
+}
+
+fn progress(chat: &Conversation, row: &ReachRow, texts: &[Delivery]) -> Option<ReachProgress> {
+    if chat.is_unreached() {
+        return row.unreached_reason.map(ReachProgress::Unreached);
+    }
+    if let Some(at) = row.look_at {
+        return (chat.seen_by_visitor < chat.last_seq).then_some(ReachProgress::Waiting(at));
+    }
+    let text = texts.iter().find(|text| Some(text.id) == row.delivery_id)?;
+    (chat.seen_by_visitor < text.answer_seq()).then_some(ReachProgress::Texted(text.state, text.updated_at))
+}

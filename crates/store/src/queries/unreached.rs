@@ -1,0 +1,120 @@
+//! Texts to customers that came to nothing: the chat needs an answer again, and somebody is told to call.
+
+use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::courtesy::needs_no_answer;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::Unreached;
+use deskbell_domain::{Clock, DeliveryId, EventId};
+use diesel::QueryResult;
+use diesel::dsl::sql;
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, chats, events, reach, silenced};
+use crate::model::conversation::Conversation;
+use crate::model::delivery::{Delivery, NewDelivery};
+use crate::model::reach::Silence;
+use crate::schema::{conversations, customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Written out as in the index `deliveries_missed_customer`.
+const HAS_MISSED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
+    AND acknowledged_at IS NULL";
+
+pub(crate) async fn missed(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Delivery>> {
+    let missed = deliveries::table.filter(sql::<Bool>(HAS_MISSED)).order(deliveries::id);
+    missed.limit(limit).select(Delivery::as_select()).load(conn).await
+}
+
+pub(crate) async fn follow_up(
+    conn: &mut Conn,
+    text: &Delivery,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let locked = match text.conversation_id {
+            Some(id) => reach::lock(conn, id).await?,
+            None => None,
+        };
+        let missed = deliveries::table.find(SqlUuid::from(text.id)).filter(sql::<Bool>(HAS_MISSED));
+        let acknowledged = deliveries::acknowledged_at.eq(Some(SqlTimestamp(clock.now())));
+        let is_first = diesel::update(missed).set(acknowledged).execute(conn).await? > 0;
+        let Some((chat, _)) = locked.filter(|_| is_first) else { return Ok(()) };
+
+        let (seq, reason) = (text.answer_seq(), text.reason.unwrap_or(DeliveryReason::CarrierRefused));
+        if reason == DeliveryReason::OptedOut {
+            silenced::set(conn, &text.phone, Some(Silence::Stopped), text.created_at).await?;
+        }
+        let is_worth_reopening =
+            (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.0.preview);
+        let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
+        if is_over || chat.seen_by_visitor >= seq || chat.is_unreached() {
+            return Ok(());
+        }
+        mark(conn, &chat, seq, reason).await?;
+        tell(conn, &chat, seq, clock, default_country).await
+    })
+    .await
+}
+
+/// Puts a chat that is locked among those that need an answer.
+pub(super) async fn mark(
+    conn: &mut Conn,
+    chat: &Conversation,
+    seq: i64,
+    reason: DeliveryReason,
+) -> QueryResult<()> {
+    let reopened = (chat.status == ConversationStatus::Closed).then_some((
+        conversations::status.eq(ConversationStatus::Open.as_str()),
+        conversations::closed_at.eq(None::<SqlTimestamp>),
+        conversations::waiting_since.eq(None::<SqlTimestamp>),
+    ));
+    let row = conversations::table.find(SqlUuid::from(chat.id));
+    diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
+    let reason = customer_reach::unreached_reason.eq(reason.as_str());
+    diesel::update(reach::row(chat.id)).set(reason).execute(conn).await.map(drop)
+}
+
+async fn tell(
+    conn: &mut Conn,
+    chat: &Conversation,
+    seq: i64,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    let Some(answer) = chats::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
+        return Ok(());
+    };
+    let setup = reach::setup(conn, default_country).await?;
+    let (now, event_id) = (clock.now(), EventId::mint(clock));
+    let unreached = Unreached {
+        seq,
+        answered_at: answer.created_at,
+        by_phone: answer.recipient_id,
+        is_urgent: chat.is_urgent(now),
+        name: chat.name.as_deref(),
+        phone: chat.phone.as_deref(),
+        has_email: chat.email.is_some(),
+    };
+    let (facts, told) = unreached.notices(&setup.rules(), now);
+    let mut notices = Vec::with_capacity(told.len());
+    for (person, due_at) in told {
+        let notice = NewDelivery {
+            id: DeliveryId::mint(clock),
+            event_id,
+            conversation_id: Some(chat.id),
+            recipient: Some(person.into()),
+            provider: setup.provider(),
+            kind: NoticeKind::CustomerUnreached,
+            facts: facts.clone(),
+            suppressed: None,
+            due_at,
+        };
+        notices.push(Delivery::planned(notice, now));
+    }
+    events::insert_deliveries(conn, &notices).await
+}

@@ -1,0 +1,164 @@
+//! Answers that a customer has not seen become one delivery. `told_seq` moves in the same transaction, so none goes twice.
+
+use deskbell_domain::conversation::{Author, VISIT_HOLDS};
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_domain::reaching::{UnseenAnswers, Whereabouts};
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, admin, events, presence, reach, silenced};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::{Conversation, Message};
+use crate::model::delivery::{CUSTOMER_ROLE, Delivery, NewDelivery};
+use crate::model::reach::TextingSetup;
+use crate::schema::{customer_reach, messages};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// More answers, and more characters, than the longest text holds: it is cut, and says so.
+const ANSWERS_MAX: i64 = 300;
+const KEPT_CHARS: usize = 1_000;
+
+pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
+    let of_a_wrong_clock = customer_reach::looked_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
+    let ids: Vec<SqlUuid> = customer_reach::table
+        .filter(customer_reach::look_at.is_not_null())
+        .filter(customer_reach::look_at.le(SqlTimestamp(now)).or(of_a_wrong_clock))
+        .order(customer_reach::look_at)
+        .limit(limit)
+        .select(customer_reach::conversation_id)
+        .load(conn)
+        .await?;
+    Ok(ids.into_iter().map(Into::into).collect())
+}
+
+pub(crate) async fn look(
+    conn: &mut Conn,
+    id: ConversationId,
+    clock: &dyn Clock,
+    default_country: Country,
+    send_now: Option<&AuditEntry>,
+) -> QueryResult<Option<Timestamp>> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(None) };
+        let now = clock.now();
+        let answers = answers_after(conn, id, row.told_seq.max(chat.seen_by_visitor)).await?;
+        let mut again_at = None;
+        if let ([first, ..], [.., last]) = (&answers[..], &answers[..]) {
+            let setup = reach::setup(conn, default_country).await?;
+            let number = match setup.rules().number(chat.phone.as_deref()) {
+                Ok(number) if silenced::has(conn, number.as_e164()).await? => Err(DeliveryReason::Silenced),
+                number => number,
+            };
+            let (whereabouts, asked_at) = whereabouts(conn, id, now).await?;
+            let unseen = UnseenAnswers {
+                first_at: first.created_at,
+                last_at: last.created_at,
+                whereabouts,
+                asked_at,
+                is_urgent: chat.is_urgent(now),
+                can_be_texted: number.is_ok(),
+            };
+            match send_now {
+                Some(entry) => admin::write_audit(conn, entry).await?,
+                None => again_at = unseen.wait_until(&setup.settings, now),
+            }
+            if again_at.is_none() {
+                plan(conn, &chat, &answers, number, &setup, clock).await?;
+            }
+        }
+        reach::look_at(conn, id, again_at, now).await?;
+        Ok(again_at)
+    })
+    .await
+}
+
+async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {
+    messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::seq.gt(seq))
+        .filter(messages::author.eq(Author::Agent.as_str()))
+        .order(messages::seq)
+        .limit(ANSWERS_MAX)
+        .select(Message::as_select())
+        .load(conn)
+        .await
+}
+
+/// Also tells when the customer last wrote.
+async fn whereabouts(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<(Whereabouts, Timestamp)> {
+    let (via, asked_at): (Option<String>, SqlTimestamp) = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .order(messages::seq.desc())
+        .select((messages::via, messages::created_at))
+        .first(conn)
+        .await?;
+    let online_until = presence::online_until(conn, vec![id.into()]).await?;
+    let whereabouts = match (via, online_until.get(&id)) {
+        (Some(_), _) => Whereabouts::Texting,
+        (None, Some(until)) if until.within(VISIT_HOLDS + CLOCK_SKEW_MAX, now) > now => {
+            Whereabouts::OnWebsite
+        }
+        (None, _) => Whereabouts::Left,
+    };
+    Ok((whereabouts, asked_at.0))
+}
+
+/// What cannot be texted is written too, with its reason: it stands in the log, and is followed up like a text that failed.
+async fn plan(
+    conn: &mut Conn,
+    chat: &Conversation,
+    answers: &[Message],
+    number: Result<PhoneNumber, DeliveryReason>,
+    setup: &TextingSetup,
+    clock: &dyn Clock,
+) -> QueryResult<()> {
+    let now = clock.now();
+    let phone = number.as_ref().map_or("", PhoneNumber::as_e164);
+    let confirmed = customer_reach::table
+        .filter(customer_reach::phone.eq(phone))
+        .filter(customer_reach::confirmed_at.is_not_null());
+    let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
+    let words: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
+    let seq = answers.last().map_or(chat.last_seq, |last| last.seq);
+    let text = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id: EventId::mint(clock),
+        conversation_id: Some(chat.id),
+        recipient: None,
+        provider: setup.provider(),
+        kind: NoticeKind::CustomerAnswer,
+        facts: NoticeFacts {
+            business_name: setup.settings.business_name.clone(),
+            preview: words.join("\n").chars().take(KEPT_CHARS).collect(),
+            answer: Some(AnswerFacts { seq, locale: chat.locale.clone(), is_confirmed }),
+            ..NoticeFacts::default()
+        },
+        suppressed: number.as_ref().err().copied(),
+        due_at: now,
+    };
+    let text = Delivery {
+        recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),
+        recipient_role: CUSTOMER_ROLE.to_owned(),
+        phone: phone.to_owned(),
+        ..Delivery::planned(text, now)
+    };
+    events::insert_deliveries(conn, [&text]).await?;
+    if number.is_ok() {
+        reach::bind(conn, chat.id, phone, now).await?;
+    }
+    let told = (
+        customer_reach::told_seq.eq(chat.last_seq),
+        customer_reach::delivery_id.eq(Some(SqlUuid::from(text.id))),
+    );
+    diesel::update(reach::row(chat.id)).set(told).execute(conn).await.map(drop)
+}

@@ -1,0 +1,54 @@
+//! The tables by which answers follow customers.
+
+diesel::table! {
+    use crate::types::sql::{BigInt, Id, Instant, Integer, Nullable, Text};
+
+    customer_reach (conversation_id) {
+        conversation_id -> Id,
+        told_seq -> BigInt,
+        look_at -> Nullable<Instant>,
+        looked_at -> Nullable<Instant>,
+        delivery_id -> Nullable<Id>,
+        unreached_reason -> Nullable<Text>,
+        phone -> Nullable<Text>,
+        texted_at -> Nullable<Instant>,
+        confirmed_at -> Nullable<Instant>,
+        corrections -> Integer,
+        consent_phone -> Nullable<Text>,
+        consent_sentence -> Nullable<Text>,
+        consent_at -> Nullable<Instant>,
+    }
+}
+
+diesel::table! {
+    use crate::types::sql::{Binary, Id, Instant, Nullable, Text};
+
+    visitor_keys (token_hash) {
+        token_hash -> Binary,
+        conversation_id -> Id,
+        phone -> Text,
+        created_at -> Instant,
+        link_expires_at -> Nullable<Instant>,
+    }
+}
+
+diesel::table! {
+    use crate::types::sql::{Id, Instant, Text};
+
+    customer_texts (id) {
+        id -> Id,
+        phone -> Text,
+        body -> Text,
+        received_at -> Instant,
+    }
+}
+
+diesel::table! {
+    use crate::types::sql::{Instant, Nullable, Text};
+
+    silenced (address) {
+        address -> Text,
+        reason -> Nullable<Text>,
+        since -> Instant,
+    }
+}
