@@ -76,6 +76,13 @@ impl Admin {
         self.send(Method::PUT, "/api/v1/notifications/settings", Some(&settings)).await.succeeded();
     }
 
+    /// Answers in a chat, and has it texted without waiting for more.
+    pub async fn answer_now(&self, id: Uuid, words: &str) {
+        let answer = json!({ "client_message_id": Uuid::new_v4(), "body": words });
+        self.post(&format!("/api/v1/conversations/{id}/messages"), &answer).await;
+        self.post(&format!("/api/v1/conversations/{id}/send-now"), &json!({})).await;
+    }
+
     /// The recipients.
     pub async fn recipients(&self) -> Vec<Value> {
         let page = self.get("/api/v1/notifications/recipients").await;

@@ -9,6 +9,10 @@ use serde::de::DeserializeOwned;
 
 use crate::checker::Stored;
 
+/// Chats with answers that the customer has not read.
+const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
+    WHERE conversation_id = reach.conversation_id AND author = 'agent' AND seq > seen_by_visitor)";
+
 /// A database of a deployment.
 #[derive(Debug, Clone)]
 pub enum Database {
@@ -75,11 +79,16 @@ impl Database {
         let columns = format!(
             "'due', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)) \
                + (SELECT count(*) FROM sms_answers WHERE state = 'new') \
+             + (SELECT count(*) FROM customer_texts) \
+             + (SELECT count(*) FROM {UNSEEN} AND look_at <= {now}) \
+             + (SELECT count(*) FROM deliveries WHERE kind = 'customer_answer' AND state = 'suppressed' \
+                AND acknowledged_at IS NULL) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('sending', 'ambiguous')) \
                + (SELECT count(*) FROM deliveries WHERE state = 'ready' AND next_at <= {now}) \
                + (SELECT count(*) FROM conversations WHERE unassigned_due_at <= {now} OR added_due_at <= {now}), \
              'next', (SELECT min(at) FROM ( \
                SELECT next_at AS at FROM deliveries WHERE state = 'ready' \
+               UNION ALL SELECT look_at FROM {UNSEEN} \
                UNION ALL SELECT unassigned_due_at FROM conversations WHERE unassigned_due_at IS NOT NULL \
                UNION ALL SELECT added_due_at FROM conversations WHERE added_due_at IS NOT NULL) AS waiting)"
         );
@@ -90,7 +99,7 @@ impl Database {
     pub(crate) async fn all(&self) -> Stored {
         let id = |column| self.text_of_id(column);
         let messages = format!(
-            "'conversation_id', {}, 'seq', seq, 'client_message_id', {}, 'author', author, 'body', body",
+            "'conversation_id', {}, 'seq', seq, 'client_message_id', {}, 'author', coalesce(via, author), 'body', body",
             id("conversation_id"),
             id("client_message_id")
         );

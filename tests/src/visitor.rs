@@ -115,6 +115,16 @@ impl Website {
         Ok(Chat { website: self.clone(), id, token: token.clone() })
     }
 
+    /// Taps on the link in a text to a customer.
+    ///
+    /// # Errors
+    /// When it opens nothing, with the reason.
+    pub async fn open_link(&self, token: &str) -> Result<Chat, String> {
+        let opened = self.post(&format!("/api/v1/links/{token}"), None, &Value::Null).await?;
+        let token = opened["visitor_token"].as_str().ok_or("no visitor token")?.to_owned();
+        Ok(Chat { website: self.clone(), id: uuid_of(&opened["conversation_id"]), token })
+    }
+
     /// Asks for anything else of chat-api.
     pub async fn get(&self, path: &str) -> reqwest::Result<Answer> {
         Answer::of(self.http.get(format!("{}{path}", self.url))).await
@@ -158,6 +168,16 @@ impl Chat {
         let stored = Stored { id: uuid_of(&answer["id"]), seq: seq_of(&answer) };
         self.website.ledger.acknowledged(client_message_id, self.id, stored.seq);
         Ok(stored)
+    }
+
+    /// Leaves a number; tells where answers are said to go.
+    ///
+    /// # Panics
+    /// When it is not taken.
+    pub async fn give_number(&self, phone: &str) -> Value {
+        let url = format!("{}/api/v1/conversations/{}/contact", self.website.url, self.id);
+        let request = self.website.http.put(url).bearer_auth(&self.token).json(&json!({ "phone": phone }));
+        Answer::of(request).await.expect("chat-api answers").succeeded().json()["answers_to"].take()
     }
 
     /// All that stands in the chat: who wrote it and what.

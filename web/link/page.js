@@ -7,6 +7,8 @@ const RECONNECT_MIN_MS = 1_000;
 const RECONNECT_MAX_MS = 30_000;
 /** How often the page is read again in case nothing was said of a change. */
 const LOOK_MS = 30_000;
+/** The same while an answer is on its way to the customer. */
+const FOLLOW_MS = 5_000;
 /** The link was withdrawn, or is too old. */
 const NOT_OPEN_HERE = 4401;
 /** Somebody who has touched the page within this time is looking at it. */
@@ -223,4 +225,5 @@ for (const sign of ["pointermove", "pointerdown", "keydown", "scroll"]) {
 find("#refresh", HTMLParagraphElement).hidden = true;
 field.value ||= findDraft();
 setInterval(() => void refresh(), LOOK_MS);
+setInterval(() => !document.hidden && document.querySelector("[data-moving]") && refresh(), FOLLOW_MS);
 connect();

@@ -28,6 +28,11 @@ pub struct RequestTrace {
 }
 
 impl RequestTrace {
+    /// For work that no request has brought.
+    pub fn fresh() -> Self {
+        Self::of(&HeaderMap::new())
+    }
+
     pub(crate) fn of(headers: &HeaderMap) -> Self {
         let count = COUNTER.fetch_add(1, Ordering::Relaxed);
         let own = PROCESS.wrapping_add(count);

@@ -4,6 +4,7 @@
 
 pub mod exit;
 pub mod metrics;
+pub mod polling;
 mod process;
 pub mod retry;
 pub mod settings;

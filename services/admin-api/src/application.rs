@@ -17,6 +17,7 @@ use crate::bootstrap;
 use crate::credentials::Credentials;
 use crate::live::Live;
 use crate::panel;
+use crate::reaching;
 use crate::readiness::probes;
 use crate::retention::RetentionSweeper;
 use crate::routes;
@@ -87,6 +88,7 @@ impl Application {
             live,
         });
         tasks.spawn("answers by SMS", sms_answers::run(state.clone().into_inner(), shutdown.clone()));
+        tasks.spawn("reaching customers", reaching::run(state.clone().into_inner(), shutdown.clone()));
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::at(&settings.public.admin_url);
         let server = bind(&listener(settings), drained, move |config| {

@@ -25,6 +25,7 @@ mod passkeys;
 mod passwords;
 mod problems;
 mod process;
+mod reaching;
 mod readiness;
 mod retention;
 mod routes;

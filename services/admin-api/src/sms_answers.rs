@@ -3,12 +3,12 @@
 mod receipt;
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use deskbell_domain::company_clock::CompanyClock;
 use deskbell_domain::conversation::Author;
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
@@ -23,25 +23,12 @@ use crate::state::AppState;
 use crate::taken::tell_others;
 use crate::view::user::Names;
 
-/// How often it is looked for answers: a customer does not notice less.
-const INTERVAL: Duration = Duration::from_millis(500);
-/// How long after a failure.
-const AFTER_FAILURE: Duration = Duration::from_secs(5);
 /// Most that are settled in one go.
 const BATCH: i64 = 100;
 
 /// Settles answers until it is told to stop. Any number of processes may do so at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    let mut pause = INTERVAL;
-    while stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_some() {
-        pause = match settle_all(&state).await {
-            Ok(()) => INTERVAL,
-            Err(error) => {
-                tracing::error!(error = %error, "answers by SMS wait, trying again");
-                AFTER_FAILURE
-            }
-        };
-    }
+    poll("answers by SMS", &stop, || settle_all(&state)).await;
 }
 
 /// One that fails keeps no other from its customer.

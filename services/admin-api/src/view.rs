@@ -8,5 +8,6 @@ pub(crate) mod invitation;
 pub(crate) mod me;
 pub(crate) mod note;
 pub(crate) mod passkey;
+pub(crate) mod reach;
 pub(crate) mod recipient;
 pub(crate) mod user;

@@ -13,6 +13,7 @@ use deskbell_store::Store;
 use crate::answer_time::AnswerTime;
 use crate::background::Background;
 use crate::business_hours::BusinessHours;
+use crate::chat_page::BasePath;
 use crate::installations::Installations;
 use crate::limits::Limits;
 use crate::live::{Live, VisitorPresence};
@@ -88,12 +89,14 @@ impl Application {
             installations,
             answer_time,
         });
+        background.take_texts(state.clone().into_inner(), &shutdown);
         let routes = Routes {
             state,
             probes: probes.clone(),
             origins,
             strict_transport: StrictTransport::at(&settings.public.chat_url),
             demo: web_files::demo_is_shown(settings),
+            base_path: BasePath(settings.public.chat_url.path().trim_end_matches('/').to_owned()),
         };
         let server = bind(&listener(settings), drained, move |config| routes.configure(config))?;
         tracing::info!(address = %server.addr(), "the chat API listens");

@@ -12,9 +12,11 @@ use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::{IngestLimits, IngestWriter, Store};
 
 use crate::business_hours::BusinessHours;
+use crate::customer_texts;
 use crate::installations::Recorder;
 use crate::live::{Live, VisitorPresence};
 use crate::settings_watch::{Refresher, SettingsWatch};
+use crate::state::AppState;
 use crate::waiting::WaitWatch;
 
 /// How long all of it may take once the last request is answered. What is not finished then lies in the outbox.
@@ -71,6 +73,11 @@ impl Background {
     /// Runs the recorder of installations, until `stop`.
     pub(crate) fn record(&mut self, recorder: Recorder, stop: &CancellationToken) {
         self.tasks.spawn("noting websites", recorder.run(stop.clone()));
+    }
+
+    /// Brings customers' texts into their chats, until `stop`.
+    pub(crate) fn take_texts(&mut self, state: Arc<AppState>, stop: &CancellationToken) {
+        self.tasks.spawn("taking customers' texts", customer_texts::run(state, stop.clone()));
     }
 
     /// Runs the tasks of live connections, until `stop`.

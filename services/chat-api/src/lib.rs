@@ -1,12 +1,14 @@
 //! The visitors' API: takes messages from websites and stores each together with the event that it raises.
 //!
-//! It publishes nothing from an endpoint and knows no phone number: events go through the outbox, and who is told about
+//! It publishes nothing from an endpoint and knows no recipient's number: events go through the outbox, and who is told about
 //! them is decided elsewhere. What an endpoint has acknowledged is committed.
 
 mod answer_time;
 mod application;
 mod background;
 mod business_hours;
+mod chat_page;
+mod customer_texts;
 mod endpoints;
 mod fields;
 mod installations;
@@ -21,6 +23,7 @@ mod readiness;
 mod routes;
 mod sending;
 mod settings_watch;
+mod starting;
 mod state;
 mod storing;
 mod visitor_auth;

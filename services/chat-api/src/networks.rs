@@ -16,6 +16,17 @@ const EMERGENCY_TIMES_MAX: u32 = 3;
 /// The first seven bits of private IPv6 networks (RFC 4193).
 const UNIQUE_LOCAL: u64 = 0xfc >> 1;
 
+/// Where a message comes from.
+#[derive(Clone, Copy)]
+pub(crate) enum Source {
+    Network(NetworkKey),
+    /// The digits of a number that has sent a text.
+    Phone(u64),
+}
+
+/// No network has so many bits, so no number is hashed like one.
+const PHONE_BITS: u32 = u32::MAX;
+
 /// Hashes networks with the secret of the day, and counts their emergencies.
 pub(crate) struct Networks {
     store: Store,
@@ -35,12 +46,18 @@ impl Networks {
     /// When the database is away.
     pub(crate) async fn of(
         &self,
-        network: NetworkKey,
+        source: Source,
         settings: &NotificationSettings,
         now: Timestamp,
     ) -> Result<Vec<NetworkShare>, Problem> {
         let secret = read(self.secret(settings, now)).await?;
-        Ok(shares(network, &secret))
+        Ok(match source {
+            Source::Network(network) => shares(network, &secret),
+            // Senders can be forged, so all phones together count as one wide network.
+            Source::Phone(digits) => [(digits, 1), (0, EMERGENCY_TIMES_MAX)]
+                .map(|(digits, times)| NetworkShare { network: secret.hash(digits, PHONE_BITS), times })
+                .into(),
+        })
     }
 
     /// Counts a message that is urgent, and tells what its networks had raised before; none if it is an ordinary one after all:
@@ -73,17 +90,21 @@ impl Networks {
             return Ok(secret);
         }
         let ends_at = settings.day_at(now).ends_at;
-        let secret = self.store.daily_secret(ends_at, DailySecret::generate(&mut rand::rng())).await?;
+        let proposed = DailySecret::generate(&mut rand::rng());
+        let secret = self.store.daily_secret(ends_at, proposed).await?;
         *known = Some((ends_at, secret));
         Ok(secret)
     }
 }
 
 /// As a number in an event; 0 for an address of this machine or of a private network: it is a proxy's, and many write from it.
-pub(crate) fn told(network: NetworkKey, shares: &[NetworkShare]) -> i64 {
-    let is_private = match network {
-        NetworkKey::V4(address) => address.is_private() || address.is_loopback() || address.is_link_local(),
-        NetworkKey::V6(upper) => upper == 0 || upper >> 57 == UNIQUE_LOCAL,
+pub(crate) fn told(source: Source, shares: &[NetworkShare]) -> i64 {
+    let is_private = match source {
+        Source::Phone(_) => false,
+        Source::Network(NetworkKey::V4(address)) => {
+            address.is_private() || address.is_loopback() || address.is_link_local()
+        }
+        Source::Network(NetworkKey::V6(upper)) => upper == 0 || upper >> 57 == UNIQUE_LOCAL,
     };
     shares.first().filter(|_| !is_private).map_or(0, |share| share.network.as_number())
 }

@@ -98,6 +98,26 @@ impl IntoResponses for StorageProblem {
     }
 }
 
+/// What can be wrong with the link in a text.
+pub(crate) struct LinkProblem;
+
+impl IntoResponses for LinkProblem {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        problems(&[("404", "`link_not_found`: too old, cut off, or withdrawn")])
+    }
+}
+
+/// What can be wrong with a request that brings a visitor's details.
+pub(crate) struct ContactProblems;
+
+impl IntoResponses for ContactProblems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        let own =
+            problems(&[("409", "`too_many_corrections`: number and address were replaced three times")]);
+        MessageProblems::responses().into_iter().chain(own).collect()
+    }
+}
+
 /// What can be wrong with a handshake.
 pub(crate) struct HandshakeProblems;
 

@@ -19,6 +19,12 @@ pub(crate) fn conversation_not_found() -> Problem {
         .with_detail("there is no conversation with this id and visitor token")
 }
 
+/// 404, whether a link is too old, cut off, withdrawn, or never was one.
+pub(crate) fn link_not_found() -> Problem {
+    Problem::new(StatusCode::NOT_FOUND, "link_not_found", "This link opens no chat")
+        .with_detail("use the link in the latest text message, or begin a new chat")
+}
+
 /// What became of a message that was not stored.
 pub(crate) fn not_stored(error: IngestError) -> Problem {
     match error {

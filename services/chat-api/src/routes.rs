@@ -4,7 +4,11 @@ use actix_web::Scope;
 use actix_web::web::{Data, ServiceConfig, get, head, resource, scope};
 use deskbell_http::{Origins, Probes, StrictTransport};
 
-use crate::endpoints::{follow_conversation, list_messages, send_message, show_widget, start_conversation};
+use crate::chat_page::{self, BasePath};
+use crate::endpoints::{
+    change_contact, decline_link, follow_conversation, list_messages, open_link, send_message, show_contact,
+    show_widget, start_conversation,
+};
 use crate::state::AppState;
 use crate::web_files;
 
@@ -15,6 +19,10 @@ deskbell_http::documented_routes! {
     list_messages,
     send_message,
     follow_conversation,
+    show_contact,
+    change_contact,
+    open_link,
+    decline_link,
     show_widget,
 }
 
@@ -27,6 +35,7 @@ pub(crate) struct Routes {
     pub(crate) strict_transport: StrictTransport,
     /// Whether there is a demo page.
     pub(crate) demo: bool,
+    pub(crate) base_path: BasePath,
 }
 
 impl Routes {
@@ -39,10 +48,15 @@ impl Routes {
             .service(
                 resource("/widget/{file}").route(get().to(web_files::part)).route(head().to(web_files::part)),
             );
+        let page = resource(["/chat", "/chat/", "/c/{token:.*}"]).app_data(Data::new(self.base_path.clone()));
+        config.service(page.route(get().to(chat_page::handle)).route(head().to(chat_page::handle)));
+        config.service(
+            resource("/chat/{file}").route(get().to(web_files::of_page)).route(head().to(web_files::of_page)),
+        );
         if self.demo {
             for path in ["/demo", "/demo/{file}"] {
                 config.service(
-                    resource(path).route(get().to(web_files::demo)).route(head().to(web_files::demo)),
+                    resource(path).route(get().to(web_files::of_page)).route(head().to(web_files::of_page)),
                 );
             }
         }

@@ -1,8 +1,8 @@
-//! How a visitor's further message is stored, however it came: over HTTP or over a live connection.
+//! How a visitor's further message is stored, however it came: over HTTP, over a live connection, or by text.
 
 use actix_web::ResponseError as _;
 use deskbell_domain::body::MessageBody;
-use deskbell_domain::conversation::{ConversationStatus, Urgency, urgency_of};
+use deskbell_domain::conversation::{ConversationStatus, TextPrivacy, Urgency, urgency_of};
 use deskbell_domain::courtesy::{is_over, needs_no_answer};
 use deskbell_domain::network::EmergencyShare;
 use deskbell_domain::token::TokenHash;
@@ -10,8 +10,9 @@ use deskbell_domain::waiting::rings_as_urgent;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
-use deskbell_store::{AppendMessage, PendingEvent};
+use deskbell_store::{AppendMessage, IngestError, Ingested, PendingEvent};
 
+use crate::networks::Source;
 use crate::problems::{conversation_not_found, read};
 use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
 use crate::state::AppState;
@@ -45,34 +46,80 @@ pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> 
     let body = MessageBody::parse(draft.body)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
     state.limits.count_stored(sender.network, [body.as_str()])?;
-    let settings = state.settings.current();
+    let Sender { conversation_id, token_hash, network, trace } = sender;
+    let Draft { client_message_id, urgent, .. } = draft;
+    let message = FurtherMessage {
+        conversation_id,
+        token_hash,
+        client_message_id,
+        body,
+        urgent,
+        by_text: None,
+        is_automatic: false,
+    };
+    let stored = append(state, Source::Network(network), trace, message).await;
+    if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
+        state.limits.forget_message(network, token_hash);
+    }
+    stored
+}
+
+/// A further message that can be stored.
+pub(crate) struct FurtherMessage {
+    pub(crate) conversation_id: ConversationId,
+    pub(crate) token_hash: TokenHash,
+    pub(crate) client_message_id: ClientMessageId,
+    pub(crate) body: MessageBody,
+    pub(crate) urgent: bool,
+    pub(crate) by_text: Option<TextPrivacy>,
+    /// Whether a phone has written it by itself: then it rings nobody.
+    pub(crate) is_automatic: bool,
+}
+
+pub(crate) async fn append(
+    state: &AppState,
+    source: Source,
+    trace: RequestTrace,
+    message: FurtherMessage,
+) -> Result<Stored, Problem> {
     let (clock, now) = (&*state.clock, state.clock.now());
-    let message_id = MessageId::mint(clock);
-    let urgency = urgency_of(body.as_str(), draft.urgent, &settings);
-    let context = EventContext { clock, now, trace: sender.trace };
+    let (message_id, words) = (MessageId::mint(clock), message.body.as_str());
+    let urgency =
+        urgency_of(words, message.urgent, &state.settings.current()).filter(|_| !message.is_automatic);
+    let context = EventContext { clock, now, trace };
     let raise_urgent = match urgency {
-        Some(urgency) => urgent(state, context, urgency, &sender, message_id, &body).await?,
+        Some(urgency) => urgent(state, context, urgency, source, message_id, &message).await?,
         None => None,
     };
-    let needs_answer = raise_urgent.is_some() || !needs_no_answer(body.as_str());
-    let is_over = raise_urgent.is_none() && is_over(body.as_str());
     let command = AppendMessage {
-        conversation_id: sender.conversation_id,
+        conversation_id: message.conversation_id,
         message_id,
-        client_message_id: draft.client_message_id,
-        token_hash: sender.token_hash,
-        body: body.into_string(),
+        client_message_id: message.client_message_id,
+        token_hash: message.token_hash,
         now,
-        needs_answer,
-        is_over,
+        by_text: message.by_text,
+        needs_answer: raise_urgent.is_some() || !(message.is_automatic || needs_no_answer(words)),
+        is_over: raise_urgent.is_none() && !message.is_automatic && is_over(words),
+        body: message.body.into_string(),
         raise_urgent,
     };
     let emergency = command.raise_urgent.is_some().then_some(message_id);
-    let stored = stored(state, emergency, state.ingest.append(command)).await;
-    if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
-        state.limits.forget_message(sender.network, sender.token_hash);
+    stored(state, emergency, write(state, command)).await
+}
+
+/// The writer knows a conversation's first token only, which spares nearly all messages a query. Those that links gave are
+/// looked up when it has refused them.
+async fn write(state: &AppState, command: AppendMessage) -> Result<Ingested, IngestError> {
+    match state.ingest.append(command.clone()).await {
+        Err(IngestError::NotFound) => {
+            let first = state.store.first_token_for(command.conversation_id, command.token_hash).await?;
+            state
+                .ingest
+                .append(AppendMessage { token_hash: first.ok_or(IngestError::NotFound)?, ..command })
+                .await
+        }
+        outcome => outcome,
     }
-    stored
 }
 
 /// The event of an urgent message, unless it is an ordinary one after all. It names the customer, so the conversation is read, for this rare kind only.
@@ -80,21 +127,21 @@ async fn urgent(
     state: &AppState,
     context: EventContext<'_>,
     urgency: Urgency,
-    sender: &Sender,
+    source: Source,
     message_id: MessageId,
-    body: &MessageBody,
+    message: &FurtherMessage,
 ) -> Result<Option<PendingEvent>, Problem> {
-    let conversation = read(state.store.conversation(sender.conversation_id)).await?;
+    let conversation = read(state.store.conversation(message.conversation_id)).await?;
     let conversation = conversation.ok_or_else(conversation_not_found)?;
     let is_closed = conversation.status == ConversationStatus::Closed;
     let share = if is_closed || rings_as_urgent(conversation.urgent_since, context.now) {
-        let networks = state.networks.of(sender.network, &state.settings.current(), context.now).await?;
+        let networks = state.networks.of(source, &state.settings.current(), context.now).await?;
         state.networks.admit(urgency, message_id, networks, context.now).await?
     } else {
         // The phones have just rung for this chat, and will not again.
         Some(EmergencyShare::Begun)
     };
-    let chat = raise::chat_event(&conversation, message_id, body.preview(PREVIEW_MAX_CHARS));
+    let chat = raise::chat_event(&conversation, message_id, message.body.preview(PREVIEW_MAX_CHARS));
     Ok(share.map(|share| {
         let chat = ChatEvent { emergency_share: raise::told_share(share), ..chat };
         raise::urgent_message(context, urgency, chat)

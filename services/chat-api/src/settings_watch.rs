@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::{Bus, Hint};
+use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::site::SiteSettings;
 use deskbell_http::Origins;
@@ -26,6 +27,7 @@ const FIRST_INTERVAL: Duration = Duration::from_millis(250);
 pub(crate) struct SettingsWatch {
     settings: watch::Receiver<Arc<NotificationSettings>>,
     site: watch::Receiver<Arc<SiteSettings>>,
+    sender: watch::Receiver<Option<SenderKind>>,
 }
 
 /// Keeps a [`SettingsWatch`] up to date.
@@ -36,6 +38,7 @@ pub(crate) struct Refresher {
     version: i64,
     site: watch::Sender<Arc<SiteSettings>>,
     site_version: i64,
+    sender: watch::Sender<Option<SenderKind>>,
     origins: Origins,
     failing: bool,
 }
@@ -53,15 +56,30 @@ impl SettingsWatch {
         origins.set_additional_origins(names(&stored_site));
         let (settings, watched) = watch::channel(Arc::new(stored.settings));
         let (site, watched_site) = watch::channel(Arc::new(stored_site));
+        let (sender, watched_sender) = watch::channel(store.sender_kind().await?);
         let version = stored.version;
-        let refresher =
-            Refresher { store, hints, settings, version, site, site_version, origins, failing: false };
-        Ok((Self { settings: watched, site: watched_site }, refresher))
+        let refresher = Refresher {
+            store,
+            hints,
+            settings,
+            version,
+            site,
+            site_version,
+            sender,
+            origins,
+            failing: false,
+        };
+        Ok((Self { settings: watched, site: watched_site, sender: watched_sender }, refresher))
     }
 
     /// The settings in force.
     pub(crate) fn current(&self) -> Arc<NotificationSettings> {
         Arc::clone(&self.settings.borrow())
+    }
+
+    /// What the notifier can do for customers.
+    pub(crate) fn sender(&self) -> Option<SenderKind> {
+        *self.sender.borrow()
     }
 
     /// How the chat is to be on websites.
@@ -120,6 +138,7 @@ impl Refresher {
             self.version = stored.version;
             self.settings.send_replace(Arc::new(stored.settings));
         }
+        self.sender.send_replace(self.store.sender_kind().await?);
         let (site, version) = self.store.site_section().await?;
         if version != self.site_version {
             tracing::info!(settings.version = version, "the settings of the websites have changed");

@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use deskbell_bus::Bus;
 use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::Texting;
+use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId};
 use deskbell_store::{IngestWriter, Store};
 
@@ -41,6 +43,16 @@ pub(crate) struct AppState {
 }
 
 impl AppState {
+    /// What visitors may be promised. Which numbers are the company's own, or want no texts, is not for them to find out.
+    pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> Texting<'a> {
+        Texting {
+            settings,
+            default_country: self.default_country,
+            sender: self.settings.sender(),
+            recipients: &[],
+        }
+    }
+
     /// Notes that the visitor of a conversation is on the website, or was until now.
     pub(crate) fn note_visit(&self, id: ConversationId) {
         self.live.visits.note(id, self.clock.now());

@@ -43,7 +43,9 @@ async fn written(
     let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
     let ingested = ingested.map_err(not_stored)?;
     let (Ingested::Created(message) | Ingested::Repeated(message)) = &ingested;
-    state.note_visit(message.conversation_id);
+    if message.by_text.is_none() {
+        state.note_visit(message.conversation_id);
+    }
     match ingested {
         Ingested::Created(message) => {
             state.live.rooms.publish(&message);

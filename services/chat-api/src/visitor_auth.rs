@@ -5,12 +5,24 @@ use std::future::{Ready, ready};
 use actix_web::dev::Payload;
 use actix_web::http::header;
 use actix_web::{FromRequest, HttpRequest};
+use deskbell_domain::ConversationId;
 use deskbell_domain::token::{TokenHash, VisitorToken};
 use deskbell_http::Problem;
+use deskbell_store::Store;
+
+use crate::problems::{conversation_not_found, read};
 
 /// The hash of a well-formed token; which conversation it opens is the store's to say.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct VisitorAuth(pub(crate) TokenHash);
+
+impl VisitorAuth {
+    /// # Errors
+    /// When the token does not open this conversation, or the database is away.
+    pub(crate) async fn check(self, store: &Store, id: ConversationId) -> Result<(), Problem> {
+        read(store.visitor_may_read(id, self.0)).await?.then_some(()).ok_or_else(conversation_not_found)
+    }
+}
 
 impl FromRequest for VisitorAuth {
     type Error = Problem;

@@ -9,7 +9,7 @@ use deskbell_runtime::settings::{DemoPage, Reach};
 
 use crate::state::AppState;
 
-static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
+pub(crate) static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
 
 /// Websites name the loader for years, so it is asked for anew soon.
 const LOADER_CACHED: &str = "public, max-age=300";
@@ -17,11 +17,11 @@ const LOADER_CACHED: &str = "public, max-age=300";
 const HASHED_CACHED: &str = "public, max-age=31536000, immutable";
 /// What a name stands for only until the next release.
 const STAND_IN_CACHED: &str = "no-cache";
-const DEMO_CACHED: &str = "no-cache";
+const PAGE_CACHED: &str = "no-cache";
 const DEMO_INDEX: &str = "/demo/index.html";
 
-/// What the demo page may load: the chat, and nothing from anywhere else.
-const DEMO_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+/// What our own pages may load: the chat, and nothing from anywhere else.
+pub(crate) const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                            connect-src 'self' ws: wss:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
                            require-trusted-types-for 'script'";
 
@@ -57,11 +57,11 @@ fn name_of(path: &str) -> Option<&str> {
     Some(name)
 }
 
-/// `GET /demo` and what belongs to it.
-pub(crate) async fn demo(request: HttpRequest) -> HttpResponse {
+/// `GET /demo` and what belongs to it, or to `/chat`.
+pub(crate) async fn of_page(request: HttpRequest) -> HttpResponse {
     let path = if request.path() == "/demo" { DEMO_INDEX } else { request.path() };
-    let mut response = FILES.answer(&request, path, DEMO_CACHED);
-    let policy = HeaderValue::from_static(DEMO_POLICY);
+    let mut response = FILES.answer(&request, path, PAGE_CACHED);
+    let policy = HeaderValue::from_static(PAGE_POLICY);
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     response
 }

@@ -1,6 +1,7 @@
 //! The steps in the life of a notice. Each is one function that reads, decides and commits; none of them loops.
 
 mod claim;
+mod customers;
 mod hints;
 mod inbound;
 mod news;
@@ -20,6 +21,7 @@ use deskbell_domain::flood::FloodRules;
 use deskbell_domain::phone::Country;
 use deskbell_live::hint::NoticeHint;
 use deskbell_runtime::Settings;
+use deskbell_runtime::settings::Reach;
 use deskbell_store::{Store, StoreError};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
@@ -45,6 +47,14 @@ pub struct EngineOptions {
     pub admin_url: String,
     /// How long a link is good.
     pub link_ttl: Duration,
+    /// Where customers' links lead: `{chat_url}/c/<token>`.
+    pub chat_url: String,
+    /// How long those are good.
+    pub customer_link_ttl: Duration,
+    /// Whether the chat can be reached from other machines than this one.
+    pub is_chat_public: bool,
+    /// Whether the panel can.
+    pub is_panel_public: bool,
     /// The country of a company that has not said where it is; texts say times as people do there.
     pub default_country: Country,
 }
@@ -78,6 +88,10 @@ impl From<&Settings> for EngineOptions {
             flood: FloodRules { texts_max: notifier.chat_texts_per_10_min },
             admin_url: settings.public.admin_url.as_str().trim_end_matches('/').to_owned(),
             link_ttl: settings.admin.link_ttl(),
+            chat_url: settings.public.chat_url.as_str().trim_end_matches('/').to_owned(),
+            customer_link_ttl: Duration::from_secs(settings.chat_api.customer_link_ttl_s),
+            is_chat_public: Reach::of(&settings.public.chat_url) != Reach::ThisMachine,
+            is_panel_public: Reach::of(&settings.public.admin_url) != Reach::ThisMachine,
             default_country: settings.notifications.default_country(),
         }
     }

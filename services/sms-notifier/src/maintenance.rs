@@ -12,6 +12,12 @@ const INTERVAL: Duration = Duration::from_secs(1);
 
 /// Runs until told to stop.
 pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: CancellationToken) {
+    while let Err(error) = engine.announce().await {
+        tracing::error!(error = %error, "the sender could not be made known, trying again");
+        if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
+            return;
+        }
+    }
     let watch = |watch| every(&engine, watch, &shutdown);
     // Each for itself: a provider that answers slowly must not keep leases from being looked at.
     tokio::join!(

@@ -5,17 +5,19 @@ mod twilio;
 
 use std::fmt::Debug;
 use std::sync::Arc;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{Lookup, SendOutcome};
+use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{DryRunReason, SmsProviderSettings};
+use deskbell_store::model::delivery::TWILIO;
 use deskbell_store::model::inbound_sms::SmsWish;
 use secrecy::SecretString;
 
 pub use dry_run::DryRun;
-use twilio::TWILIO;
 pub use twilio::Twilio;
 pub(crate) use twilio::{received_by_webhook, report_of};
 
@@ -28,6 +30,8 @@ pub struct Outgoing<'a> {
     pub to: &'a str,
     /// The text.
     pub body: &'a str,
+    /// For how long it is of use; none: for as long as the provider keeps it.
+    pub validity: Option<Duration>,
 }
 
 /// How a request ended.
@@ -95,6 +99,9 @@ pub trait SmsProvider: Debug + Send + Sync {
 
     /// The sender; all texts of one sender share its rate limit.
     fn sender(&self) -> &str;
+
+    /// What it can do for customers.
+    fn kind(&self) -> SenderKind;
 
     /// Makes the request, once.
     async fn send(&self, text: &Outgoing<'_>) -> Sent;

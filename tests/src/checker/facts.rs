@@ -42,7 +42,7 @@ pub struct Message {
     pub seq: i64,
     /// Its writer's id for it.
     pub client_message_id: Uuid,
-    /// `visitor` or `agent`.
+    /// `visitor` or `agent`; of what a customer has texted, how it came.
     pub author: String,
     /// The text.
     pub body: String,

@@ -3,6 +3,7 @@
 //! In the ordinary run each is killed a few times; `DESKBELL_TEST_CHAOS=long` (`make chaos`) kills it more often.
 
 mod broker;
+mod customers;
 mod database;
 mod notifier;
 mod process;

@@ -33,6 +33,8 @@ pub struct Company {
     day: Timestamp,
     days: u32,
     chats: BTreeMap<String, Chat>,
+    /// Customers who have left the website, with the numbers that they gave.
+    gone: BTreeMap<String, String>,
     strangers: Vec<Uuid>,
     /// What each of the people has opened on their phone.
     browsers: BTreeMap<String, ChatLink>,
@@ -64,6 +66,7 @@ impl Company {
             day,
             days: 0,
             chats: BTreeMap::new(),
+            gone: BTreeMap::new(),
             strangers: Vec::new(),
             browsers: BTreeMap::new(),
             texts: 0,
@@ -99,18 +102,22 @@ impl Company {
     pub async fn live_through(&mut self, line: &str) {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
-            Some((_, event)) if event.starts_with("SMS") || event.contains(" reads: ") => {}
+            Some((_, event))
+                if event.starts_with("SMS") || event.starts_with("text to") || event.contains(" reads: ") => {
+            }
             Some((time, event)) => {
                 self.pass_until(self.at(time)).await;
                 self.tell(line);
                 let read = if event.contains(" texts: ") { Some(self.all_read().await) } else { None };
-                if read.is_some() {
-                    self.all_are_known_to_be_there().await;
-                }
+
                 self.happen(event).await;
                 self.rest().await;
                 if let Some(before) = read {
                     self.tell_who_reads(&before).await;
+                }
+                let answered = event.split([' ', ':']).nth(2).filter(|_| event.contains(" answers "));
+                if let Some(customer) = answered.filter(|customer| !self.gone.contains_key(*customer)) {
+                    self.chats[customer].read().await;
                 }
             }
             None if line.ends_with("day") => {
@@ -132,20 +139,21 @@ impl Company {
         self.told
     }
 
-    /// Whoever reads is on the website, and whoever answers must know.
-    async fn all_are_known_to_be_there(&self) {
-        let there = format!("visitor_presence WHERE online_until >= {}", self.clock.now().as_micros());
-        let database = self.deskbell.database();
-        wait_until("it is known who is there", EVENTUALLY, async || {
-            database.count(&there).await >= self.chats.len() as u64
-        })
-        .await;
+    /// Leaves a number, and then the website. Deskbell notices that by a timer which this clock does not move.
+    async fn leave(&mut self, customer: &str, number: &str) {
+        let (chat, database) = (&self.chats[customer], self.deskbell.database());
+        chat.give_number(number).await;
+        let theirs = format!("WHERE conversation_id = x'{}'", chat.id.simple());
+        let noted = format!("visitor_presence {theirs}");
+        wait_until("their visit is noted", EVENTUALLY, async || database.count(&noted).await == 1).await;
+        database.execute(&format!("UPDATE visitor_presence SET online_until = 0 {theirs}")).await;
+        self.gone.insert(customer.to_owned(), number.replace(' ', ""));
     }
 
     /// The answers that each customer has read.
     async fn all_read(&self) -> BTreeMap<String, Vec<String>> {
         let mut read = BTreeMap::new();
-        for (customer, chat) in &self.chats {
+        for (customer, chat) in self.chats.iter().filter(|(customer, _)| !self.gone.contains_key(*customer)) {
             let answers = chat.read().await.into_iter().filter(|(author, _)| author == "agent");
             read.insert(customer.clone(), answers.map(|(_, words)| words).collect());
         }
@@ -177,6 +185,8 @@ impl Company {
         let (who, words) = event.split_once(": ").expect("who does what, and in which words");
         match who.split(' ').collect::<Vec<_>>()[..] {
             [customer, "writes"] => self.write(customer, words).await,
+            [customer, "leaves"] => self.leave(customer, words).await,
+            [customer, "has"] => drop(self.gone.insert(customer.to_owned(), words.replace(' ', ""))),
             [count, "strangers", "write"] => self.flood(count, words, false).await,
             [count, "strangers", "write,", "urgent"] => self.flood(count, words, true).await,
             ["Desk", "answers", customer] => self.answer_at_the_desk(customer, words).await,
@@ -239,7 +249,10 @@ impl Company {
     }
 
     async fn text(&self, person: &str, words: &str) {
-        let (from, to) = (phone(person).to_owned(), Some(SENDER.to_owned()));
+        let (from, to) = (
+            self.gone.get(person).map_or_else(|| phone(person), String::as_str).to_owned(),
+            Some(SENDER.to_owned()),
+        );
         let text = NewInbound { from, to, body: words.to_owned(), ..NewInbound::default() };
         self.deskbell.twilio.receive(text).await.expect("the stand-in takes it");
     }
@@ -264,6 +277,16 @@ impl Company {
         self.texts += texts.len();
         let mut read: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for text in texts.iter().filter(|text| text.direction != "inbound") {
+            if let Some((customer, _)) = self.gone.iter().find(|(_, phone)| **phone == text.to) {
+                let words: Vec<&str> = text
+                    .body
+                    .split_whitespace()
+                    .map(|word| if word.contains("/c/") { "LINK" } else { word })
+                    .collect();
+                self.told +=
+                    &format!("{}    text to {customer}: {}\n", &now.to_string()[11..16], words.join(" "));
+                continue;
+            }
             let name = PEOPLE.iter().find(|(_, phone)| *phone == text.to).expect("nobody else is texted").0;
             read.entry(text.body.rsplit_once(' ').expect("a link ends it").0).or_default().push(name);
         }

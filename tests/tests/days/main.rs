@@ -1,5 +1,5 @@
 //! Days of a company as its owner would tell them: who writes, who answers, and which text messages come, to the minute.
-//! `three_days.txt` and `answers_by_sms.txt` are written by hand; whoever changes a rule of who is told of what, or for whom an
+//! The `.txt` files are written by hand; whoever changes a rule of who is told of what, or for whom an
 //! answer by SMS is, reads there what it comes to.
 
 mod company;
@@ -18,6 +18,11 @@ async fn three_days_of_a_company() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn answers_by_sms_reach_the_right_customer() {
     lived_through(include_str!("answers_by_sms.txt")).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn answers_follow_customers_who_have_left() {
+    lived_through(include_str!("customers_who_left.txt")).await;
 }
 
 async fn lived_through(expected: &str) {

@@ -14,6 +14,7 @@ mod many_chats;
 mod missed_sms;
 mod owner;
 mod privacy;
+mod reaching;
 mod recipients;
 mod short_way;
 mod side_by_side;

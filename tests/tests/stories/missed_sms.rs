@@ -83,7 +83,7 @@ async fn a_short_code_answers_stop_start_and_help(deskbell: &mut Deployment) {
     for (body, reply) in [
         ("Stop", "You get no more texts"),
         ("yes", "You get our texts again"),
-        ("HELP", "We text our team"),
+        ("HELP", "We text about chats"),
         ("Hello", ""),
     ] {
         let to = Some(SHORT_CODE.to_owned());

@@ -73,7 +73,6 @@ async fn what_is_no_answer_gets_into_no_chat(deskbell: &mut Deployment) {
     for body in [&format!("Liked “{}”", text.body), "", "Help"] {
         receives(deskbell, sms(OWNER, body)).await;
     }
-    receives(deskbell, sms("+14155550100", "I am not on the list")).await;
     receives(deskbell, NewInbound { picture: true, ..sms(OWNER, "This one?") }).await;
     let told = deskbell.texts(OWNER, 3).await.remove(2);
     assert!(told.body.contains("Your answer: not sent, customers cannot see pictures"), "{}", told.body);

@@ -6,7 +6,7 @@ test("who reads the proxy's log of failed requests cannot open a chat with it", 
   const [, pattern = "", shown = ""] = /request>uri regexp "(.+)" "(.+)"/.exec(caddyfile) ?? [];
   expect(pattern).not.toBe("");
   const logged = (path: string) => path.replace(new RegExp(pattern, "g"), shown);
-  for (const path of ["/r/Zm9vYmFy-_1", "/r/Zm9vYmFy-_1/messages", "/r/Zm9vYmFy-_1?from=sms"])
+  for (const path of ["/c/Zm9v", "/api/v1/links/Zm9v", "/r/Zm9vYmFy-_1/messages", "/r/Zm9vYmFy-_1?from=sms"])
     expect(logged(path)).not.toContain("Zm9v");
   expect(logged("/api/v1/widget")).toBe("/api/v1/widget");
   expect(caddyfile, "a page's address stands in Referer, too").toContain("request>headers delete");

@@ -128,6 +128,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/conversations/{id}/contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Correct a customer's details
+         * @description The next answer goes to the new number; earlier ones are not sent again. Links that the old one got open nothing any more.
+         *
+         *     For agents and admins.
+         */
+        put: operations["edit_contact"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/conversations/{id}/end-wait": {
         parameters: {
             query?: never;
@@ -144,38 +166,6 @@ export interface paths {
          *     For agents and admins.
          */
         post: operations["end_wait"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/conversations/{id}/send-now": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        post: operations["send_now"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/conversations/{id}/contact": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        post?: never;
-        put: operations["edit_contact"];
         delete?: never;
         options?: never;
         head?: never;
@@ -288,6 +278,28 @@ export interface paths {
         get: operations["list_same_customer"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/conversations/{id}/send-now": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Text unseen answers now
+         * @description Nothing is sent a second time.
+         *
+         *     For agents and admins.
+         */
+        post: operations["send_now"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1326,6 +1338,11 @@ export interface components {
             /** @description Whether you confirm that the number is theirs. */
             verified?: boolean;
         };
+        /**
+         * @description What they are to the company.
+         * @enum {string}
+         */
+        AddresseeRole: "owner" | "manager" | "customer";
         /** @description A user to add. */
         AddUser: {
             email: string;
@@ -1506,7 +1523,6 @@ export interface components {
         };
         /** @description A conversation. */
         Conversation: {
-            reach: components["schemas"]["Reach"];
             assignee?: components["schemas"]["Person"] | null;
             closed_at?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
@@ -1539,6 +1555,7 @@ export interface components {
              */
             phone_uri?: string | null;
             preview?: components["schemas"]["Preview"] | null;
+            reach: components["schemas"]["Reach"];
             /**
              * Format: int32
              * @description How often people were told again that the customer waits.
@@ -1614,6 +1631,22 @@ export interface components {
             /** @example USD */
             currency: string;
         };
+        /** @description Texts to customers who have not seen an answer. */
+        CustomerTexts: {
+            /** @description Countries (ISO 3166) whose numbers are texted beside the company's own; at most 50. */
+            countries: string[];
+            /**
+             * Format: int32
+             * @description Most segments a day, counted apart from those to recipients; at most 10,000.
+             */
+            daily_cap_segments: number;
+            /** @description Whether they are sent. */
+            enabled: boolean;
+            /** @description Its privacy policy, likewise. */
+            privacy_url?: string | null;
+            /** @description The company's terms. Carriers in the United States and Canada want them linked where a number is asked for. */
+            terms_url?: string | null;
+        };
         /** @description A message that could not be handled. */
         DeadLetter: {
             event_id?: components["schemas"]["EventId"] | null;
@@ -1675,26 +1708,6 @@ export interface components {
          * @description One notice that is due to one recipient.
          */
         DeliveryId: string;
-        AddresseeRole: "owner" | "manager" | "customer";
-        ReachState: "follows" | "night" | "sending" | "sent" | "delivered" | "simulated" | "not_reached";
-        Reach: {
-            at?: components["schemas"]["Timestamp"] | null;
-            can_text: boolean;
-            state?: components["schemas"]["ReachState"] | null;
-            why?: string | null;
-        };
-        EditContact: {
-            email?: string | null;
-            name?: string | null;
-            phone?: string | null;
-        };
-        CustomerTexts: {
-            countries: string[];
-            daily_cap_segments: number;
-            enabled: boolean;
-            privacy_url?: string | null;
-            terms_url?: string | null;
-        };
         /** @description A page of the log. */
         DeliveryPage: {
             deliveries: components["schemas"]["Delivery"][];
@@ -1705,7 +1718,7 @@ export interface components {
          * @description Why a notice was not sent, is not sent yet, or did not arrive.
          * @enum {string}
          */
-        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "customer_cap" | "customer_texts_off";
+        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off";
         /**
          * @description Where a delivery stands.
          * @enum {string}
@@ -1720,6 +1733,12 @@ export interface components {
          * @enum {string}
          */
         DisabledReason: "opted_out" | "bad_number";
+        /** @description What is absent stays as it is; an empty text removes it. */
+        EditContact: {
+            email?: string | null;
+            name?: string | null;
+            phone?: string | null;
+        };
         /** @description What one may change about oneself. */
         EditMe: {
             /** @description As colleagues and visitors see it. */
@@ -1960,7 +1979,6 @@ export interface components {
         };
         /** @description A message. */
         Message: {
-            via?: "text" | null;
             agent?: components["schemas"]["Person"] | null;
             author: components["schemas"]["Author"];
             /** @description To be shown as text, whoever wrote it. */
@@ -1975,6 +1993,8 @@ export interface components {
              * @description Its number in the conversation, from 1, without gaps.
              */
             seq: number;
+            /** @description How it came; absent for the chat window and for answers. The sender of an SMS can be forged. */
+            via?: components["schemas"]["Via"];
         };
         /**
          * Format: uuid
@@ -2026,8 +2046,6 @@ export interface components {
         NoticeType: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat";
         /** @description Who is told what, when, and for how much. */
         NotificationSettings: {
-            customer_texts?: components["schemas"]["CustomerTexts"] | null;
-            needs_text_terms?: boolean;
             /** @description The company's name, as texts begin with it; 1 to 60 characters. */
             business_name: string;
             /**
@@ -2047,6 +2065,8 @@ export interface components {
              * @example 30
              */
             customer_reply_after_s?: number;
+            /** @description Texts to customers who have not seen an answer. Absent: they stay as they are. */
+            customer_texts?: components["schemas"]["CustomerTexts"];
             /**
              * Format: int32
              * @description Most segments sent in a day (UTC); at most 100,000.
@@ -2060,6 +2080,11 @@ export interface components {
              * @example America/New_York
              */
             local_time_zone?: string | null;
+            /**
+             * @description Whether no customer is texted until terms and privacy policy are given, as in the United States and Canada. What is written
+             *     here is passed over.
+             */
+            needs_text_terms?: boolean;
             opening_hours?: components["schemas"]["OpeningHours"] | null;
             /**
              * @description What texts say of words that are not in the Latin script: `as_written`, which may take two segments, or `named` ("New
@@ -2284,6 +2309,20 @@ export interface components {
             time_zone: string;
             weekly: components["schemas"]["Weekly"];
         };
+        /** @description Whether and how far answers follow the customer. */
+        Reach: {
+            at?: components["schemas"]["Timestamp"] | null;
+            /** @description Whether an answer that they do not see is texted to them. */
+            can_text: boolean;
+            state?: components["schemas"]["ReachState"] | null;
+            /** @description Why they were not reached, or cannot be texted, in a sentence. */
+            why?: string | null;
+        };
+        /**
+         * @description `follows`: a text does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
+         * @enum {string}
+         */
+        ReachState: "follows" | "night" | "sending" | "sent" | "delivered" | "simulated" | "not_reached";
         /** @description Someone whose phone is texted. */
         Recipient: {
             away_until?: components["schemas"]["Timestamp"] | null;
@@ -2505,7 +2544,6 @@ export interface components {
         SmsEncoding: "GSM-7" | "UCS-2";
         /** @description The same chat for two kinds of websites. */
         Snippet: {
-            page_url: string;
             /**
              * @description One line for any page.
              * @example <script src="https://chat.example.com/widget.js" async></script>
@@ -2513,6 +2551,8 @@ export interface components {
             html: string;
             /** @description Whether it works on the server's own computer only, because `PUBLIC_CHAT_URL` is `localhost`. */
             local_only: boolean;
+            /** @description The chat on a page of its own: for mails, QR codes, and websites without scripts. */
+            page_url: string;
             /** @description For React and Next.js. */
             react: string;
         };
@@ -2526,8 +2566,12 @@ export interface components {
         };
         /** @description Since the month began. */
         SpentInMonth: {
-            customer_segments: number;
             cost?: components["schemas"]["Cost"] | null;
+            /**
+             * Format: int64
+             * @description Those of them that went to customers.
+             */
+            customer_segments: number;
             /** Format: int64 */
             segments: number;
         };
@@ -2544,14 +2588,22 @@ export interface components {
         };
         /** @description Since midnight. */
         SpentToday: {
-            customer_cap_segments: number;
-            customer_segments: number;
             /**
              * Format: int32
-             * @description Most segments sent in a day.
+             * @description Most segments sent to recipients in a day.
              */
             cap_segments: number;
             cost?: components["schemas"]["Cost"] | null;
+            /**
+             * Format: int32
+             * @description Most sent to customers.
+             */
+            customer_cap_segments: number;
+            /**
+             * Format: int64
+             * @description Those of them that went to customers.
+             */
+            customer_segments: number;
             /** Format: int64 */
             segments: number;
         };
@@ -2660,6 +2712,11 @@ export interface components {
         Users: {
             users: components["schemas"]["User"][];
         };
+        /**
+         * @description How a customer's message came, if not through the chat window.
+         * @enum {string}
+         */
+        Via: "text";
         /** @description Slots by day; a day that is left out has none. */
         Weekly: {
             friday?: components["schemas"]["Slot"][];
@@ -2672,12 +2729,13 @@ export interface components {
         };
         /** @description How the chat looks and speaks. */
         WidgetLook: {
-            contact_first?: boolean;
             /**
              * @description The accent.
              * @example #0f6b66
              */
             colour: string;
+            /** @description Whether customers are asked for their name and number before they write; false if absent: afterwards. */
+            contact_first?: boolean;
             /** @description What is said before the customer has written, at most 200 characters; null: the chat's own words. */
             greeting?: string | null;
             /**
@@ -2962,6 +3020,41 @@ export interface operations {
             };
         };
     };
+    edit_contact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditContact"];
+            };
+        };
+        responses: {
+            /** @description The conversation, as it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
+                };
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     end_wait: {
         parameters: {
             query: {
@@ -2975,68 +3068,6 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
-        responses: {
-            /** @description The conversation, as it is now. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Conversation"];
-                };
-            };
-            /** @description Refused; the code says why. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
-    send_now: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The conversation, as it is now. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Conversation"];
-                };
-            };
-            /** @description Refused; the code says why. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
-    edit_contact: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody: { content: { "application/json": components["schemas"]["EditContact"] } };
         responses: {
             /** @description The conversation, as it is now. */
             200: {
@@ -3293,6 +3324,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SameCustomer"];
+                };
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    send_now: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The conversation, as it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
                 };
             };
             /** @description Refused; the code says why. */

@@ -18,6 +18,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/conversations/{conversation_id}/contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Tells how the visitor is reached. */
+        get: operations["show_contact"];
+        /** Gives or corrects the visitor's details. */
+        put: operations["change_contact"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/conversations/{conversation_id}/live": {
         parameters: {
             query?: never;
@@ -62,6 +80,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/links/{token}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Opens the conversation of a link. */
+        post: operations["open_link"];
+        /** Ends texts to the number that got a link. */
+        delete: operations["decline_link"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/widget": {
         parameters: {
             query?: never;
@@ -83,26 +119,13 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** @description Read as with a first message. What is absent or blank stays as it is. */
         ChangeContact: {
+            /** @description Whether the sentence about texts stood under the number; kept as proof. */
             agrees_to_texts?: boolean;
             email?: string | null;
             name?: string | null;
             phone?: string | null;
-        };
-        Contact: {
-            answers_to: string | null;
-            email: string | null;
-            name: string | null;
-            phone: string | null;
-        };
-        LinkOpened: {
-            conversation_id: components["schemas"]["ConversationId"];
-            locale: string | null;
-            visitor_token: string;
-        };
-        TextTerms: {
-            privacy_url: string;
-            terms_url: string;
         };
         /** @description What a client sends. */
         ClientFrame: {
@@ -143,6 +166,17 @@ export interface components {
          * @description Chosen by the client that sends a message, so that a repeated request is recognised.
          */
         ClientMessageId: string;
+        /** @description What is known of the visitor, as it was typed. */
+        Contact: {
+            /**
+             * @description The number to which unseen answers are texted; null if they are not.
+             * @example (415) 555-2671
+             */
+            answers_to: string | null;
+            email: string | null;
+            name: string | null;
+            phone: string | null;
+        };
         /**
          * Format: uuid
          * @description A chat between one visitor and the company.
@@ -183,9 +217,16 @@ export interface components {
              */
             pointer: string;
         };
+        /** @description The conversation that a link leads to. */
+        LinkOpened: {
+            conversation_id: components["schemas"]["ConversationId"];
+            /** @description The language in which it began, a BCP 47 tag. */
+            locale: string | null;
+            /** @description Opens the conversation, as its first token does. The latest 20 that its links gave are good. */
+            visitor_token: string;
+        };
         /** @description A message of a conversation. */
         Message: {
-            via?: "text";
             /** @enum {string} */
             author: "visitor" | "agent";
             /**
@@ -205,6 +246,8 @@ export interface components {
              * @example 1
              */
             seq: number;
+            /** @description How it came, if not through the window. `body` is empty then, unless the chat began that way. */
+            via?: components["schemas"]["Via"];
         };
         /**
          * Format: uuid
@@ -297,7 +340,8 @@ export interface components {
             seq: number;
             /** @enum {string} */
             type: "message";
-            via?: "text";
+            /** @description How it came, if not through the window. `body` is empty then, unless the chat began that way. */
+            via?: components["schemas"]["Via"];
         } | {
             /** @description The id that the client chose. */
             client_message_id: components["schemas"]["ClientMessageId"];
@@ -390,16 +434,25 @@ export interface components {
             /** @description 32 random bytes in base64url, if the client chooses the token itself in order to retry safely. */
             visitor_token?: string | null;
         };
+        /** @description Pages of the company. */
+        TextTerms: {
+            privacy_url: string;
+            terms_url: string;
+        };
         /**
          * Format: date-time
          * @description An instant in UTC, written as RFC 3339, to the microsecond.
          */
         Timestamp: string;
+        /**
+         * @description How a customer's message came, if not through the chat window.
+         * @enum {string}
+         */
+        Via: "text";
         /** @description What the chat window shows before there is a conversation. */
         WidgetInfo: {
-            answers_by: "text"[];
-            contact_first: boolean;
-            text_terms: components["schemas"]["TextTerms"] | null;
+            /** @description The ways by which an answer can follow a customer who has left. Promise no other. */
+            answers_by: components["schemas"]["Via"][];
             /**
              * Format: int64
              * @description How long a first answer took lately (the median, in seconds); null when too few were given to tell.
@@ -410,6 +463,8 @@ export interface components {
              * @example Miller Plumbing
              */
             business_name: string;
+            /** @description Whether name and number are asked for before the first message, and not after it. */
+            contact_first: boolean;
             emergency_phone: components["schemas"]["EmergencyPhone"] | null;
             /** @description What is said before the customer has written; null: the window's own words. */
             greeting: string | null;
@@ -422,6 +477,7 @@ export interface components {
              * @example 10
              */
             phone_digits_min: number;
+            text_terms: components["schemas"]["TextTerms"] | null;
             /** @description Whether a visitor may say that a message is urgent. */
             urgent_allowed: boolean;
         };
@@ -484,6 +540,200 @@ export interface operations {
                 };
             };
             /** @description `client_message_id_conflict`: the id was used for another text or by another visitor */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `body_too_large`: more bytes than any message needs */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported_media_type`: not `application/json`, or compressed */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `invalid_body`: `errors` names the fields */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too_many_requests`: come again after `Retry-After` seconds */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `storage_unavailable`, `overloaded`: not stored as far as is known; send it again with the same ids */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    show_contact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The conversation */
+                conversation_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The details */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Contact"];
+                };
+            };
+            /** @description `invalid_query`: `errors` names the parameters */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthorized`: no well-formed visitor token */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `origin_not_allowed`: this website may not use the chat */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conversation_not_found`: no conversation with this id and token */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too_many_requests`: come again after `Retry-After` seconds */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `storage_unavailable`: come again after `Retry-After` seconds */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    change_contact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The conversation */
+                conversation_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChangeContact"];
+            };
+        };
+        responses: {
+            /** @description Stored */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Contact"];
+                };
+            };
+            /** @description `invalid_json`, `broken_body`: the body is not JSON in UTF-8 */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthorized`: no well-formed visitor token */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `origin_not_allowed`: this website may not use the chat */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conversation_not_found`: no conversation with this id and token */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too_many_corrections`: number and address were replaced three times */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -603,6 +853,11 @@ export interface operations {
                 after_seq?: number;
                 /** @description Most messages on the page. */
                 limit?: number;
+                /**
+                 * @description Number of the last message that the visitor has looked at. If absent, the answers on the page count as seen. Those
+                 *     that are not seen are sent after the visitor.
+                 */
+                seen_seq?: number;
             };
             header?: never;
             path: {
@@ -794,6 +1049,143 @@ export interface operations {
                 };
             };
             /** @description `storage_unavailable`, `overloaded`: not stored as far as is known; send it again with the same ids */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    open_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description What follows `/c/` in the link */
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Opened */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LinkOpened"];
+                };
+            };
+            /** @description `invalid_query`: `errors` names the parameters */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `origin_not_allowed`: this website may not use the chat */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `link_not_found`: too old, cut off, or withdrawn */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too_many_requests`: come again after `Retry-After` seconds */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `storage_unavailable`: come again after `Retry-After` seconds */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decline_link: {
+        parameters: {
+            query: {
+                /** @description With `not_theirs` the number is also taken out of the conversation, and its links end. */
+                reason: "stopped" | "not_theirs";
+            };
+            header?: never;
+            path: {
+                /** @description What follows `/c/` in the link */
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No more texts, until it sends START */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description `invalid_query`: `errors` names the parameters */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `origin_not_allowed`: this website may not use the chat */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `link_not_found`: too old, cut off, or withdrawn */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too_many_requests`: come again after `Retry-After` seconds */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `storage_unavailable`: come again after `Retry-After` seconds */
             503: {
                 headers: {
                     [name: string]: unknown;

@@ -70,6 +70,7 @@ fn message(seq: i64) -> Message {
         body: String::new(),
         created_at: Timestamp::default(),
         recipient_id: None,
+        by_text: None,
     }
 }
 

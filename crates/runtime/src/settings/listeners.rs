@@ -167,6 +167,8 @@ pub struct ChatApiSettings {
     pub live_connections_per_ip: usize,
     /// How often open chats are read again, on average, in case a hint got lost.
     pub live_look_interval_ms: u64,
+    /// How long the link in a text to a customer opens their chat.
+    pub customer_link_ttl_s: u64,
     /// Whether `/demo` shows a page with the chat on it.
     #[serde(deserialize_with = "values::parsed")]
     pub demo: DemoPage,
@@ -213,6 +215,7 @@ impl Section for ChatApiSettings {
     fn check(&self, check: &mut Check<'_>) {
         check.within("workers", self.workers, 0, 1024);
         check.within("live_look_interval_ms", self.live_look_interval_ms, 10, 600_000);
+        check.positive("customer_link_ttl_s", self.customer_link_ttl_s);
         for origin in self.allowed_origins.iter().filter(|origin| *origin != "*") {
             let detail = format!(
                 "expected websites such as https://www.example.com or https://*.example.com, or *, not {origin:?}"

@@ -1,4 +1,4 @@
-//! `POST /r/chat/{id}/take`, `…/end-wait`, `…/close`: what somebody does about a chat without writing.
+//! `POST /r/chat/{id}/take`, `…/send-now`, `…/end-wait`, `…/close`: what somebody does about a chat without writing.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
@@ -14,6 +14,7 @@ use super::layout::{refusal, see_other};
 use crate::access::LinkHolder;
 use crate::audit::{self, Actor};
 use crate::problems::{no_such_conversation, store_problem};
+use crate::reaching;
 use crate::state::AppState;
 use crate::taken::tell_others;
 
@@ -44,6 +45,20 @@ pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: Bound
     }
 }
 
+/// What the customer has not seen is texted at once.
+pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    let id = holder.conversation_id;
+    let sent =
+        async { reaching::send_now(&state, &actor(&state, holder).await?, id).await.map_err(store_problem) };
+    sent.await.map_or_else(|problem| refusal(&problem), |()| see_other(&address(id)))
+}
+
+async fn actor(state: &AppState, holder: LinkHolder) -> Result<Actor, Problem> {
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipient = recipients.iter().find(|recipient| recipient.id == holder.recipient_id);
+    Ok(Actor::link_recipient(recipient.map_or("a former recipient", |recipient| &recipient.name)))
+}
+
 async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange) -> HttpResponse {
     match apply(state, holder, change).await {
         Ok(()) => see_other(&address(holder.conversation_id)),
@@ -54,9 +69,7 @@ async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange
 /// Changes the chat; that somebody else has it, or that the customer has written again, shows on the page.
 async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange) -> Result<(), Problem> {
     let id = holder.conversation_id;
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
-    let recipient = recipients.iter().find(|recipient| recipient.id == holder.recipient_id);
-    let actor = Actor::link_recipient(recipient.map_or("a former recipient", |recipient| &recipient.name));
+    let actor = actor(state, holder).await?;
     let entry = audit::conversation_entry(&*state.clock, &actor, id, change, json!({}));
     match state.store.change_conversation(id, change, &entry).await.map_err(store_problem)? {
         Changed::Done(_) => {

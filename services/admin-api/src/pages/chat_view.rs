@@ -22,6 +22,7 @@ use crate::access::LinkHolder;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::Presence;
+use crate::view::reach::{ReachState, ReachView};
 use crate::view::user::Names;
 
 /// The latest messages; who needs the rest has the inbox.
@@ -55,6 +56,7 @@ pub(super) async fn show(
     let earlier = (conversation.last_seq - i64::from(SHOWN_MAX)).max(0);
     let messages = store.messages(id, earlier, SHOWN_MAX).await.map_err(store_problem)?.messages;
     let online_until = store.visitors_online_until(&[id]).await.map_err(store_problem)?;
+    let reach = store.reach_of(std::slice::from_ref(&conversation), state.site.default_country).await;
     let chat = Chat {
         holder,
         others: Others::read(state, holder).await?,
@@ -63,6 +65,7 @@ pub(super) async fn show(
         form_id: ClientMessageId::mint(&*state.clock),
         quick_replies: store.quick_replies().await.map_err(store_problem)?.replies.into_vec(),
         presence: Presence::at(state.now(), online_until.get(&id).copied()),
+        reach: ReachView::new(reach.map_err(store_problem)?[0], state.now()),
         conversation,
         messages,
     };
@@ -104,6 +107,7 @@ struct Chat {
     form_id: ClientMessageId,
     quick_replies: Vec<QuickReply>,
     presence: Presence,
+    reach: ReachView,
     conversation: Conversation,
     messages: Vec<Message>,
 }
@@ -163,15 +167,51 @@ impl Chat {
 
     /// An answer into a window that nobody looks at must not look delivered.
     fn away(&self) -> Markup {
+        let ReachView { state, at, why, can_text } = self.reach;
+        let at = at.map(|at| self.clock.show(at)).unwrap_or_default();
+        let is_moving = match state {
+            Some(state) => matches!(state, ReachState::Follows | ReachState::Sending | ReachState::Sent),
+            None => !can_text && self.conversation.waiting_since.is_none(),
+        };
         html! {
-            p id="away" data-live {
-                @if let Some(left_at) = self.presence.left_at {
-                    bdi { (self.customer()) } " left the website, " (self.clock.show(left_at)) ". "
-                    @if let Some(number) = self.number() {
-                        a href=(format_args!("sms:{number}")) { "Send a text" } " from this phone instead."
-                    } @else {
-                        "They see an answer when they come back."
-                    }
+            div id="away" role="status" data-live data-moving[is_moving] {
+                @match state {
+                    None => (self.left()),
+                    Some(ReachState::Follows) if self.presence.online => {},
+                    Some(ReachState::Follows) => "A text follows.",
+                    Some(ReachState::Night) => {
+                        "It is night there: the text goes " (at) ". " (self.action("send-now", "Send now"))
+                    },
+                    Some(ReachState::Sending) => "Sending by text…",
+                    Some(ReachState::Sent) => { "Sent by text " (at) },
+                    Some(ReachState::Delivered) => { "Delivered by text " (at) },
+                    Some(ReachState::Simulated) => "The text was only shown in the log: there is no Twilio account.",
+                    Some(ReachState::NotReached) => {
+                        strong.urgent { "Not reached." } " " (why.unwrap_or_default())
+                        div.actions {
+                            @if let Some(number) = self.number() {
+                                a.button href=(format_args!("tel:{number}")) { "Call" }
+                            } @else if let Some(uri) = self.conversation.email.as_deref().and_then(mailto_uri) {
+                                a.button href=(uri) { "Write a mail" }
+                            }
+                            (self.action("end-wait", "Done"))
+                        }
+                    },
+                }
+            }
+        }
+    }
+
+    fn left(&self) -> Markup {
+        html! {
+            @if let Some(left_at) = self.presence.left_at {
+                bdi { (self.customer()) } " left the website, " (self.clock.show(left_at)) ". "
+                @if self.reach.can_text {
+                    "Your answer follows by text."
+                } @else if let Some(number) = self.number() {
+                    a href=(format_args!("sms:{number}")) { "Send a text" } " from this phone instead."
+                } @else {
+                    "They see an answer when they come back."
                 }
             }
         }
@@ -228,6 +268,7 @@ impl Chat {
                         bdi { (by) } ", "
                         time datetime=(message.created_at) { (self.clock.show(message.created_at)) }
                         @if seen { " · Seen" }
+                        @if message.by_text.is_some() { " · by text" }
                     }
                 }
             }
@@ -260,23 +301,24 @@ impl Chat {
         }
     }
 
+    fn action(&self, path: &str, label: &str) -> Markup {
+        html! {
+            form method="post" action=(format_args!("{}/{path}", address(self.holder.conversation_id))) {
+                input type="hidden" name="seen" value=(self.conversation.last_seq);
+                button.quiet type="submit" { (label) }
+            }
+        }
+    }
+
     fn actions(&self) -> Markup {
         let chat = &self.conversation;
-        let action = |path: &str, label: &str| {
-            html! {
-                form method="post" action=(format_args!("{}/{path}", address(self.holder.conversation_id))) {
-                    input type="hidden" name="seen" value=(chat.last_seq);
-                    button.quiet type="submit" { (label) }
-                }
-            }
-        };
         html! {
             div.actions {
                 @if chat.status == ConversationStatus::Waiting && chat.assignee().is_none() {
-                    (action("take", "I look after it"))
+                    (self.action("take", "I look after it"))
                 }
-                @if is_waiting(chat) { (action("end-wait", "No answer needed")) }
-                @if chat.status != ConversationStatus::Closed { (action("close", "Close the chat")) }
+                @if is_waiting(chat) { (self.action("end-wait", "No answer needed")) }
+                @if chat.status != ConversationStatus::Closed { (self.action("close", "Close the chat")) }
             }
         }
     }

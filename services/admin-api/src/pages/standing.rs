@@ -15,7 +15,7 @@ pub(super) fn customer(chat: &Conversation) -> &str {
 
 /// Whether the customer waits for an answer.
 pub(super) fn is_waiting(chat: &Conversation) -> bool {
-    chat.waiting_since.is_some() && chat.status != ConversationStatus::Closed
+    chat.needs_answer_since().is_some()
 }
 
 /// "Urgent, Sam has it, waiting since 14:02", for somebody who was texted.
@@ -32,6 +32,7 @@ pub(super) fn standing(
     });
     let since = chat.waiting_since.filter(|_| is_waiting(chat));
     let wait = since.map(|since| format!("waiting since {}", clock.show(since)));
+    let wait = wait.or(chat.is_unreached().then(|| "not reached".to_owned()));
     let known: Vec<String> = keeper.into_iter().chain(wait).collect();
     html! {
         @if chat.urgent_since.is_some() && is_waiting(chat) { strong.urgent { "Urgent" } " " }

@@ -8,8 +8,6 @@ use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer, TextedCustomer
 
 use crate::view::user::Names;
 
-/// How much is shown of a customer's telephone number, which may be any words.
-const PHONE_CHARS: usize = 30;
 /// How much is shown of a colleague's answer.
 const ANSWER_CHARS: usize = 40;
 
@@ -27,17 +25,15 @@ pub(super) fn of<'a>(
         }
         // All that was left is what they mean.
         SettledAnswer::Refused => return Some((None, "nobody gets what you wrote. All chats:".to_owned())),
-        SettledAnswer::Sent { is_confirmed: false, before: None, has_left: false, .. }
-            if answer.left == 0 =>
-        {
+        SettledAnswer::Sent { is_confirmed: false, before: None, .. } if answer.left == 0 => {
             return None;
         }
-        SettledAnswer::Sent { customer, messages, before, has_left, .. } => {
+        SettledAnswer::Sent { customer, messages, before, .. } => {
             let how_many =
                 if messages.len() > 1 { format!("{} texts ", messages.len()) } else { String::new() };
             let before = before.as_ref().map_or_else(String::new, |message| after(message, names));
-            let left = if *has_left { left_the_website(&customer.conversation) } else { String::new() };
-            (Some(customer), format!("{how_many}sent to {}{left}{before}", whole(customer)))
+
+            (Some(customer), format!("{how_many}sent to {}{before}", whole(customer)))
         }
         SettledAnswer::Taken { customer, by } => {
             let who = match by {
@@ -75,13 +71,6 @@ fn colleague_with(chat: &Conversation, answer: &SmsAnswer, names: &Names) -> Str
         }
         _ => String::new(),
     }
-}
-
-/// That the customer does not read it yet, and how else to reach them.
-fn left_the_website(chat: &Conversation) -> String {
-    let phone = chat.phone.as_deref().map(|phone| single_line(phone).take(PHONE_CHARS).collect::<String>());
-    let call = phone.map_or_else(String::new, |phone| format!(": call {phone}"));
-    format!(", who has left the website{call}")
 }
 
 /// That a colleague has answered as well, so that two do not promise different things.

@@ -1,7 +1,7 @@
 //! Conversations and messages.
 
 use deskbell_domain::body::mailto_uri;
-use deskbell_domain::conversation::{Author, ConversationStatus, VISIT_HOLDS};
+use deskbell_domain::conversation::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
 use deskbell_http::Problem;
@@ -10,6 +10,7 @@ use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::reach::ReachView;
 use super::user::{Names, Person};
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -40,7 +41,7 @@ pub(crate) struct ConversationView {
     /// Number of the last message.
     last_seq: i64,
     last_message_at: Timestamp,
-    /// Since when the customer waits for an answer; null while it is closed.
+    /// Since when the customer waits for an answer, also for one that has not reached them; null while it is closed.
     waiting_since: Option<Timestamp>,
     /// When it last rang as urgent, if the customer still waits.
     urgent_since: Option<Timestamp>,
@@ -62,6 +63,7 @@ pub(crate) struct ConversationView {
     visitor_left_at: Option<Timestamp>,
     /// The beginning of the last message.
     preview: Option<PreviewView>,
+    reach: ReachView,
 }
 
 /// The beginning of a message.
@@ -88,10 +90,11 @@ impl ConversationView {
         let ids: Vec<ConversationId> = conversations.iter().map(|conversation| conversation.id).collect();
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
-        let shown = conversations.into_iter().map(|conversation| {
+        let reach = store.reach_of(&conversations, default_country).await?;
+        let shown = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
             let presence = Presence::at(now, online_until.get(&conversation.id).copied());
-            Self::new(conversation, preview, presence, names, country)
+            Self::new(conversation, preview, (presence, ReachView::new(reach, now)), names, country)
         });
         Ok(shown.collect())
     }
@@ -107,12 +110,11 @@ impl ConversationView {
     fn new(
         conversation: Conversation,
         preview: Option<Preview>,
-        presence: Presence,
+        (presence, reach): (Presence, ReachView),
         names: &Names,
         country: Country,
     ) -> Self {
-        let waiting_since =
-            conversation.waiting_since.filter(|_| conversation.status != ConversationStatus::Closed);
+        let waiting_since = conversation.needs_answer_since();
         // Whoever has taken it on their phone has it at their desk, too.
         let (assignee, taker) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.user_of(id) {
@@ -146,6 +148,7 @@ impl ConversationView {
             seen_by_agent: conversation.seen_by_agent,
             visitor_online: presence.online,
             visitor_left_at: presence.left_at,
+            reach,
             preview: preview.map(|preview| PreviewView {
                 author: preview.author,
                 by: names.author(preview.author_id, preview.recipient_id),
@@ -185,6 +188,10 @@ pub(crate) struct MessageView {
     /// Who wrote it by the link in a text message, by name; absent for everything else.
     #[serde(skip_serializing_if = "Option::is_none")]
     by_link: Option<String>,
+    /// How it came; absent for the chat window and for answers. The sender of an SMS can be forged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    via: Option<Via>,
     client_message_id: ClientMessageId,
     /// To be shown as text, whoever wrote it.
     body: String,
@@ -199,6 +206,7 @@ impl MessageView {
             author: message.author,
             agent: message.author_id.map(|id| names.person(id)),
             by_link: message.recipient_id.map(|id| names.recipient(id).to_owned()),
+            via: message.via(),
             client_message_id: message.client_message_id,
             body: message.body.clone(),
             created_at: message.created_at,

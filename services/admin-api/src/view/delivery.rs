@@ -8,7 +8,6 @@ use std::collections::HashMap;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::RecipientRole;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::Store;
@@ -73,10 +72,18 @@ pub(crate) struct DeliveryView {
 pub(crate) struct DeliveredTo {
     id: Option<RecipientId>,
     name: String,
-    #[schema(value_type = RecipientRole)]
-    role: String,
+    role: AddresseeRole,
     /// E.164 for an admin, masked for an agent.
     phone: String,
+}
+
+/// What they are to the company.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum AddresseeRole {
+    Owner,
+    Manager,
+    Customer,
 }
 
 /// Plain words.
@@ -147,7 +154,8 @@ impl DeliveryView {
             due_at: delivery.due_at,
             created_at: delivery.created_at,
             updated_at: delivery.updated_at,
-            acknowledged_at: delivery.acknowledged_at,
+            // Texts to customers are seen to by this service, not by a person.
+            acknowledged_at: delivery.acknowledged_at.filter(|_| delivery.kind != NoticeKind::CustomerAnswer),
             attempts: attempts.into_iter().map(|attempt| AttemptView::new(attempt, detail)).collect(),
         }
     }
@@ -159,7 +167,7 @@ impl DeliveryView {
     /// Where it stands among those of the same instant: the owner first, then by name.
     pub(crate) fn place(&self) -> (Timestamp, bool, &str) {
         let recipient = self.recipient.as_ref();
-        let is_owner = recipient.is_some_and(|recipient| recipient.role == "owner");
+        let is_owner = recipient.is_some_and(|recipient| recipient.role == AddresseeRole::Owner);
         (self.created_at, !is_owner, recipient.map_or("", |recipient| &recipient.name))
     }
 
@@ -192,7 +200,11 @@ impl DeliveredTo {
         Some(Self {
             id: delivery.recipient_id,
             name: delivery.recipient_name.clone(),
-            role: delivery.recipient_role.clone(),
+            role: match &*delivery.recipient_role {
+                "owner" => AddresseeRole::Owner,
+                "customer" => AddresseeRole::Customer,
+                _ => AddresseeRole::Manager,
+            },
             phone,
         })
     }

@@ -164,6 +164,7 @@ impl TestApp {
             now: clock.now(),
             needs_answer: true,
             is_over: false,
+            by_text: None,
             raise_urgent: None,
         };
         self.store.append_message(append).await.unwrap();

@@ -77,7 +77,10 @@ async fn what_was_sent_is_added_up(app: TestApp) {
     with_price(&admin, json!("0.05"), "EUR").await;
     let spent = async || agent.get("/api/v1/notifications/spend").await.ok(200);
     let none = json!({ "amount": "0.00", "currency": "EUR" });
-    assert_eq!(spent().await["today"], json!({ "segments": 0, "cap_segments": 500, "cost": none }));
+    assert_eq!(
+        spent().await["today"],
+        json!({ "segments": 0, "customer_segments": 0, "cap_segments": 500, "customer_cap_segments": 100, "cost": none })
+    );
 
     for _ in 0..2 {
         let chat = app.chat("Maria", "Hello").await;
@@ -88,8 +91,11 @@ async fn what_was_sent_is_added_up(app: TestApp) {
     }
     let money = |amount: &str| json!({ "amount": amount, "currency": "EUR" });
     let now = spent().await;
-    assert_eq!(now["today"], json!({ "segments": 0, "cap_segments": 500, "cost": money("0.00") }));
-    assert_eq!(now["month"], json!({ "segments": 2, "cost": money("0.10") }));
+    assert_eq!(
+        now["today"],
+        json!({ "segments": 0, "customer_segments": 0, "cap_segments": 500, "customer_cap_segments": 100, "cost": money("0.00") })
+    );
+    assert_eq!(now["month"], json!({ "segments": 2, "customer_segments": 0, "cost": money("0.10") }));
     assert_eq!(now["price_per_segment"], money("0.05"));
     let days = now["days"].as_array().unwrap();
     assert_eq!(days.len(), 30);

@@ -22,18 +22,17 @@ async fn a_change_is_kept_logged_and_told(mut app: TestApp) {
         let mut site = read(&admin).await;
         assert_eq!(
             site["widget"],
-            json!({ "colour": "#0f6b66", "position": "end", "greeting": null, "locale": null })
+            json!({ "colour": "#0f6b66", "position": "end", "greeting": null, "locale": null, "contact_first": false })
         );
         site["business_name"] = "Bright Homes".into();
         site["allowed_origins"] =
             json!(["https://Bright.example/", "https://bright.example", "http://localhost:3000"]);
-        site["widget"] =
-            json!({ "colour": "#AA3300", "position": "left", "greeting": " ¡Hola! ", "locale": "es" });
+        site["widget"] = json!({ "colour": "#AA3300", "position": "left", "greeting": " ¡Hola! ", "locale": "es", "contact_first": true });
         let saved = admin.put(PATH, site.clone()).await.ok(200);
         assert_eq!(saved["allowed_origins"], json!(["https://bright.example", "http://localhost:3000"]));
         assert_eq!(
             saved["widget"],
-            json!({ "colour": "#aa3300", "position": "left", "greeting": "¡Hola!", "locale": "es" })
+            json!({ "colour": "#aa3300", "position": "left", "greeting": "¡Hola!", "locale": "es", "contact_first": true })
         );
         assert_eq!(read(&app.agent("Ada").await).await, saved, "an agent may read it");
         for never_read in [site["version"].clone(), i64::MAX.into()] {

@@ -2,14 +2,16 @@
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
+use deskbell_domain::conversation::Author;
 use deskbell_http::{ClientIp, Problem, QueryParams};
+use deskbell_live::hint::{self, ConversationActivity};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use super::message::MessageView;
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
-use crate::problems::{conversation_not_found, read};
+use crate::problems::read;
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
@@ -31,6 +33,11 @@ pub(crate) struct ListMessagesQuery {
     #[validate(range(min = 1, max = PAGE_MAX))]
     #[param(minimum = 1, maximum = 200, default = 50)]
     limit: u16,
+    /// Number of the last message that the visitor has looked at. If absent, the answers on the page count as seen. Those
+    /// that are not seen are sent after the visitor.
+    #[validate(range(min = 0))]
+    #[param(minimum = 0, nullable = false)]
+    seen_seq: Option<i64>,
 }
 
 const fn page_default() -> u16 {
@@ -68,17 +75,22 @@ pub(crate) struct ListMessagesResponse {
 pub(crate) async fn handle(
     state: Data<AppState>,
     client: ClientIp,
-    VisitorAuth(token_hash): VisitorAuth,
+    visitor: VisitorAuth,
     conversation_id: Path<ConversationId>,
     QueryParams(query): QueryParams<ListMessagesQuery>,
 ) -> Result<Json<ListMessagesResponse>, Problem> {
     state.limits.count_read(client.network())?;
     let id = conversation_id.into_inner();
-    if !read(state.store.visitor_may_read(id, token_hash)).await? {
-        return Err(conversation_not_found());
-    }
+    visitor.check(&state.store, id).await?;
     state.note_visit(id);
     let page = read(state.store.messages(id, query.after_seq, query.limit)).await?;
+    let last_answer = page.messages.iter().rfind(|message| message.author == Author::Agent);
+    // A database that takes nothing can still be read.
+    if let Some(seq) = query.seen_seq.or(last_answer.map(|answer| answer.seq)).filter(|seq| *seq > 0)
+        && let Ok(true) = read(state.store.mark_seen(id, Author::Visitor, seq)).await
+    {
+        hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Visitor, seq });
+    }
     let messages = page.messages.into_iter().map(MessageView::from).collect();
     Ok(Json(ListMessagesResponse { messages, has_more: page.has_more }))
 }

@@ -1,6 +1,6 @@
 //! A message as the API shows it.
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversation::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use deskbell_store::model::conversation::Message;
 use serde::Serialize;
@@ -28,6 +28,10 @@ pub(crate) struct MessageView {
     #[schema(nullable = false)]
     #[serde(skip_serializing_if = "Option::is_none")]
     client_message_id: Option<ClientMessageId>,
+    /// How it came, if not through the window. `body` is empty then, unless the chat began that way.
+    #[schema(nullable = false)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    via: Option<Via>,
 }
 
 /// The names of those who write.
@@ -38,9 +42,10 @@ pub(crate) fn author_schema() -> Object {
 
 impl From<Message> for MessageView {
     fn from(message: Message) -> Self {
-        let Message { id, seq, author, body, created_at, client_message_id, .. } = message;
+        let (body, via) = (message.body_for_visitor().to_owned(), message.via());
+        let Message { id, seq, author, created_at, client_message_id, .. } = message;
         // What the panel chose for an agent's message concerns no visitor.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);
-        Self { id, seq, author, body, created_at, client_message_id }
+        Self { id, seq, author, body, created_at, client_message_id, via }
     }
 }

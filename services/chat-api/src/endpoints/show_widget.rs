@@ -4,6 +4,7 @@ use actix_web::http::header;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversation::Via;
 use deskbell_domain::phone::{fewest_digits, tel_uri};
 use deskbell_http::{ClientIp, Problem};
 use serde::Serialize;
@@ -42,6 +43,20 @@ pub(crate) struct WidgetInfo {
     /// Whom to call in an emergency, or when the chat is out of order; null if the company names nobody.
     #[schema(required = true)]
     emergency_phone: Option<EmergencyPhone>,
+    /// The ways by which an answer can follow a customer who has left. Promise no other.
+    answers_by: Vec<Via>,
+    /// What has to be linked where a number is asked for, in the sentence that carriers want; null where a short one will do.
+    #[schema(required = true)]
+    text_terms: Option<TextTerms>,
+    /// Whether name and number are asked for before the first message, and not after it.
+    contact_first: bool,
+}
+
+/// Pages of the company.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TextTerms {
+    terms_url: String,
+    privacy_url: String,
 }
 
 /// A telephone number.
@@ -81,6 +96,7 @@ pub(crate) async fn handle(
         .emergency_phone
         .as_ref()
         .and_then(|text| Some(EmergencyPhone { text: text.clone(), uri: tel_uri(text, country)? }));
+    let texting = state.texting(&settings);
     let median = read(state.answer_time.median(&state.store, state.clock.now())).await?;
     Ok(HttpResponse::Ok().insert_header((header::CACHE_CONTROL, CACHED_FOR)).json(WidgetInfo {
         business_name: settings.business_name.clone(),
@@ -91,5 +107,11 @@ pub(crate) async fn handle(
         phone_digits_min: fewest_digits(country),
         greeting: site.widget.greeting.clone(),
         emergency_phone,
+        answers_by: texting.is_on().then_some(Via::Text).into_iter().collect(),
+        text_terms: texting.terms_to_show().map(|(terms, privacy)| TextTerms {
+            terms_url: terms.to_owned(),
+            privacy_url: privacy.to_owned(),
+        }),
+        contact_first: site.widget.contact_first,
     }))
 }

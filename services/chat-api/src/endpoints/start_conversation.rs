@@ -7,23 +7,21 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use deskbell_domain::body::{ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl};
-use deskbell_domain::conversation::{notice_for_first_message, urgency_of};
 use deskbell_domain::token::VisitorToken;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
-use deskbell_events::v1::ChatEvent;
-use deskbell_http::{ClientIp, JsonBody, NetworkKey, Problem, RequestTrace};
-use deskbell_store::{StartConversation, Visitor};
+use deskbell_domain::{ClientMessageId, ConversationId};
+use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
+use deskbell_store::Visitor;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
 use super::message::MessageView;
 use crate::fields::FieldReader;
-use crate::networks;
+use crate::networks::Source;
 use crate::openapi::{MessageProblems, OriginProblem};
-use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
+use crate::starting::{FirstMessage, begin};
 use crate::state::AppState;
-use crate::storing::{Stored, stored};
+use crate::storing::Stored;
 
 /// A first message and what its writer says of themselves. No message is refused for such a detail: what a person typed is
 /// kept as text, within limits, and what a browser says and nobody can use is left out.
@@ -71,16 +69,7 @@ pub(crate) struct StartConversationResponse {
     message: MessageView,
 }
 
-/// A request that can be stored.
-struct FirstMessage {
-    client_message_id: ClientMessageId,
-    body: MessageBody,
-    visitor: Visitor,
-    urgent: bool,
-    token: VisitorToken,
-}
-
-impl TryFrom<StartConversationRequest> for FirstMessage {
+impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
     type Error = Problem;
 
     fn try_from(request: StartConversationRequest) -> Result<Self, Problem> {
@@ -90,7 +79,16 @@ impl TryFrom<StartConversationRequest> for FirstMessage {
         let token = fields.read("/visitor_token", token(visitor_token.as_deref()));
         let (Some(body), Some(token)) = (body, token) else { return Err(fields.into_problem()) };
         let (client_message_id, urgent) = (*client_message_id, *urgent);
-        Ok(Self { client_message_id, body, visitor: visitor(request), urgent, token })
+        Ok((
+            FirstMessage {
+                client_message_id,
+                body,
+                visitor: visitor(request),
+                urgent,
+                token_hash: token.hash(),
+            },
+            token,
+        ))
     }
 }
 
@@ -144,10 +142,10 @@ pub(crate) async fn handle(
     JsonBody(request): JsonBody<StartConversationRequest>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_conversation(client.network())?;
-    let first = FirstMessage::try_from(request)?;
+    let (first, token): (FirstMessage, VisitorToken) = request.try_into()?;
     state.limits.count_stored(client.network(), first.texts())?;
-    let visitor_token = first.token.reveal();
-    let begun = begin(&state, client.network(), trace, first).await;
+    let visitor_token = token.reveal();
+    let begun = begin(&state, Source::Network(client.network()), trace, first).await;
     if !begun.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED) {
         state.limits.forget_conversation(client.network());
     }
@@ -157,52 +155,4 @@ pub(crate) async fn handle(
         visitor_token,
         message: message.into(),
     }))
-}
-
-async fn begin(
-    state: &AppState,
-    network: NetworkKey,
-    trace: RequestTrace,
-    first: FirstMessage,
-) -> Result<Stored, Problem> {
-    let command = command(state, network, trace, first).await?;
-    let emergency = command.urgent.then_some(command.message_id);
-    stored(state, emergency, state.ingest.start(command)).await
-}
-
-async fn command(
-    state: &AppState,
-    network: NetworkKey,
-    trace: RequestTrace,
-    first: FirstMessage,
-) -> Result<StartConversation, Problem> {
-    let FirstMessage { client_message_id, body, visitor, urgent, token } = first;
-    let settings = state.settings.current();
-    let (clock, now) = (&*state.clock, state.clock.now());
-    let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
-    let shares = state.networks.of(network, &settings, now).await?;
-    let network = networks::told(network, &shares);
-    let urgency = urgency_of(body.as_str(), urgent, &settings);
-    let share = match urgency {
-        Some(urgency) => state.networks.admit(urgency, message_id, shares, now).await?,
-        None => None,
-    };
-    let raised = notice_for_first_message(urgency.filter(|_| share.is_some()), &settings, now);
-    let chat = ChatEvent {
-        network,
-        emergency_share: raise::told_share(share.unwrap_or_default()),
-        ..raise::new_chat_event(conversation_id, message_id, &visitor, body.preview(PREVIEW_MAX_CHARS))
-    };
-    Ok(StartConversation {
-        conversation_id,
-        message_id,
-        client_message_id,
-        token_hash: token.hash(),
-        body: body.into_string(),
-        visitor,
-        now,
-        unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
-        urgent: raised.urgency.is_some(),
-        raise: raise::first_message(EventContext { clock, now, trace }, raised, chat),
-    })
 }

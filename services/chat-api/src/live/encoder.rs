@@ -27,7 +27,8 @@ fn of_message(message: &Message) -> Frame {
         id: message.id,
         seq: message.seq,
         author: message.author,
-        body: &message.body,
+        body: message.body_for_visitor(),
+        via: message.via(),
         created_at: message.created_at,
         client_message_id,
     })

@@ -1,6 +1,6 @@
 //! What is said over a live connection: JSON in text frames, tagged by `type`.
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversation::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -79,6 +79,10 @@ pub(crate) enum ServerFrame<'a> {
         #[schema(nullable = false)]
         #[serde(skip_serializing_if = "Option::is_none")]
         client_message_id: Option<ClientMessageId>,
+        /// How it came, if not through the window. `body` is empty then, unless the chat began that way.
+        #[schema(nullable = false)]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        via: Option<Via>,
     },
     /// The client's message is stored. It also comes as `message`, before or after.
     Ack {

@@ -107,6 +107,9 @@ async fn a_window_is_told_about_the_company(app: TestApp) {
             "answers_within_s": null,
             "urgent_allowed": true,
             "phone_digits_min": 10,
+            "answers_by": [],
+            "text_terms": null,
+            "contact_first": false,
             "greeting": null,
             "emergency_phone": null,
         })

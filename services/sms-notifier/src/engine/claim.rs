@@ -1,5 +1,7 @@
 //! Claiming: what is due and affordable gets an attempt, committed before its request begins.
 
+use std::time::Duration;
+
 use deskbell_domain::AttemptId;
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
@@ -60,6 +62,9 @@ impl Engine {
         settings: &NotificationSettings,
     ) -> NewAttempt {
         let token = self.with_rng(LinkToken::generate);
+        if delivery.is_to_customer() {
+            return self.prepare_for_customer(&delivery.facts.0, &token);
+        }
         let secret = token.reveal();
         let opens_chat = delivery.conversation_id.is_some() && delivery.recipient_id.is_some();
         let (path, anchor) = match delivery.kind {
@@ -82,8 +87,8 @@ impl Engine {
             preview: &facts.preview,
             link: &link,
             budget: match delivery.kind {
-                // A choice that is cut off cannot be made.
-                NoticeKind::AnswerReceipt => Budget::segments(2),
+                // A choice that is cut off cannot be made, nor such a number called.
+                NoticeKind::AnswerReceipt | NoticeKind::CustomerUnreached => Budget::segments(2),
                 // Whoever talks with the customer may read nothing but texts.
                 _ if facts.is_in_conversation => Budget::segments(3),
                 // The address comes behind the water.
@@ -103,6 +108,16 @@ impl Engine {
                 SmsText::compose(&ComposeInput { headline, customer_name, preview, ..about_one })
             }
         };
+        self.attempt(text, &token, opens_chat, self.options.link_ttl)
+    }
+
+    pub(super) fn attempt(
+        &self,
+        text: SmsText,
+        token: &LinkToken,
+        opens_chat: bool,
+        link_ttl: Duration,
+    ) -> NewAttempt {
         let segments = text.segments();
         let body = text.into_body();
         NewAttempt {
@@ -112,7 +127,7 @@ impl Engine {
             body,
             reference: token.reference(),
             link_hash: opens_chat.then(|| *token.hash().as_bytes()),
-            link_expires_at: self.clock().now().plus(self.options.link_ttl),
+            link_expires_at: self.clock().now().plus(link_ttl),
         }
     }
 }

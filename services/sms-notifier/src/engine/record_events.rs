@@ -191,12 +191,7 @@ impl Engine {
             id: DeliveryId::mint(self.clock()),
             event_id,
             conversation_id: notification.conversation_id,
-            recipient: planned.recipient.map(|recipient| DeliveryRecipient {
-                id: recipient.id,
-                name: recipient.name.clone(),
-                role: recipient.role,
-                phone: recipient.phone.as_e164().to_owned(),
-            }),
+            recipient: planned.recipient.map(DeliveryRecipient::from),
             provider: self.provider.name(),
             kind,
             facts,

@@ -3,6 +3,7 @@
 use std::task::Poll;
 
 use deskbell_domain::delivery::{AttemptOutcome, SendOutcome, after_send};
+use deskbell_domain::reaching::TEXT_VALIDITY;
 use deskbell_store::{AttemptEnd, ClaimedAttempt, DeliveryChange};
 
 use super::hints::of_applied;
@@ -31,8 +32,12 @@ impl Engine {
             let sent = Sent { outcome: SendOutcome::NotSent, status: None, code: None };
             return Ok(Ended { attempt_id: claimed.attempt_id, sent });
         }
-        let text =
-            Outgoing { attempt_id: claimed.attempt_id, to: &claimed.delivery.phone, body: &claimed.body };
+        let text = Outgoing {
+            attempt_id: claimed.attempt_id,
+            to: &claimed.delivery.phone,
+            body: &claimed.body,
+            validity: claimed.delivery.is_to_customer().then_some(TEXT_VALIDITY),
+        };
         let mut request = self.provider.send(&text);
         let sent = match futures_util::poll!(&mut request) {
             Poll::Ready(sent) => sent,

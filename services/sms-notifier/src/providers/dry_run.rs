@@ -3,6 +3,7 @@
 use async_trait::async_trait;
 use deskbell_domain::delivery::{Lookup, SendOutcome};
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::reaching::SenderKind;
 use deskbell_store::model::delivery::DRY_RUN;
 
 use super::{LookupQuery, LookupResult, Outgoing, Sent, SmsProvider};
@@ -22,6 +23,10 @@ impl SmsProvider for DryRun {
 
     fn sender(&self) -> &'static str {
         DRY_RUN
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::Simulated
     }
 
     async fn send(&self, text: &Outgoing<'_>) -> Sent {

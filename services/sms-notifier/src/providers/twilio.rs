@@ -8,9 +8,10 @@ use std::time::Duration;
 use anyhow::Context as _;
 use async_trait::async_trait;
 use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport};
+use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::settings::{SmsSender, TwilioAccount};
-use deskbell_store::model::delivery::DRY_RUN;
+use deskbell_store::model::delivery::{DRY_RUN, TWILIO};
 use deskbell_twilio::{
     Auth, Client, ClientSettings, Credentials, ErrorClass, ListFilter, Message, MessageStatus, NewMessage,
     SendError, Sender, explain, http_client, repeat_after,
@@ -20,8 +21,6 @@ use url::Url;
 use super::{LookupQuery, LookupResult, Outgoing, ReceivedSms, Sent, SmsProvider};
 pub(crate) use inbound::received_by_webhook;
 
-/// The provider's stable name.
-pub(super) const TWILIO: &str = "twilio";
 /// Twilio's own allowance for 24 hours is used up (error 63038).
 const DAILY_LIMIT: u32 = 63_038;
 /// The status callback's address was refused (error 21609): the message is fine without it.
@@ -84,13 +83,20 @@ impl SmsProvider for Twilio {
         &self.sender_name
     }
 
+    fn kind(&self) -> SenderKind {
+        match &self.sender {
+            Sender::From(name) if name.contains(|c: char| c.is_ascii_alphabetic()) => SenderKind::OneWay,
+            _ => SenderKind::TwoWay,
+        }
+    }
+
     async fn send(&self, text: &Outgoing<'_>) -> Sent {
         let mut message = NewMessage {
             to: text.to.to_owned(),
             sender: self.sender.clone(),
             body: text.body.to_owned(),
             status_callback: self.callback(text.attempt_id),
-            validity_period_s: None,
+            validity_period_s: text.validity.and_then(|validity| validity.as_secs().try_into().ok()),
         };
         let mut result = self.client.create_message(&message).await;
         if matches!(&result, Err(error) if error.code() == Some(BAD_CALLBACK)) {

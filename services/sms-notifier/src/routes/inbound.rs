@@ -1,5 +1,5 @@
 //! `POST /twilio/inbound`: somebody answered an SMS. Opt-out words count; everything else from a recipient is kept for admin-api,
-//! which brings it to the customer.
+//! which brings it to the customer, and from anybody else for chat-api, which brings it into a chat.
 
 mod opt_out_reply;
 

@@ -4,10 +4,12 @@ mod waits;
 
 use std::collections::HashMap;
 
+use deskbell_domain::conversation::Author;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::{DeliveryId, EventId};
 use deskbell_store::Store;
+use deskbell_store::model::conversation::Message;
 use deskbell_store::model::delivery::{Attempt, Delivery};
 
 use crate::provider::Taken;
@@ -60,6 +62,7 @@ pub async fn ended_well(world: &mut World) -> Result<(), String> {
         }
         let deliveries = world.store.deliveries_of_conversation(conversation_id, PAGE).await.unwrap();
         one_for_each(&deliveries, event_id, world)?;
+        world.totals.followed += each_answer_follows_once(&messages, &deliveries)?;
         let attempts = world.store.attempts_of(&deliveries).await.unwrap();
         for delivery in &deliveries {
             let own: Vec<&Attempt> =
@@ -114,6 +117,20 @@ fn one_for_each(deliveries: &[Delivery], event_id: EventId, world: &World) -> Re
         }
     }
     Ok(())
+}
+
+/// Tells how many texts to the customer were tried.
+fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Result<usize, String> {
+    let texts = || deliveries.iter().filter(|delivery| delivery.is_to_customer());
+    let written = messages.iter().filter(|message| message.author == Author::Agent).count();
+    let following = texts().flat_map(|text| text.facts.0.preview.lines()).count();
+    if following != written {
+        return Err(format!("{following} answers follow a customer who got {written}"));
+    }
+    if let Some(missed) = texts().find(|text| text.reason.is_some() && text.acknowledged_at.is_none()) {
+        return Err(format!("nobody has followed up {missed:?}"));
+    }
+    Ok(texts().filter(|text| text.attempts > 0).count())
 }
 
 /// How many texts told the owner of the daily cap; they are about no chat.

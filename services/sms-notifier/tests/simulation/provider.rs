@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport};
+use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, ManualClock, Timestamp};
 use deskbell_sms_notifier::engine::Report;
 use deskbell_sms_notifier::providers::{LookupQuery, LookupResult, Outgoing, Sent, SmsProvider};
@@ -124,6 +125,10 @@ impl SmsProvider for Provider {
 
     fn sender(&self) -> &'static str {
         "+15005550006"
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::TwoWay
     }
 
     async fn send(&self, text: &Outgoing<'_>) -> Sent {

@@ -21,6 +21,8 @@ pub struct Totals {
     pub flagged: usize,
     /// How often somebody waited for a whole day.
     pub days_waited: usize,
+    /// Texts to customers.
+    pub followed: usize,
 }
 
 impl Totals {
@@ -36,6 +38,7 @@ impl Totals {
             self.told_together,
             self.flagged,
             self.days_waited,
+            self.followed,
         ];
         counts.iter().chain(&self.crashes).all(|count| *count > 0)
     }
@@ -55,6 +58,7 @@ impl AddAssign for Totals {
         self.told_together += other.told_together;
         self.flagged += other.flagged;
         self.days_waited += other.days_waited;
+        self.followed += other.followed;
         for (sum, more) in self.crashes.iter_mut().zip(other.crashes) {
             *sum += more;
         }

@@ -106,6 +106,10 @@ impl World {
             segment_time: if days_pass { Duration::from_secs(1) } else { Duration::ZERO },
             admin_url: "https://chat.acme.example".to_owned(),
             link_ttl: Duration::from_secs(172_800),
+            chat_url: "https://chat.acme.example".to_owned(),
+            customer_link_ttl: Duration::from_secs(172_800),
+            is_chat_public: true,
+            is_panel_public: true,
             default_country: "US".parse().unwrap(),
             flood: FloodRules { texts_max: rng.lock().unwrap().random_range(0..3) },
         };
@@ -144,6 +148,7 @@ impl World {
 
     /// Faults first, then quiet until everything is settled, then the check.
     pub async fn run(mut self) -> Result<Totals, String> {
+        self.engine.announce().await.unwrap();
         for _ in 0..ROUNDS_WITH_FAULTS {
             self.round().await?;
         }
@@ -258,6 +263,7 @@ impl World {
     async fn quiet_round(&mut self) -> Result<(), String> {
         if self.days_pass {
             self.look_at_waits().await;
+            self.reach_customers().await;
         }
         self.relay().await;
         self.sweep().await;

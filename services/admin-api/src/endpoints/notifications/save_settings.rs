@@ -22,11 +22,12 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     AdminUser(admin): AdminUser,
     trace: RequestTrace,
-    JsonBody(body): JsonBody<SettingsBody>,
+    JsonBody(mut body): JsonBody<SettingsBody>,
 ) -> Result<Json<SettingsBody>, Problem> {
     let version = body.version;
-    let settings = NotificationSettings::try_from(body)?;
     let before = state.store.settings().await.map_err(store_problem)?;
+    body.customer_texts.get_or_insert_with(|| before.settings.customer_texts.clone());
+    let settings = NotificationSettings::try_from(body)?;
     if before.version != version {
         return Err(changed_meanwhile(before.version));
     }
@@ -46,7 +47,7 @@ pub(crate) async fn handle(
     let version = saved.ok_or_else(|| changed_meanwhile(version.saturating_add(1)))?;
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
-    Ok(Json(SettingsBody::new(settings, version)))
+    Ok(Json(SettingsBody::new(settings, version, state.site.default_country)))
 }
 
 fn changed_meanwhile(version: i64) -> Problem {

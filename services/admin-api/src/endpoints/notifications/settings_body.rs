@@ -6,6 +6,7 @@ use deskbell_domain::money::{Amount, AmountError, Currency, CurrencyError};
 use deskbell_domain::notice::NoticeType;
 use deskbell_domain::opening_hours::{OpeningHours, QuietHours};
 use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::CustomerTexts;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::sms::OtherScripts;
 use deskbell_domain::time_zone::NamedTimeZone;
@@ -68,6 +69,13 @@ pub(crate) struct SettingsBody {
     opening_hours: Option<OpeningHours>,
     /// Most segments sent in a day (UTC); at most 100,000.
     daily_cap_segments: u32,
+    /// Texts to customers who have not seen an answer. Absent: they stay as they are.
+    #[schema(nullable = false)]
+    pub(crate) customer_texts: Option<CustomerTexts>,
+    /// Whether no customer is texted until terms and privacy policy are given, as in the United States and Canada. What is written
+    /// here is passed over.
+    #[serde(default)]
+    needs_text_terms: bool,
     /// What a segment costs, from 0 to 1,000 with at most 6 digits behind the point; null: costs are not shown. At first
     /// what Twilio lists for a text within the United States, without the carriers' fees.
     #[serde(default)]
@@ -88,7 +96,7 @@ fn usd() -> String {
 }
 
 impl SettingsBody {
-    pub(crate) fn new(settings: NotificationSettings, version: i64) -> Self {
+    pub(crate) fn new(settings: NotificationSettings, version: i64, default_country: Country) -> Self {
         let local_time_zone = settings.known_time_zone();
         Self {
             version,
@@ -106,6 +114,8 @@ impl SettingsBody {
             quiet_hours: settings.quiet_hours,
             opening_hours: settings.opening_hours,
             daily_cap_segments: settings.daily_cap_segments,
+            customer_texts: Some(settings.customer_texts),
+            needs_text_terms: CustomerTexts::need_terms_in(settings.country.unwrap_or(default_country)),
             price_per_segment: settings.price_per_segment.map(String::from),
             currency: settings.currency.into(),
         }
@@ -130,6 +140,7 @@ impl TryFrom<SettingsBody> for NotificationSettings {
             quiet_hours: body.quiet_hours,
             opening_hours: body.opening_hours,
             daily_cap_segments: body.daily_cap_segments,
+            customer_texts: body.customer_texts.unwrap_or_default(),
             price_per_segment: body.price_per_segment.as_deref().map(price).transpose()?,
             currency: body.currency.parse().map_err(|error: CurrencyError| {
                 Problem::invalid_field("/currency", format!("must be {error}"))

@@ -13,5 +13,5 @@ use crate::state::AppState;
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<SettingsBody>, Problem> {
     let stored = state.store.settings().await.map_err(store_problem)?;
-    Ok(Json(SettingsBody::new(stored.settings, stored.version)))
+    Ok(Json(SettingsBody::new(stored.settings, stored.version, state.site.default_country)))
 }

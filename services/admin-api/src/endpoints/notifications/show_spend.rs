@@ -3,6 +3,7 @@
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
+use deskbell_domain::notice::NoticeKind;
 use deskbell_http::Problem;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -31,8 +32,12 @@ pub(crate) struct Spend {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SpentToday {
     segments: u64,
-    /// Most segments sent in a day.
+    /// Those of them that went to customers.
+    customer_segments: u64,
+    /// Most segments sent to recipients in a day.
     cap_segments: u32,
+    /// Most sent to customers.
+    customer_cap_segments: u32,
     cost: Option<Cost>,
 }
 
@@ -40,6 +45,8 @@ pub(crate) struct SpentToday {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SpentInMonth {
     segments: u64,
+    /// Those of them that went to customers.
+    customer_segments: u64,
     cost: Option<Cost>,
 }
 
@@ -61,8 +68,13 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Spend>, Problem
     let today = settings.day_at(state.now()).number;
     let month_began = today + 1 - i64::from(date_of(today).map_err(Problem::internal)?.day());
     let listed_from = today + 1 - DAYS;
-    let sent =
-        state.store.segments_by_day(month_began.min(listed_from), &settings).await.map_err(store_problem)?;
+    let sent = state
+        .store
+        .segments_by_day(month_began.min(listed_from), None, &settings)
+        .await
+        .map_err(store_problem)?;
+    let to_customers = state.store.segments_by_day(month_began, Some(NoticeKind::CustomerAnswer), &settings);
+    let to_customers = to_customers.await.map_err(store_problem)?;
     let on = |day| sent.get(&day).copied().unwrap_or(0);
     let in_month = sent.range(month_began..).map(|(_, segments)| segments).sum();
     let on_day = |day| -> Result<SpentOnDay, jiff::Error> {
@@ -72,9 +84,15 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Spend>, Problem
         today: SpentToday {
             segments: on(today),
             cap_segments: settings.daily_cap_segments,
+            customer_segments: to_customers.get(&today).copied().unwrap_or(0),
+            customer_cap_segments: settings.customer_texts.daily_cap_segments,
             cost: Cost::of(on(today), &settings),
         },
-        month: SpentInMonth { segments: in_month, cost: Cost::of(in_month, &settings) },
+        month: SpentInMonth {
+            segments: in_month,
+            customer_segments: to_customers.range(month_began..).map(|(_, segments)| segments).sum(),
+            cost: Cost::of(in_month, &settings),
+        },
         days: (listed_from..=today).map(on_day).collect::<Result<_, _>>().map_err(Problem::internal)?,
         price_per_segment: Cost::of(1, &settings),
     }))

@@ -20,6 +20,8 @@ pub(crate) struct Snippet {
     html: String,
     /// For React and Next.js.
     react: String,
+    /// The chat on a page of its own: for mails, QR codes, and websites without scripts.
+    page_url: String,
     /// Whether it works on the server's own computer only, because `PUBLIC_CHAT_URL` is `localhost`.
     local_only: bool,
 }
@@ -58,6 +60,7 @@ impl Snippet {
             react: format!(
                 "import {{ DeskbellChat }} from \"@deskbell/react\";\n\n<DeskbellChat src={src}{properties} />"
             ),
+            page_url: format!("{}/chat", chat_url.as_str().trim_end_matches('/')),
             local_only: Reach::of(chat_url) == Reach::ThisMachine,
         }
     }

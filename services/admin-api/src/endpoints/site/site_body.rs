@@ -46,17 +46,20 @@ struct LookBody {
     #[serde(default)]
     #[schema(example = "en")]
     locale: Option<String>,
+    /// Whether customers are asked for their name and number before they write; false if absent: afterwards.
+    #[serde(default)]
+    contact_first: bool,
 }
 
 impl From<VersionedSite> for SiteBody {
     fn from(VersionedSite { business_name, site, version }: VersionedSite) -> Self {
-        let WidgetLook { colour, position, greeting, locale } = site.widget;
+        let WidgetLook { colour, position, greeting, locale, contact_first } = site.widget;
         Self {
             version,
             business_name,
             allowed_origins: site.allowed_origins.into_iter().map(String::from).collect(),
             emergency_phone: site.emergency_phone,
-            widget: LookBody { colour, position, greeting, locale },
+            widget: LookBody { colour, position, greeting, locale, contact_first },
         }
     }
 }
@@ -67,7 +70,7 @@ impl TryFrom<SiteBody> for VersionedSite {
     fn try_from(body: SiteBody) -> Result<Self, Problem> {
         let business_name = body.business_name.trim().to_owned();
         check_business_name(&business_name).map_err(|error| refused(error.field, &error.expected))?;
-        let LookBody { colour, position, greeting, locale } = body.widget;
+        let LookBody { colour, position, greeting, locale, contact_first } = body.widget;
         let trimmed = |text: Option<String>| text.map(|text| text.trim().to_owned());
         let site = SiteSettings {
             allowed_origins: origins(&body.allowed_origins)?,
@@ -77,6 +80,7 @@ impl TryFrom<SiteBody> for VersionedSite {
                 position,
                 greeting: trimmed(greeting),
                 locale,
+                contact_first,
             },
         };
         site.validate().map_err(|error| refused(error.field, &error.expected))?;

@@ -4,12 +4,13 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::reaching::SenderKind;
 use deskbell_store::model::inbound_sms::SmsWish;
 use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_word};
 use deskbell_twilio::{ListFilter, Message, MessageStatus, Sender};
 
 use super::Twilio;
-use crate::providers::ReceivedSms;
+use crate::providers::{ReceivedSms, SmsProvider as _};
 
 /// Messages that are read of the list: 10 pages of 1,000. A Messaging Service has those that it sent among them.
 const PAGES_MAX: usize = 10;
@@ -43,8 +44,7 @@ impl Twilio {
     /// What came to our number, or to those of our Messaging Service.
     pub(super) async fn list_received(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
         let to = match &self.sender {
-            // Nobody can answer a name.
-            Sender::From(name) if name.contains(|c: char| c.is_ascii_alphabetic()) => return Some(Vec::new()),
+            _ if self.kind() == SenderKind::OneWay => return Some(Vec::new()),
             Sender::From(number) => Some(number.clone()),
             Sender::MessagingService(_) => None,
         };

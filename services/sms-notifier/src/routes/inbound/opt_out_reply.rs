@@ -14,7 +14,9 @@ pub(super) fn words(wish: SmsWish, taken_in: TakenIn) -> Option<&'static str> {
         SmsWish::Stop => Some("You get no more texts from us. START brings them back."),
         SmsWish::Yes if taken_in != TakenIn::Heeded => None,
         SmsWish::Start | SmsWish::Yes => Some("You get our texts again. STOP ends them."),
-        SmsWish::Help => Some("We text our team when customers write. STOP ends that, START brings it back."),
+        SmsWish::Help => {
+            Some("We text about chats with our customers. STOP ends that, START brings it back.")
+        }
     }
 }
 

@@ -27,6 +27,7 @@ pub fn looked_after(
     for recipient in &world.recipients {
         let own = deliveries.iter().filter(|delivery| delivery.recipient_id == Some(recipient.id));
         let told: Vec<Timestamp> = own
+            .filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)))
             .flat_map(|delivery| {
                 let texts = [Some(delivery.id), delivery.told_with]
                     .into_iter()
@@ -63,6 +64,8 @@ pub fn looked_after(
 /// At night a phone rings only for an emergency, or in the middle of a conversation.
 pub fn sleeps_well(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Result<(), String> {
     let may_ring = delivery.kind.is_urgent()
+        || delivery.is_to_customer()
+        || (delivery.kind == NoticeKind::CustomerUnreached && delivery.facts.0.is_in_conversation)
         || matches!(delivery.kind, NoticeKind::Chat(NoticeType::CustomerReply) | NoticeKind::DailyLimit);
     if !may_ring && is_quiet(world.settings.quiet_hours.as_ref(), sent_at) {
         return Err(format!("{:?}, planned at {}, rang at {sent_at}", delivery.kind, delivery.created_at));

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_chat_api::waiting::look_at;
+use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, MessageId, Timestamp};
@@ -41,6 +42,7 @@ pub fn with_hours(settings: NotificationSettings) -> NotificationSettings {
     NotificationSettings {
         opening_hours: serde_json::from_value(every_day("08:00", "18:00")).unwrap(),
         quiet_hours: serde_json::from_value(every_day("21:00", "07:00")).unwrap(),
+        country: "GB".parse().ok(),
         ..settings
     }
 }
@@ -54,6 +56,7 @@ impl World {
             _ => {}
         }
         self.look_at_waits().await;
+        self.reach_customers().await;
         if self.draw(5) == 0 {
             self.clock.advance(HOUR * self.draw(8));
         }
@@ -78,6 +81,7 @@ impl World {
             now,
             needs_answer: true,
             is_over: false,
+            by_text: None,
             raise_urgent: None,
         };
         self.store.append_message(command).await.unwrap();
@@ -114,6 +118,17 @@ impl World {
         // Some processes die before they hand their events over.
         if self.draw(4) > 0 {
             self.handed_over.extend(raised);
+        }
+    }
+
+    /// No customer is on the website, so that every answer follows them.
+    pub(super) async fn reach_customers(&self) {
+        let (store, clock) = (&self.store, &*self.clock);
+        for id in store.unseen_answers_due(clock.now(), 100).await.unwrap() {
+            store.look_at_unseen_answers(id, clock, Country::US, None).await.unwrap();
+        }
+        for text in store.missed_customers(100).await.unwrap() {
+            store.follow_up_missed(&text, clock, Country::US).await.unwrap();
         }
     }
 

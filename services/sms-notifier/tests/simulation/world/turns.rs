@@ -31,7 +31,10 @@ impl World {
             client_message_id: ClientMessageId::mint(clock),
             token_hash,
             body: "Water is leaking".to_owned(),
-            visitor: Visitor::default(),
+            visitor: Visitor {
+                phone: Some(format!("+44740012345{}", self.started.len())),
+                ..Visitor::default()
+            },
             now: clock.now(),
             unassigned_due_at: self
                 .settings

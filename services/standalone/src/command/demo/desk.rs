@@ -104,6 +104,11 @@ impl DemoClient {
         answered(request, Some(body)).await
     }
 
+    /// A visitor reads what stands at a path below `/api/v1`.
+    pub(super) async fn read(&self, token: &str, path: &str) -> anyhow::Result<Value> {
+        answered(self.http.get(format!("{}/api/v1{path}", self.chat_api)).bearer_auth(token), None).await
+    }
+
     /// A browser loads the chat with a page.
     pub(super) async fn visit(&self, page: &str) -> anyhow::Result<()> {
         let loader = self.http.get(format!("{}/widget.js", self.chat_api));

@@ -86,6 +86,10 @@ async fn prepare(desk: &mut DemoClient) -> anyhow::Result<()> {
     site["allowed_origins"] = json!([WEBSITE]);
     site["widget"]["greeting"] = "Hello! What can we mend for you?".into();
     desk.panel(StaffMember::Owner, Method::PUT, "/site", Some(site)).await?;
+    let mut settings = desk.panel(StaffMember::Owner, Method::GET, "/notifications/settings", None).await?;
+    settings["customer_texts"]["terms_url"] = format!("{WEBSITE}/terms").into();
+    settings["customer_texts"]["privacy_url"] = format!("{WEBSITE}/privacy").into();
+    desk.panel(StaffMember::Owner, Method::PUT, "/notifications/settings", Some(settings)).await?;
     let test = json!({});
     desk.panel(StaffMember::Owner, Method::POST, "/notifications/test", Some(test)).await?;
     Ok(())
@@ -140,6 +144,7 @@ async fn reply(desk: &DemoClient, who: StaffMember, chat: &OngoingChat, text: &s
         desk.panel(who, Method::POST, &format!("{path}/claim"), Some(json!({}))).await?;
     }
     desk.panel(who, Method::POST, &format!("{path}/messages"), Some(message(text))).await?;
+    desk.read(&chat.visitor_token, &format!("{path}/messages")).await?;
     Ok(())
 }
 

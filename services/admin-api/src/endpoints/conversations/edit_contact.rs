@@ -1,0 +1,64 @@
+//! `PUT /api/v1/conversations/{id}/contact`: a customer's name, number or address, corrected.
+
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::ConversationId;
+use deskbell_domain::body::{ContactEmail, ContactPhone, CustomerName};
+use deskbell_http::{JsonBody, Problem};
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_store::model::reach::ContactChange;
+use serde::Deserialize;
+use serde_json::json;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::problems::{no_such_conversation, store_problem};
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+
+/// What is absent stays as it is; an empty text removes it.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct EditContact {
+    #[validate(length(max = 100))]
+    name: Option<String>,
+    #[validate(length(max = 100))]
+    phone: Option<String>,
+    #[validate(length(max = 254))]
+    email: Option<String>,
+}
+
+/// Correct a customer's details
+///
+/// The next answer goes to the new number; earlier ones are not sent again. Links that the old one got open nothing any more.
+#[utoipa::path(put, path = "/api/v1/conversations/{id}/contact", operation_id = "edit_contact", tag = "conversations",
+    params(("id" = Uuid, Path)),
+    request_body = EditContact,
+    responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    id: Path<ConversationId>,
+    JsonBody(body): JsonBody<EditContact>,
+) -> Result<Json<ConversationView>, Problem> {
+    let change = ContactChange {
+        name: body.name.map(|typed| CustomerName::new(&typed).map(CustomerName::into_string)),
+        phone: body.phone.map(|typed| ContactPhone::new(&typed).map(ContactPhone::into_string)),
+        email: body.email.map(|typed| ContactEmail::new(&typed).map(ContactEmail::into_string)),
+        country: state.country().await?,
+    };
+    // Without the details: the audit log outlasts a customer who asks to be forgotten.
+    let entry = audit::entry(
+        &*state.clock,
+        &user.actor(),
+        "conversation.edit_contact",
+        audit::of_conversation(*id),
+        json!({}),
+    );
+    let changed = state.store.edit_contact(*id, &change, &entry).await.map_err(store_problem)?;
+    let conversation = changed.ok_or_else(no_such_conversation)?;
+    hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
+    ConversationView::one(&state, conversation).await.map(Json)
+}

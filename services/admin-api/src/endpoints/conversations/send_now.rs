@@ -1,0 +1,28 @@
+//! `POST /api/v1/conversations/{id}/send-now`: what the customer has not seen is texted at once, at night too.
+
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::ConversationId;
+use deskbell_http::Problem;
+
+use super::show;
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::reaching;
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+
+/// Text unseen answers now
+///
+/// Nothing is sent a second time.
+#[utoipa::path(post, path = "/api/v1/conversations/{id}/send-now", operation_id = "send_now", tag = "conversations",
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    id: Path<ConversationId>,
+) -> Result<Json<ConversationView>, Problem> {
+    reaching::send_now(&state, &user.actor(), *id).await.map_err(store_problem)?;
+    show::handle(state, id).await
+}

@@ -1,0 +1,51 @@
+//! Sends unseen answers after their customers, and follows up those that came to nothing. The notifier finds the deliveries
+//! in the database: no event carries a customer's number.
+
+use std::sync::Arc;
+
+use deskbell_domain::ConversationId;
+use deskbell_domain::reaching::GRACE_MAX;
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::StoreResult;
+use serde_json::json;
+
+use crate::audit::{self, Actor};
+use crate::state::AppState;
+
+/// Most chats of each kind in one go.
+const BATCH: i64 = 100;
+
+/// Runs until it is told to stop. Any number of processes may do so at once.
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll("answers to customers who have left", &stop, || look(&state)).await;
+}
+
+/// One chat that fails holds up no other.
+async fn look(state: &AppState) -> StoreResult<()> {
+    let (store, clock, country) = (&state.store, &*state.clock, state.site.default_country);
+    let tell_panels = |id| hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    let mut result = Ok(());
+    for id in store.unseen_answers_due(state.now(), BATCH).await? {
+        match store.look_at_unseen_answers(id, clock, country, None).await {
+            Ok(Some(again_at)) if again_at.since(state.now()) <= GRACE_MAX => {}
+            Ok(_) => tell_panels(id),
+            Err(error) => result = Err(error),
+        }
+    }
+    for text in store.missed_customers(BATCH).await? {
+        result = store.follow_up_missed(&text, clock, country).await.and(result);
+        text.conversation_id.into_iter().for_each(tell_panels);
+    }
+    result
+}
+
+/// Sends a chat's unseen answers without waiting for a pause, or for the morning.
+pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
+    let entry =
+        audit::entry(&*state.clock, actor, "conversation.send_now", audit::of_conversation(id), json!({}));
+    state.store.look_at_unseen_answers(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
+    hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    Ok(())
+}

@@ -1,0 +1,60 @@
+//! How far an answer has followed a customer who has not seen it.
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::reaching::{GRACE_MAX, why_not};
+use deskbell_store::model::reach::{Reach, ReachProgress};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// Whether and how far answers follow the customer.
+#[derive(Clone, Copy, Debug, Serialize, ToSchema)]
+#[schema(as = Reach)]
+pub(crate) struct ReachView {
+    /// Whether an answer that they do not see is texted to them.
+    pub(crate) can_text: bool,
+    /// Of the latest answers, while the customer has not seen them in the chat.
+    pub(crate) state: Option<ReachState>,
+    /// Since when it is so; with `night`, when the text goes.
+    pub(crate) at: Option<Timestamp>,
+    /// Why they were not reached, or cannot be texted, in a sentence.
+    pub(crate) why: Option<&'static str>,
+}
+
+/// `follows`: a text does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum ReachState {
+    Follows,
+    Night,
+    Sending,
+    Sent,
+    Delivered,
+    Simulated,
+    NotReached,
+}
+
+impl ReachView {
+    pub(crate) fn new(Reach { obstacle, progress }: Reach, now: Timestamp) -> Self {
+        let view = Self { can_text: obstacle.is_none(), state: None, at: None, why: obstacle.map(why_not) };
+        let (state, at) = match progress {
+            None => return view,
+            Some(ReachProgress::Unreached(reason)) => {
+                return Self { state: Some(ReachState::NotReached), why: Some(why_not(reason)), ..view };
+            }
+            Some(ReachProgress::Waiting(_)) if !view.can_text => return view,
+            Some(ReachProgress::Waiting(until)) if until.since(now) > GRACE_MAX => {
+                (ReachState::Night, Some(until))
+            }
+            Some(ReachProgress::Waiting(_)) => (ReachState::Follows, None),
+            Some(ReachProgress::Texted(state, since)) => match state {
+                DeliveryState::Accepted | DeliveryState::Sent => (ReachState::Sent, Some(since)),
+                DeliveryState::Delivered => (ReachState::Delivered, Some(since)),
+                DeliveryState::Simulated => (ReachState::Simulated, Some(since)),
+                _ if state.is_unsettled() => (ReachState::Sending, None),
+                _ => return view,
+            },
+        };
+        Self { state: Some(state), at, ..view }
+    }
+}

@@ -1,0 +1,39 @@
+//! `GET /chat` and `GET /c/{token}`: the chat window on a page of its own.
+//!
+//! The page is the same for every token. Previews and scanners fetch links, so only a tap on the page opens a chat.
+
+use actix_web::HttpResponse;
+use actix_web::http::header::{self, ContentType};
+use actix_web::web::Data;
+use deskbell_domain::phone::tel_uri;
+use maud::Render as _;
+
+use crate::state::AppState;
+use crate::web_files::{FILES, PAGE_POLICY};
+
+/// The path of `PUBLIC_CHAT_URL`, without a slash at its end.
+#[derive(Clone)]
+pub(crate) struct BasePath(pub(crate) String);
+
+pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpResponse {
+    let (settings, site) = (state.settings.current(), state.settings.site());
+    let phone = site.emergency_phone.as_deref().unwrap_or("");
+    let phone_uri = tel_uri(phone, settings.country.unwrap_or(state.default_country));
+    let values = [
+        ("{{base}}", &*base.0),
+        ("{{colour}}", &site.widget.colour),
+        ("{{locale}}", site.widget.locale.as_deref().unwrap_or("")),
+        ("{{phone_uri}}", phone_uri.as_deref().unwrap_or("")),
+        ("{{phone}}", phone),
+        ("{{name}}", &settings.business_name),
+    ];
+    let template = FILES.find("/chat/index.html").expect("the build has made sure of it").plain;
+    let page =
+        values.into_iter().fold(String::from_utf8_lossy(template).into_owned(), |page, (place, value)| {
+            page.replace(place, &value.render().into_string())
+        });
+    HttpResponse::Ok()
+        .content_type(ContentType::html())
+        .insert_header((header::CONTENT_SECURITY_POLICY, PAGE_POLICY))
+        .body(page)
+}

@@ -1,0 +1,77 @@
+//! Brings what customers text to the company's number into their chats; whoever has none begins one.
+//!
+//! A text is deleted only after it stands in its chat, and has the same message id each time: processes may be killed, or take
+//! the same text at once.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use deskbell_domain::body::MessageBody;
+use deskbell_domain::reaching::name_of_texter;
+use deskbell_domain::sms_answer::is_automatic;
+use deskbell_domain::token::TokenHash;
+use deskbell_http::{Problem, RequestTrace};
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::Visitor;
+use deskbell_store::model::reach::InboundText;
+
+use crate::networks::Source;
+use crate::problems::read;
+use crate::sending::{FurtherMessage, append};
+use crate::starting::{FirstMessage, begin};
+use crate::state::AppState;
+
+const BATCH: i64 = 100;
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll("texts of customers", &stop, || take_all(&state)).await;
+}
+
+/// One that fails holds up the later ones of its sender, and no others.
+async fn take_all(state: &AppState) -> Result<(), Problem> {
+    let (mut result, mut held_up) = (Ok(()), HashSet::new());
+    for text in read(state.store.inbound_texts(BATCH)).await? {
+        if !held_up.contains(&text.phone)
+            && let Err(problem) = take(state, &text).await
+        {
+            held_up.insert(text.phone);
+            result = Err(problem);
+        }
+    }
+    result
+}
+
+async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
+    let body = MessageBody::parse(&text.body).map_err(Problem::internal)?;
+    let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
+    let (client_message_id, trace) = (text.id, RequestTrace::fresh());
+    let stored = if let Some(chat) = read(state.store.chat_of_text(text)).await? {
+        let company = &state.settings.current().business_name;
+        let message = FurtherMessage {
+            conversation_id: chat.id,
+            token_hash: chat.token_hash,
+            client_message_id,
+            body,
+            urgent: false,
+            by_text: Some(chat.privacy),
+            is_automatic: is_automatic(&text.body, company, text.received_at.since(chat.texted_at)),
+        };
+        append(state, source, trace, message).await?
+    } else {
+        let visitor = Visitor {
+            name: Some(name_of_texter(&text.phone)),
+            phone: Some(text.phone.clone()),
+            locale: state.settings.site().widget.locale.clone(),
+            ..Visitor::default()
+        };
+        begin(
+            state,
+            source,
+            trace,
+            FirstMessage { client_message_id, body, visitor, urgent: false, token_hash: TokenHash::NONE },
+        )
+        .await?
+    };
+    read(state.store.settle_text(text, stored.message.conversation_id, state.clock.now())).await
+}

@@ -1,0 +1,57 @@
+//! `DELETE /api/v1/links/{token}`: whoever got a text wants no more, which they can say even where STOP does not arrive.
+
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::token::LinkToken;
+use deskbell_http::{ClientIp, Problem, QueryParams};
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_store::model::reach::Silence;
+use serde::Deserialize;
+use utoipa::{IntoParams, ToSchema};
+use validator::Validate;
+
+use crate::openapi::{LinkProblem, OriginProblem, QueryProblems};
+use crate::problems::{link_not_found, read};
+use crate::state::AppState;
+
+#[derive(Deserialize, Validate, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct DeclineLinkQuery {
+    /// With `not_theirs` the number is also taken out of the conversation, and its links end.
+    #[param(inline)]
+    reason: Reason,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum Reason {
+    Stopped,
+    NotTheirs,
+}
+
+/// Ends texts to the number that got a link.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/links/{token}",
+    operation_id = "decline_link",
+    tag = "conversations",
+    params(("token" = String, Path, description = "What follows `/c/` in the link"), DeclineLinkQuery),
+    responses((status = 204, description = "No more texts, until it sends START"), LinkProblem, QueryProblems, OriginProblem),
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    token: Path<String>,
+    QueryParams(query): QueryParams<DeclineLinkQuery>,
+) -> Result<HttpResponse, Problem> {
+    state.limits.count_read(client.network())?;
+    let link = LinkToken::parse(&token).map_err(|_| link_not_found())?;
+    let silence = match query.reason {
+        Reason::Stopped => Silence::Stopped,
+        Reason::NotTheirs => Silence::NotTheirs,
+    };
+    let declined = read(state.store.decline_customer_link(link.hash(), silence, state.clock.now())).await?;
+    hint::publish_activity(&state.bus, declined.ok_or_else(link_not_found)?, ConversationActivity::Changed);
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,59 @@
+//! `GET /api/v1/conversations/{id}/contact`: how the company reaches the visitor.
+
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::ConversationId;
+use deskbell_http::{ClientIp, Problem};
+use deskbell_store::model::conversation::Conversation;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
+use crate::problems::{conversation_not_found, read};
+use crate::state::AppState;
+use crate::visitor_auth::VisitorAuth;
+
+/// What is known of the visitor, as it was typed.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Contact {
+    #[schema(required = true)]
+    name: Option<String>,
+    #[schema(required = true)]
+    phone: Option<String>,
+    #[schema(required = true)]
+    email: Option<String>,
+    /// The number to which unseen answers are texted; null if they are not.
+    #[schema(required = true, example = "(415) 555-2671")]
+    answers_to: Option<String>,
+}
+
+impl Contact {
+    pub(super) fn of(Conversation { name, phone, email, .. }: Conversation, state: &AppState) -> Self {
+        let settings = state.settings.current();
+        let texting = state.texting(&settings);
+        let answers_to =
+            texting.number(phone.as_deref()).ok().map(|number| number.written_in(texting.country()));
+        Self { name, phone, email, answers_to }
+    }
+}
+
+/// Tells how the visitor is reached.
+#[utoipa::path(
+    get,
+    path = "/api/v1/conversations/{conversation_id}/contact",
+    operation_id = "show_contact",
+    tag = "conversations",
+    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    responses((status = 200, description = "The details", body = Contact), VisitorProblems, QueryProblems, OriginProblem),
+    security(("visitor_token" = [])),
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    visitor: VisitorAuth,
+    id: Path<ConversationId>,
+) -> Result<Json<Contact>, Problem> {
+    state.limits.count_read(client.network())?;
+    visitor.check(&state.store, *id).await?;
+    let chat = read(state.store.conversation(*id)).await?.ok_or_else(conversation_not_found)?;
+    Ok(Json(Contact::of(chat, &state)))
+}

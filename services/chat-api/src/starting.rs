@@ -1,0 +1,71 @@
+//! How a first message begins a conversation, however it came: from a website or by text.
+
+use deskbell_domain::body::MessageBody;
+use deskbell_domain::conversation::{notice_for_first_message, urgency_of};
+use deskbell_domain::token::TokenHash;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
+use deskbell_events::v1::ChatEvent;
+use deskbell_http::{Problem, RequestTrace};
+use deskbell_store::{StartConversation, Visitor};
+
+use crate::networks::{self, Source};
+use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
+use crate::state::AppState;
+use crate::storing::{Stored, stored};
+
+/// A first message that can be stored.
+pub(crate) struct FirstMessage {
+    pub(crate) client_message_id: ClientMessageId,
+    pub(crate) body: MessageBody,
+    pub(crate) visitor: Visitor,
+    pub(crate) urgent: bool,
+    pub(crate) token_hash: TokenHash,
+}
+
+pub(crate) async fn begin(
+    state: &AppState,
+    source: Source,
+    trace: RequestTrace,
+    first: FirstMessage,
+) -> Result<Stored, Problem> {
+    let command = command(state, source, trace, first).await?;
+    let emergency = command.urgent.then_some(command.message_id);
+    stored(state, emergency, state.ingest.start(command)).await
+}
+
+async fn command(
+    state: &AppState,
+    source: Source,
+    trace: RequestTrace,
+    first: FirstMessage,
+) -> Result<StartConversation, Problem> {
+    let FirstMessage { client_message_id, body, visitor, urgent, token_hash } = first;
+    let settings = state.settings.current();
+    let (clock, now) = (&*state.clock, state.clock.now());
+    let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
+    let shares = state.networks.of(source, &settings, now).await?;
+    let network = networks::told(source, &shares);
+    let urgency = urgency_of(body.as_str(), urgent, &settings);
+    let share = match urgency {
+        Some(urgency) => state.networks.admit(urgency, message_id, shares, now).await?,
+        None => None,
+    };
+    let raised = notice_for_first_message(urgency.filter(|_| share.is_some()), &settings, now);
+    let chat = ChatEvent {
+        network,
+        emergency_share: raise::told_share(share.unwrap_or_default()),
+        ..raise::new_chat_event(conversation_id, message_id, &visitor, body.preview(PREVIEW_MAX_CHARS))
+    };
+    Ok(StartConversation {
+        conversation_id,
+        message_id,
+        client_message_id,
+        token_hash,
+        body: body.into_string(),
+        visitor,
+        now,
+        unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
+        urgent: raised.urgency.is_some(),
+        raise: raise::first_message(EventContext { clock, now, trace }, raised, chat),
+    })
+}

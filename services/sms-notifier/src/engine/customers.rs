@@ -1,0 +1,46 @@
+//! Texts to customers. admin-api plans them; here they are worded, and it is made known whether they can be sent.
+
+use deskbell_domain::notice::NoticeFacts;
+use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::sms::CustomerText;
+use deskbell_domain::token::LinkToken;
+use deskbell_store::model::delivery::NewAttempt;
+
+use super::{Engine, EngineOptions, StepError};
+
+impl Engine {
+    /// Tells the other services what this notifier can do for customers, so that nobody is promised a text in vain.
+    ///
+    /// # Errors
+    /// When the database did not answer.
+    pub async fn announce(&self) -> Result<(), StepError> {
+        let EngineOptions { is_chat_public, is_panel_public, .. } = *self.options;
+        let kind = match self.provider.kind() {
+            SenderKind::Simulated if is_chat_public => None,
+            _ if is_panel_public && !is_chat_public => {
+                tracing::warn!(
+                    "customers are not texted, as their links would lead nowhere: set PUBLIC_CHAT_URL"
+                );
+                None
+            }
+            kind => Some(kind),
+        };
+        Ok(self
+            .store
+            .announce_sender(self.provider.sender(), kind, self.provider.leaves_to().is_none())
+            .await?)
+    }
+
+    pub(super) fn prepare_for_customer(&self, facts: &NoticeFacts, token: &LinkToken) -> NewAttempt {
+        let answer = facts.answer.as_ref();
+        let text = CustomerText {
+            business_name: &facts.business_name,
+            answers: &facts.preview,
+            locale: answer.and_then(|answer| answer.locale.as_deref()).unwrap_or("en"),
+            link: &format!("{}/c/{}", self.options.chat_url, token.reveal()),
+            can_be_answered: self.provider.kind() != SenderKind::OneWay,
+            is_confirmed: answer.is_some_and(|answer| answer.is_confirmed),
+        };
+        self.attempt(text.compose(), token, true, self.options.customer_link_ttl)
+    }
+}

@@ -1,0 +1,40 @@
+//! Each service dies in turn while texts go to customers and come from them.
+
+use deskbell_e2e::{EVENTUALLY, Mode, Opening, SENDER, Service};
+use deskbell_testkit::wait_until;
+use deskbell_twilio_sim::NewInbound;
+
+use crate::{impatient, start};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_text_to_or_from_a_customer_is_lost_or_doubled() {
+    let mut deskbell = start(Mode::Services, impatient().with("DEFAULT_COUNTRY", "GB")).await;
+    deskbell.twilio.update_behaviour(|behaviour| behaviour.latency_ms = 300);
+    let (admin, database) = (deskbell.admin().await, deskbell.database());
+    let mut phones = Vec::new();
+    for service in [Service::SmsNotifier, Service::AdminApi, Service::ChatApi] {
+        for _customer in 0..5 {
+            let phone = format!("+4474001234{:02}", phones.len());
+            let chat = deskbell.website.begin(Opening::saying("Hello")).await;
+            chat.give_number(&phone).await;
+            admin.answer_now(chat.id, "At ten").await;
+            let (from, to) = (phone.clone(), Some(SENDER.to_owned()));
+            let thanks = NewInbound { from, to, body: "Thanks".to_owned(), ..NewInbound::default() };
+            deskbell.twilio.receive(thanks).await.expect("the stand-in takes it");
+            phones.push(phone);
+        }
+        deskbell.kill9(service);
+        deskbell.start_all().await;
+    }
+
+    wait_until("all texts stand in chats", EVENTUALLY, async || database.count("customer_texts").await == 0)
+        .await;
+    deskbell.settled().await;
+    deskbell.check().await;
+    assert!(phones.iter().all(|phone| !deskbell.phone(phone).is_empty()));
+    for once_each in
+        ["conversations", "deliveries WHERE kind = 'customer_answer'", "messages WHERE body = 'Thanks'"]
+    {
+        assert_eq!(database.count(once_each).await, 15, "{once_each}");
+    }
+}

@@ -1,0 +1,145 @@
+//! The answer reaches a customer who has left, and nobody else.
+
+use deskbell_e2e::{Admin, Deployment, OWNER, Opening, SOON, Service, Setup, eventually, stories};
+use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::sms_answers::sms;
+
+const BORIS: &str = "+14155550101";
+
+stories! {
+    the_text_has_the_answer_and_its_link_opens_the_chat,
+    nobody_reads_the_texts_of_a_number_by_typing_it,
+    forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called,
+    without_an_account_no_text_is_promised with without_an_account(),
+}
+
+fn without_an_account() -> Setup {
+    Setup::ordinary()
+        .with("ENABLE_SMS_NOTIFICATIONS", "false")
+        .with("PUBLIC_CHAT_URL", "https://chat.example")
+}
+
+/// Gives what American carriers ask for, and waits until the chat window knows.
+async fn with_terms(deskbell: &Deployment, answers_by: Value) -> Admin {
+    let admin = deskbell.admin().await;
+    let change = admin.change_settings(|settings| {
+        settings["business_name"] = "Miller <Plumbing>".into();
+        settings["customer_texts"]["terms_url"] = "https://miller.example/terms".into();
+        settings["customer_texts"]["privacy_url"] = "https://miller.example/privacy".into();
+    });
+    change.await;
+    eventually("the window knows what it may promise", SOON, async || {
+        let info = deskbell.website.get("/api/v1/widget").await.ok()?.json();
+        (info["business_name"] == "Miller <Plumbing>" && info["answers_by"] == answers_by).then_some(())
+    })
+    .await;
+    admin
+}
+
+async fn reach_in(admin: &Admin, id: Uuid, state: &str) -> Value {
+    eventually(&format!("the answer is {state}"), SOON, async || {
+        Some(admin.get(&format!("/api/v1/conversations/{id}")).await["reach"].take())
+            .filter(|reach| reach["state"] == state)
+    })
+    .await
+}
+
+fn token_in(text: &str) -> &str {
+    text.split_whitespace().find_map(|word| word.split_once("/c/")).expect("it has a link").1
+}
+
+async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Deployment) {
+    let admin = with_terms(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.begin(Opening::saying("Cheap watches").by("Boris")).await;
+    assert_eq!(chat.give_number("415.555.0101, after five").await, "(415) 555-0101");
+    admin.answer_now(chat.id, "Tomorrow at ten.").await;
+
+    let text = deskbell.first_text(BORIS).await.body;
+    assert!(text.starts_with("Miller <Plumbing>: Tomorrow at ten.\n"), "{text}");
+    assert!(!["Boris", "watches", "five"].iter().any(|theirs| text.contains(theirs)), "{text}");
+    let page = deskbell.website.get(&format!("/c/{}", token_in(&text))).await.expect("it answers").text;
+    assert!(page.contains("Miller &lt;Plumbing&gt;"), "{page}");
+    assert!(!["Boris", "watches", "Tomorrow"].iter().any(|word| page.contains(word)), "{page}");
+    reach_in(&admin, chat.id, "delivered").await;
+    assert_eq!(admin.get("/api/v1/notifications/spend").await["today"]["customer_segments"], 1);
+
+    let on_another_phone = deskbell.website.open_link(token_in(&text)).await.expect("it opens");
+    on_another_phone.write("Thanks!").await;
+    assert_eq!(on_another_phone.read().await.len(), 3);
+    assert_eq!(deskbell.database().tables_with(token_in(&text)).await, [] as [String; 0]);
+    assert!(!deskbell.database().tables_with(BORIS).await.contains(&"outbox".to_owned()));
+
+    let path = format!("/api/v1/conversations/{}/contact", chat.id);
+    admin.send(Method::PUT, &path, Some(&json!({ "phone": "415 555 0102" }))).await.succeeded();
+    assert!(deskbell.website.open_link(token_in(&text)).await.is_err(), "it went to a wrong number");
+}
+
+async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployment) {
+    let admin = with_terms(deskbell, json!(["text"])).await;
+    deskbell.kill9(Service::ChatApi);
+    let first = NewInbound { times: Some(2), ..sms(BORIS, "My tap drips") };
+    deskbell.twilio.receive(first).await.expect("the stand-in takes it");
+    deskbell.start_all().await;
+    assert!(deskbell.first_text(OWNER).await.body.contains("New chat from Phone 0101: My tap drips"));
+    let listed = admin.get("/api/v1/conversations").await;
+    let id = serde_json::from_value(listed["conversations"][0]["id"].clone()).expect("there is a chat");
+    admin.answer_now(id, "Which one?").await;
+    let own = deskbell.website.open_link(token_in(&deskbell.first_text(BORIS).await.body)).await;
+    assert_eq!(own.expect("it opens").read().await[0].1, "My tap drips");
+
+    let curious = deskbell.website.begin(Opening::saying("Hello")).await;
+    curious.give_number(BORIS).await;
+    admin.answer_now(curious.id, "Hello?").await;
+    deskbell.twilio.receive(sms(BORIS, "The key is under the mat")).await.expect("the stand-in takes it");
+    let shown =
+        eventually("it stands in the chat", SOON, async || curious.read().await.into_iter().nth(2)).await;
+    assert_eq!(shown, ("visitor".to_owned(), String::new()));
+    let at_the_desk =
+        &admin.get(&format!("/api/v1/conversations/{}/messages", curious.id)).await["messages"][2];
+    assert_eq!(
+        (&at_the_desk["body"], &at_the_desk["via"]),
+        (&json!("The key is under the mat"), &json!("text"))
+    );
+}
+
+async fn forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called(deskbell: &mut Deployment) {
+    let admin = with_terms(deskbell, json!(["text"])).await;
+    // Or else the story would last until everybody is told to call.
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    let unanswered = deskbell.website.begin(Opening::saying("Hello")).await;
+    unanswered.give_number("415 555 0102").await;
+    unanswered.write("Hello again").await;
+    admin.post(&format!("/api/v1/conversations/{}/send-now", unanswered.id), &json!({})).await;
+    let landline = FaultSpec {
+        to: Some(BORIS.to_owned()),
+        status: Some(400),
+        code: Some(21_614),
+        ..FaultSpec::new(FaultKind::ApiError)
+    };
+    deskbell.twilio.script_fault(landline);
+
+    for (number, why) in [
+        ("1 900 555 0101", "This is not a mobile number."),
+        ("+44 7400 123456", "Numbers of this country are not texted."),
+        (OWNER, "This is a phone of yours: not texted."),
+        (BORIS, "The number cannot receive texts."),
+    ] {
+        let chat = deskbell.website.begin(Opening::saying("Hello")).await;
+        chat.give_number(number).await;
+        admin.answer_now(chat.id, "At ten").await;
+        assert_eq!(reach_in(&admin, chat.id, "not_reached").await["why"], why);
+    }
+    deskbell.settled().await;
+    assert!(deskbell.twilio.messages().iter().all(|text| text.to == OWNER && text.body.contains("New chat")));
+}
+
+async fn without_an_account_no_text_is_promised(deskbell: &mut Deployment) {
+    let chat = deskbell.website.begin(Opening::saying("Hello")).await;
+    deskbell.settled().await;
+    with_terms(deskbell, json!([])).await;
+    assert_eq!(chat.give_number(BORIS).await, Value::Null);
+}
