@@ -33,7 +33,7 @@ const OTHER_TIMES: &[&str] = &[
     "a month ago", "a week ago", "covered by", "bit weak", "takes ages to come", "close properly", "your price",
     "your prices",
     "by january", "by february", "by march", "by april", "by may", "by june", "by july", "by august", "by september",
-    "by october", "by november", "by december", "in meetings", "in a meeting", "in traffic", "tap won not stop dripping",
+    "by october", "by november", "by december", "in meetings", "in a meeting", "in traffic", "flood light", "flood lights", "tap won not stop dripping",
     "faucet won not stop dripping",
 
     "ano pasado", "mes pasado", "semana pasada", "invierno pasado", "verano pasado", "hace un ano", "hace dos anos",
@@ -121,6 +121,21 @@ const OWN: &[&str] = &[
     "um encanador", "um canalizador",
 ];
 
+/// A date behind these is that of a thing, and not of what it does: "gas leak at the boiler you installed last year".
+#[rustfmt::skip]
+const INSTALLED: &[&str] = &[
+    "installed", "fitted", "bought", "serviced", "instalaron", "instalado", "instalada", "pusieron", "compramos", "installe",
+    "installee", "posee", "achete", "achetee", "eingebaut", "eingebaute", "installiert", "gekauft", "instalaram", "colocaram",
+    "ركبتوه", "ركبتوها", "ركبتم",
+];
+
+/// The same where they stand before the phrase: "the pipe you fixed last year has burst".
+#[rustfmt::skip]
+const REPAIRED: &[&str] = &[
+    "fixed", "repaired", "replaced", "from", "arreglaron", "repararon", "cambiaron", "del", "repare", "reparee", "remplace",
+    "remplacee", "repariert", "reparierte", "vom", "von", "consertaram", "arranjaram", "trocaram", "صلحتوه", "صلحتوها",
+];
+
 static SIGNS_OF_OTHER_TIMES: LazyLock<AhoCorasick> = LazyLock::new(|| signs(OTHER_TIMES));
 static SIGNS_OF_QUESTIONS: LazyLock<AhoCorasick> = LazyLock::new(|| signs(QUESTIONS));
 static SIGNS_OF_NOW: LazyLock<AhoCorasick> = LazyLock::new(|| signs(NOW));
@@ -137,11 +152,17 @@ pub(super) fn is_calm(words: &[String], place: usize, is_one_word: bool) -> bool
     let is_apart = |word: &String| CONJUNCTIONS.contains(&word.as_str());
     let before = words[..place].iter().rev().take(AROUND_MAX).take_while(|word| !is_apart(word)).count();
     let behind = words[place..].iter().take(AROUND_MAX).take_while(|word| !is_apart(word)).count();
+    let is_installed = |word: &String| INSTALLED.contains(&word.as_str());
+    let is_of_a_thing = words[place - before..place]
+        .iter()
+        .any(|word| is_installed(word) || REPAIRED.contains(&word.as_str()));
+    let dated_before = if is_of_a_thing { 0 } else { before.min(BEFORE_MAX) };
+    let dated_behind = words[place..place + behind].iter().take_while(|word| !is_installed(word)).count();
     let has = |signs: &AhoCorasick, before: usize, behind: usize| {
         signs.is_match(&*without_digraphs(&format!(" {} ", words[place - before..place + behind].join(" "))))
     };
     !has(&SIGNS_OF_NOW, before, behind)
-        && (has(&SIGNS_OF_OTHER_TIMES, before.min(BEFORE_MAX), behind)
+        && (has(&SIGNS_OF_OTHER_TIMES, dated_before, dated_behind)
             || (is_one_word
                 && has(&SIGNS_OF_QUESTIONS, before, behind)
                 && !has(&SIGNS_OF_OWN, before, behind)))
