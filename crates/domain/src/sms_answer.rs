@@ -3,7 +3,7 @@
 //! It goes to a customer only if **one** can be meant: of those whom the phone was told of in the last two hours one still
 //! waits, and no other was told of or written to in the last 15 minutes. Otherwise the words wait for two hours, and one text
 //! asks for whom they are. A number or a name says so for the words that wait, and not for the next; `0` or "no" drops them, and a
-//! lone `0` reaches nobody at any time. What else is written once the question was read is no answer to a customer, and the number is asked for again.
+//! lone `0` reaches nobody at any time. Further words wait with them, unless they only point at a customer ("the tiles guy").
 //!
 //! - Asked about are also words that name somebody else, that a machine may have written (a phone in a car answers by itself),
 //!   and those for a chat that is closed or that somebody else has.
@@ -62,6 +62,8 @@ pub struct KnownChat {
     pub answered_at: Option<Timestamp>,
     /// Whether its customer waits for an answer.
     pub waits: bool,
+    /// Whether it has become an emergency since this phone last answered it.
+    pub is_new_emergency: bool,
     /// Whether whoever has this phone looks after it.
     pub is_own: bool,
     /// Whether it is closed, or a colleague has it and this phone has not answered it of late.

@@ -24,6 +24,21 @@ pub(super) fn is_nobody(words: &str) -> bool {
     NOBODY.contains(&folded.trim())
 }
 
+/// How people begin who point at a customer.
+#[rustfmt::skip]
+const POINTING: &[&str] = &[
+    "the", "both", "all", "first", "second", "last", "other", "el", "la", "los", "ambos", "le", "les", "celui", "celle", "der",
+    "die", "den", "beide", "o", "os", "الاول", "الثاني",
+];
+const POINTING_WORDS_MAX: usize = 5;
+
+/// Whether a text rather answers "to whom?" than a customer: "the tiles guy", or with a name, "Ben I think".
+pub(super) fn points_at_somebody(words: &str, has_name: bool) -> bool {
+    let folded = fold_text(words);
+    let points = has_name || folded.split_whitespace().next().is_some_and(|first| POINTING.contains(&first));
+    points && folded.split_whitespace().count() <= POINTING_WORDS_MAX && !folded.contains(char::is_numeric)
+}
+
 /// Whether a text is a lone zero, with which people take back what they have written.
 pub(super) fn is_zero(words: &str) -> bool {
     fold_text(words).trim() == NOBODY[0]

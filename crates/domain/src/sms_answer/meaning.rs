@@ -81,6 +81,11 @@ impl Phone<'_> {
     fn chosen_by<'w>(&self, number: usize) -> Option<Meaning<'w>> {
         let asked = self.choice().filter(|choice| !choice.offered.is_empty());
         let is_open = asked.is_some_and(|asked| asked.chosen.is_none());
+        let emergency =
+            self.in_conversation().filter(|chat| chat.is_new_emergency && number == 1 && !is_open);
+        if let Some(chat) = emergency {
+            return Some(Meaning::Take(chat.id));
+        }
         if !is_open && (self.in_conversation().is_some_and(|chat| chat.is_own) || self.was_told_of_nobody()) {
             return None;
         }
@@ -88,8 +93,11 @@ impl Phone<'_> {
             return (number == 1 || is_open).then(|| self.take());
         };
         let known: Vec<_> = asked.offered.iter().copied().filter(|id| self.chat(*id).is_some()).collect();
-        let is_told_of_others =
-            self.known.iter().any(|chat| chat.told_at > asked.at && !asked.offered.contains(&chat.id));
+        // Once the question is settled, a number may as well answer whatever came since.
+        let fits = |id: &ConversationId| {
+            if is_open { asked.offered.contains(id) } else { asked.offered.get(number - 1) == Some(id) }
+        };
+        let is_told_of_others = self.known.iter().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
         Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
             _ if is_told_of_others => self.ask(&[], None),
             Some(chosen) => Meaning::Chosen(*chosen),
@@ -115,13 +123,20 @@ impl Phone<'_> {
         }
         let (name, rest) = words.split_once([':', '：']).unwrap_or((words, ""));
         let rest = rest.trim();
-        let fit = |chat: &KnownChat| names::fit(name, chat.name.as_deref()?);
+        let may_be_short = rest.is_empty() || self.waits_already(rest);
+        let meant = self.meant();
+        let fit = |chat: &KnownChat| {
+            let own = chat.name.as_deref()?;
+            let is_clear =
+                names::begins_with_first_name(name, own) || (may_be_short && meant.contains(&chat));
+            names::fit(name, own).filter(|_| is_clear)
+        };
         let best = self.known.iter().filter_map(fit).max();
         let is_called = |chat: &&KnownChat| best.is_some() && fit(chat) == best;
         let called: Vec<_> = self.known.iter().filter(is_called).map(|chat| chat.id).collect();
         Some(match called[..] {
             [] => return None,
-            [one] if rest.is_empty() || self.waits_already(rest) => Meaning::Chosen(one),
+            [one] if may_be_short => Meaning::Chosen(one),
             [one] => self.for_one(one, rest, true),
             _ => self.ask(&called, (!rest.is_empty()).then_some(rest)),
         })
@@ -164,7 +179,10 @@ impl Phone<'_> {
 
     /// Whether words name somebody else than whom they would go to, or begin with the number of somebody else: "2: yes".
     fn is_for_another(&self, words: &str, chosen: ConversationId) -> bool {
-        let named = self.named_in(words);
+        // Whoever chooses for one text means that text, unless it speaks to another: "Anna, a tap is 80".
+        let spoken_to =
+            words.split_once(',').map(|(name, _)| name).filter(|name| name.split_whitespace().count() <= 2);
+        let named = self.named_in(if self.waiting.len() > 1 { words } else { spoken_to.unwrap_or("") });
         let number = words.split_once(':').and_then(|(number, _)| choices::alone(number));
         let numbered = number.and_then(|number| self.choice()?.offered.get(number - 1));
         (!named.is_empty() && !named.contains(&chosen)) || numbered.is_some_and(|other| *other != chosen)
@@ -198,8 +216,12 @@ impl Phone<'_> {
                 match asked {
                     None => Meaning::Ask(question),
                     Some(asked) if is_automatic || self.now.since(asked.at) < UNREAD => Meaning::Wait(words),
-                    // "The one with the tiles" is an answer to the question, and for no customer.
-                    Some(_) => Meaning::Ask(Question { words: None, wants_number_alone: true, ..question }),
+                    Some(_) => {
+                        let has_name =
+                            !named.is_empty() || self.colleagues.iter().any(|name| names::is_in(words, name));
+                        let words = (!choices::points_at_somebody(words, has_name)).then_some(words);
+                        Meaning::Ask(Question { words, wants_number_alone: true, ..question })
+                    }
                 }
             }
         }
@@ -210,7 +232,8 @@ impl Phone<'_> {
         let had_last_words = last_answered.is_some_and(|last| last.id == chat && last.answered_at.is_some());
         let is_another_known =
             self.known.iter().any(|other| other.id != chat && self.now.since(other.told_at) < IN_MIND);
-        Meaning::For { chat, words, is_named, is_confirmed: is_another_known && !had_last_words }
+        let is_expected = had_last_words && self.meant().iter().any(|meant| meant.id == chat);
+        Meaning::For { chat, words, is_named, is_confirmed: is_another_known && !is_expected }
     }
 
     fn ask<'w>(&self, first: &[ConversationId], words: Option<&'w str>) -> Meaning<'w> {

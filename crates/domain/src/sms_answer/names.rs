@@ -36,6 +36,13 @@ fn fit_one(words: &str, name: &str) -> Option<Fit> {
     (is_told && words.iter().all(|word| begins_part(word))).then_some(Fit::Begun)
 }
 
+/// Whether words begin with the first name, whole. "Mon" may be a day, and "Price" no surname.
+pub(super) fn begins_with_first_name(words: &str, name: &str) -> bool {
+    let words = fold_text(words);
+    let first = words.split_whitespace().find(|word| !matches!(*word, "to" | "for"));
+    sms::as_sent(name).iter().any(|name| fold_text(name).split_whitespace().next() == first)
+}
+
 /// Whether words are a question to somebody of this name: "Leo, can you take this one?"
 pub(super) fn is_asked(words: &str, name: &str) -> bool {
     let (words_folded, name) = (fold_text(words), fold_text(name));

@@ -38,6 +38,7 @@ impl Road {
             told_at: now,
             answered_at: None,
             waits: true,
+            is_new_emergency: false,
             is_own: false,
             is_over: false,
         };
@@ -442,7 +443,7 @@ fn whoever_has_not_chosen_is_asked_again_after_a_while() {
     let asked_at = road.clock.now();
     road.clock.advance(14 * MINUTE);
     let asked = road.writes("20 min");
-    assert!(matches!(&asked, Meaning::Ask(Question { words: None, wants_number_alone: true, .. })));
+    assert!(matches!(&asked, Meaning::Ask(Question { words: Some("20 min"), wants_number_alone: true, .. })));
     assert!(road.phone().keeps(asked_at, "", &asked));
     road.clock.advance(MINUTE);
     let asked = road.writes("On my way");
@@ -575,4 +576,47 @@ fn words_that_begin_alike_are_shown_from_where_they_differ() {
     assert_eq!(same_beginning(&["Hello", "Hello, my tap drips"]), 0);
     assert_eq!(same_beginning(&["Hello you", "Hello you"]), "Hello ".len());
     assert_eq!(same_beginning(&["Ünal ruft an", "Über uns"]), 0);
+}
+
+#[test]
+fn a_day_or_a_price_is_no_customer_of_yesterday() {
+    let (mut road, [_, _, monica]) = Road::of(["Tommy Price", "Satish", "Monica"]);
+    road.answered(monica);
+    road.clock.advance(20 * 60 * MINUTE);
+    let boris = road.told_of("Boris");
+    for words in ["Mon: 8 to 12", "Price: 150 dollars", "Sat"] {
+        assert_eq!(road.writes(words), words_for(boris, words));
+    }
+    assert_eq!(
+        road.writes("Monica: at 8"),
+        Meaning::For { chat: monica, words: "at 8", is_named: true, is_confirmed: true }
+    );
+}
+
+#[test]
+fn a_one_is_about_the_latest_text() {
+    let (mut road, [anna, boris]) = Road::of(["Anna", "Boris"]);
+    road.asked(&[anna, boris]);
+    road.chose(anna);
+    road.answered(anna);
+    road.told_again(boris);
+    assert_eq!(road.offers("1"), [(1, anna), (2, boris)]);
+    assert_eq!(road.writes("2"), Meaning::Chosen(boris));
+
+    road.answered(boris);
+    road.told_again(boris);
+    road.chat(boris).is_new_emergency = true;
+    assert_eq!(road.writes("1"), Meaning::Take(boris));
+}
+
+#[test]
+fn whoever_is_chosen_for_one_text_may_read_of_others_in_it() {
+    let (mut road, [bill, anna]) = Road::of(["Bill", "Anna"]);
+    road.asked(&[anna, bill]);
+    for (words, goes) in
+        [("Bill is before you, I come at 5", true), ("I send the bill", true), ("Hi Bill, at 5", false)]
+    {
+        road.waiting = vec![words];
+        assert_eq!(road.phone().keeps(road.clock.now(), words, &Meaning::Chosen(anna)), goes, "{words}");
+    }
 }

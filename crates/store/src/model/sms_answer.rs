@@ -67,6 +67,8 @@ pub enum SettledAnswer {
         has_words: bool,
         /// Whether its sender has written something else than a number.
         wants_number_alone: bool,
+        /// Whether nobody will get what that was.
+        is_dropped: bool,
     },
     /// Its sender has said that what waited is for nobody.
     Refused,

@@ -57,6 +57,7 @@ pub(super) async fn of(conn: &mut Conn, phone: RecipientId, at: Timestamp) -> Qu
             told_at: told.last_at,
             answered_at,
             waits: chat.waiting_since.is_some(),
+            is_new_emergency: chat.waiting_since.is_some() && chat.urgent_since > answered_at,
             is_own,
             is_over: (has_colleague && !talks_too && !is_own) || chat.status == ConversationStatus::Closed,
             name: chat.name,

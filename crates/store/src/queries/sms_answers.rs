@@ -281,7 +281,12 @@ async fn ask(
         let id = question.offered[number - 1];
         offered.extend(customer(conn, known, id).await?.map(|customer| (*number, customer)));
     }
-    Ok(SettledAnswer::Asked { offered, has_words, wants_number_alone: question.wants_number_alone })
+    Ok(SettledAnswer::Asked {
+        offered,
+        has_words,
+        wants_number_alone: question.wants_number_alone,
+        is_dropped: question.wants_number_alone && question.words.is_none(),
+    })
 }
 
 async fn customer(

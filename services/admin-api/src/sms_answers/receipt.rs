@@ -8,7 +8,7 @@ use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer, TextedCustomer
 
 use crate::view::user::Names;
 
-/// How much is shown of a colleague's answer.
+/// How much is shown of a colleague's answer, or of one customer's words.
 const ANSWER_CHARS: usize = 40;
 
 /// What the sender is told, and of which chat; nothing where the customer simply reads it.
@@ -43,13 +43,14 @@ pub(super) fn of<'a>(
             };
             (Some(customer), format!("{who} the chat with {}", whole(customer)))
         }
-        SettledAnswer::Asked { offered, has_words, wants_number_alone } => {
+        SettledAnswer::Asked { offered, has_words, wants_number_alone, is_dropped } => {
             let holder = match &offered[..] {
                 [(_, one)] => colleague_with(&one.conversation, answer, names),
                 _ => String::new(),
             };
             let asked = question(&choices(offered, clock), *has_words, *wants_number_alone);
-            let asked = format!("{holder}{asked}");
+            let dropped = if *is_dropped { "nobody gets that last text; " } else { "" };
+            let asked = format!("{holder}{dropped}{asked}");
             (offered.first().map(|(_, customer)| customer), asked)
         }
         SettledAnswer::NoChat => {
@@ -134,6 +135,13 @@ fn label(customer: &TextedCustomer) -> String {
 
 /// A customer alone: there is room for the whole name.
 fn whole(customer: &TextedCustomer) -> String {
-    let name = customer.conversation.name.clone().filter(|_| !customer.has_namesake);
-    name.unwrap_or_else(|| label(customer))
+    let words = customer
+        .last_words
+        .as_ref()
+        .map(|(words, _)| single_line(words.trim_end_matches('.')).take(ANSWER_CHARS).collect::<String>());
+    match (&customer.conversation.name, words) {
+        (Some(name), Some(words)) if customer.has_namesake => format!("{name} (\"{words}\")"),
+        (Some(name), _) => name.clone(),
+        (None, words) => words.map_or_else(|| label(customer), |words| format!("\"{words}\"")),
+    }
 }
