@@ -14,7 +14,7 @@ use super::{
 };
 use crate::audited::{DescribeLinkOpened, EditRecipient, RecipientEditOutcome, SettingsChange};
 use crate::model::admin::AuditEntry;
-use crate::model::conversation::{Changed, ConversationChange};
+use crate::model::conversation::{Assignee, Changed, ConversationChange};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::link::{Link, LinkUse};
 use crate::model::user::User;
@@ -123,6 +123,7 @@ pub(super) async fn edit_locked_recipient(
     let is_doubted = before.verified_at.is_some() && recipient.verified_at.is_none();
     if recipient.phone != before.phone || is_doubted {
         links::revoke_of_recipient(conn, id, now).await?;
+        changes::release_all(conn, Assignee::Recipient(id), now).await?;
     }
     admin::write_audit(conn, &entry).await?;
     Ok(RecipientEditOutcome::Done(Box::new(recipient)))
@@ -177,6 +178,7 @@ pub(crate) async fn remove_recipient(
             return Ok(false);
         }
         links::revoke_of_recipient(conn, id, entry.at).await?;
+        changes::release_all(conn, Assignee::Recipient(id), entry.at).await?;
         admin::write_audit(conn, entry).await?;
         Ok(true)
     })

@@ -275,11 +275,15 @@ async fn reopen(
         .await
 }
 
-/// Unassigns a user's conversations; closed ones keep the assignee.
-pub(crate) async fn release_all(conn: &mut Conn, user: UserId, now: Timestamp) -> QueryResult<()> {
+/// Takes somebody's conversations from them; closed ones keep the assignee.
+pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
+    let (user, phone) = match holder {
+        Assignee::User(id) => (Some(SqlUuid::from(id)), None),
+        Assignee::Recipient(id) => (None, Some(SqlUuid::from(id))),
+    };
     // In the order of their ids, as visitors' messages lock them.
     let kept: Vec<SqlUuid> = table::table
-        .filter(dsl::assignee_id.eq(SqlUuid::from(user)))
+        .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))
         .filter(dsl::status.eq_any(["waiting", "open"]))
         .order(dsl::id)
         .select(dsl::id)

@@ -13,6 +13,7 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, admin, audited, changes, events, invitations, recipients, users};
 use crate::audited::EditRecipient;
 use crate::model::admin::AuditEntry;
+use crate::model::conversation::Assignee;
 use crate::model::person::{
     EditUser, OpenSession, Setup, SetupOutcome, SignInStatus, SignInStatuses, UserEditOutcome,
 };
@@ -50,7 +51,7 @@ pub(crate) async fn edit(
         if user.disabled_at.is_some() {
             end_sessions(conn, id).await?;
             invitations::forget_resets(conn, id).await?;
-            changes::release_all(conn, id, entry.at).await?;
+            changes::release_all(conn, Assignee::User(id), entry.at).await?;
         }
         if let (Some(edit), Some(recipient)) = (edit_recipient, recipients::of_user(conn, id).await?) {
             audited::edit_locked_recipient(conn, recipient, edit, entry.at).await?;

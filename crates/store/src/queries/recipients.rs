@@ -183,7 +183,10 @@ pub(crate) async fn tell_of_unreachable(
                 .get_results(conn)
                 .await?;
         let changed: Vec<Recipient> = changed.into_iter().map(read).collect::<QueryResult<_>>()?;
-        let lost: Vec<&Recipient> = changed.iter().filter(|recipient| recipient.is_lost()).collect();
+        let lost: Vec<&Recipient> = changed
+            .iter()
+            .filter(|recipient| recipient.is_lost() && recipient.verified_at.is_some())
+            .collect();
         if lost.is_empty() {
             return Ok(0);
         }

@@ -60,6 +60,7 @@ async fn whoever_leaves_is_texted_no_more(app: TestApp) {
     let path = with_a_phone(&app, &ada).await;
     let (chat, texted) = texted(&app).await;
     let phone = opened(&app, &texted).await;
+    assert_eq!(phone.submit(&chat.page("/take"), &[]).await.status, 303);
     let is_texted = async || admin.get(RECIPIENTS).await.ok(200)["recipients"][0]["verified"].clone();
 
     admin.patch(&path, json!({ "active": false, "stop_texts": false })).await.ok(200);
@@ -67,6 +68,8 @@ async fn whoever_leaves_is_texted_no_more(app: TestApp) {
     admin.patch(&path, json!({ "active": false })).await.ok(200);
     assert_eq!(is_texted().await, false);
     assert_ne!(phone.get(&chat.page("")).await.status, 200, "what was open is closed");
+    let left = admin.get(&format!("/api/v1/conversations/{}", chat.id)).await.ok(200);
+    assert_eq!((&left["status"], &left["assignee"]), (&json!("waiting"), &Value::Null));
     assert_eq!(audited(&admin, "recipient.update").await.len(), 1);
     let recipient = admin.get(RECIPIENTS).await.ok(200)["recipients"][0]["id"].clone();
     let recipient = format!("{RECIPIENTS}/{}", recipient.as_str().unwrap());
