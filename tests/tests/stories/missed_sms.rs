@@ -52,11 +52,12 @@ async fn an_answer_outlasts_a_database_that_is_away() {
     let for_long = deskbell.twilio.receive(sms(OWNER, "20 minutes")).await.expect("the stand-in takes it");
     assert_eq!(for_long.answers, [Some(503)], "Twilio does not wait any longer");
     let _server = started_again(server).await;
+    deskbell.twilio.receive(sms(OWNER, "No, 30")).await.expect("the stand-in takes it");
     eventually("the customer reads what was found later", EVENTUALLY, async || {
-        (chat.read().await.len() == 3).then_some(())
+        (chat.read().await.len() == 4).then_some(())
     })
     .await;
-    reads(&chat, &["On my way", "20 minutes"]).await;
+    reads(&chat, &["On my way", "20 minutes", "No, 30"]).await;
 }
 
 async fn killed(mut server: PostgresServer) -> PostgresServer {

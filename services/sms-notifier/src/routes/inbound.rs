@@ -48,6 +48,7 @@ async fn take_in(
     is_ours_to_reply: bool,
 ) -> Result<Option<String>, StepError> {
     let Some(wish) = sms.wish.filter(|_| is_ours_to_reply) else {
+        state.reception.catch_up(&state.engine).await;
         return state.engine.take_in(sms).await.map(|_| None);
     };
     let company = state.engine.store().settings().await?.settings.business_name;
