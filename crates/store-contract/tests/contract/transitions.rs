@@ -222,6 +222,8 @@ async fn an_error_of_the_configuration_opens_the_circuit(db: Db) {
     let claim = Ask::default().of(&db, &db.store).await;
     assert_eq!((claim.attempts.len(), claim.wait_until), (0, until));
     assert_eq!(db.count("sender_budgets WHERE circuit_code = 20003").await, 1, "still known why");
+    planned_many(&db, &recipient(&db, Owner, 3), crate::drafts::URGENT_CHAT, 1).await;
+    assert_eq!(claimed(&db).await.len(), 1, "an emergency is tried all the same");
 
     db.advance_s(60);
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().circuit_until, None);

@@ -249,7 +249,12 @@ fn admit(
         }
         let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
         let kind = text.delivery.kind;
-        match budget.admit(attempt.segments, text.reserve(), rules, now) {
+        // Whatever has stopped texts may be over: an emergency finds out.
+        let tries_anyway = kind.is_urgent() && text.delivery.attempts == 0;
+        let circuit = budget.circuit_until.take_if(|_| tries_anyway);
+        let admission = budget.admit(attempt.segments, text.reserve(), rules, now);
+        budget.circuit_until = budget.circuit_until.or(circuit);
+        match admission {
             Admission::Granted => {
                 apply_transition(&mut text.delivery, &begin(request.policy, now), now);
                 for other in &mut text.others {

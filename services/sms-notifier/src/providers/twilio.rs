@@ -23,6 +23,8 @@ pub(crate) use inbound::received_by_webhook;
 
 /// Twilio's own allowance for 24 hours is used up (error 63038).
 const DAILY_LIMIT: u32 = 63_038;
+/// So is that of the brand, which carriers in the United States set (error 30023).
+const BRAND_LIMIT: u32 = 30_023;
 /// The status callback's address was refused (error 21609): the message is fine without it.
 const BAD_CALLBACK: u32 = 21_609;
 /// Messages to one number that are looked through: 4 pages of 50.
@@ -158,7 +160,7 @@ fn sent(result: Result<Message, SendError>, now: Timestamp) -> Sent {
     let outcome = match error {
         SendError::NotSent { .. } => SendOutcome::NotSent,
         SendError::Ambiguous { .. } => SendOutcome::Ambiguous,
-        SendError::RateLimited { code: Some(DAILY_LIMIT), .. } => {
+        _ if matches!(code, Some(DAILY_LIMIT | BRAND_LIMIT)) => {
             SendOutcome::Rejected { code, rejection: Rejection::DailyLimit }
         }
         SendError::RateLimited { retry_after, .. } => SendOutcome::RateLimited { retry_after },
