@@ -3,8 +3,10 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_store::model::site::Installation;
 use deskbell_store::{Store, StoreError, StoreResult};
+use deskbell_twilio::{ErrorClass, known};
 
 use crate::Check;
 
@@ -42,6 +44,8 @@ async fn recipients(store: &Store) -> StoreResult<Check> {
     let lost: Vec<&str> =
         recipients.iter().filter(|person| person.is_lost()).map(|person| person.name.as_str()).collect();
     Ok(match reachable {
+        0 if !recipients.is_empty() => Check::failed(RECIPIENTS, "nobody on the list can be texted")
+            .with_remedy("See in the panel, under Mobile Notifications, why, and what to do about it."),
         0 => Check::failed(RECIPIENTS, "nobody can be texted").with_remedy(
             "Add the owner's number in the panel, or set OWNER_PHONE_NUMBER and start Deskbell again.",
         ),
@@ -108,16 +112,38 @@ fn is_related(origin: &str, other: &str) -> bool {
     one.ends_with(&other) || other.ends_with(&one)
 }
 
-/// What to do when a notice is late.
-pub const LATE_REMEDY: &str = "Start an sms-notifier that has the Twilio account (TWILIO_ACCOUNT_SID and what goes with it). If \
+const LATE_REMEDY: &str = "Start an sms-notifier that has the Twilio account (TWILIO_ACCOUNT_SID and what goes with it). If \
      one runs, the log of Mobile Notifications in the panel says what it waits for.";
+
+/// What to do when a notice is late.
+pub fn late_remedy(health: &NoticeHealth) -> &'static str {
+    if health.circuit_until.is_some() || refusal(health).is_some() {
+        "They go out as soon as nothing holds texts back any more."
+    } else {
+        LATE_REMEDY
+    }
+}
+
+/// Why Twilio did not send the latest text, if the account is the cause, or if texts reach nobody.
+pub fn refusal(health: &NoticeHealth) -> Option<Check> {
+    let error = known(health.circuit_code.or(health.failure_code)?.try_into().ok()?)?;
+    let title = format!("the latest text failed. {}", error.title.trim_end_matches('.'));
+    let check = if health.is_nobody_reachable || health.circuit_until.is_some() {
+        Check::failed("SMS", title)
+    } else if matches!(error.class, ErrorClass::NotAllowed | ErrorClass::Sender | ErrorClass::Config) {
+        Check::warning("SMS", title)
+    } else {
+        return None;
+    };
+    Some(check.with_remedy(error.remedy))
+}
 
 async fn notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
     let health = store.notice_health(now).await?;
     let late = health.oldest_due_at.map(|due_at| now.since(due_at).as_secs()).filter(|age| *age > LATE_S);
     let notices = match (late, health.over_cap) {
         (Some(age), _) => Check::failed(NOTICES, format!("the oldest due notice has waited for {age} s"))
-            .with_remedy(LATE_REMEDY),
+            .with_remedy(late_remedy(&health)),
         (None, 0) => Check::ok(NOTICES, "none is late"),
         (None, count) => {
             Check::failed(NOTICES, format!("the daily limit is reached, {count} wait for tomorrow"))
@@ -129,7 +155,7 @@ async fn notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
         count => Check::warning(DEAD_LETTERS, format!("{count} could not be handled"))
             .with_remedy("See `deskbell dead-letters list`, or Health in the panel, and replay them."),
     };
-    Ok(vec![notices, letters])
+    Ok(refusal(&health).into_iter().chain([notices, letters]).collect())
 }
 
 #[cfg(test)]

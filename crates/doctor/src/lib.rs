@@ -6,7 +6,7 @@ mod account;
 mod addresses;
 mod content;
 
-pub use content::LATE_REMEDY;
+pub use content::{late_remedy, refusal};
 
 use std::time::Duration;
 
@@ -143,6 +143,8 @@ impl Doctor {
         let is_running = missing.len() < SERVICES.len();
         let check = if missing.is_empty() || (is_running && !self.needs_broker) {
             Check::ok(SERVICES_NAME, "all are running")
+        } else if store.check_writes().is_err() {
+            Check::warning(SERVICES_NAME, "which are running is not known while the database takes nothing")
         } else if !is_running {
             Check::warning(SERVICES_NAME, "Deskbell is not running").with_remedy(
                 "Start it. If it is running, its log says what keeps it from writing to the database.",

@@ -9,6 +9,7 @@ stories! {
     a_number_that_a_trial_account_may_not_text_holds_nobody_up with with_manager(),
     stop_by_sms_is_obeyed_and_start_takes_it_back,
     a_forged_stop_is_refused,
+    health_and_doctor_name_what_twilio_refuses_for,
     a_message_that_the_carrier_refuses_says_why,
 }
 
@@ -112,5 +113,17 @@ async fn a_message_that_the_carrier_refuses_says_why(deskbell: &mut Deployment) 
     assert_eq!(refused["code"], 30034);
     for words in ["title", "remedy"] {
         assert!(refused["explanation"][words].as_str().is_some_and(|text| text.len() > 10), "{refused:#}");
+    }
+}
+
+async fn health_and_doctor_name_what_twilio_refuses_for(deskbell: &mut Deployment) {
+    deskbell.twilio.script_fault(FaultSpec { to: None, ..refusing_the_manager(21608) });
+    deskbell.website.begin(Opening::saying("One")).await;
+    deskbell.settled().await;
+
+    let health = deskbell.admin().await.get("/api/v1/health").await.to_string();
+    let doctor = String::from_utf8_lossy(&deskbell.deskbell(&["doctor"]).stdout).into_owned();
+    for said in [health, doctor] {
+        assert!(said.contains("compliance profile"), "{said}");
     }
 }

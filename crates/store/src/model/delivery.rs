@@ -294,6 +294,8 @@ pub struct NoticeHealth {
     pub circuit_until: Option<Timestamp>,
     /// The provider's code for what is not right.
     pub circuit_code: Option<i32>,
+    /// The provider's code for the latest text to a recipient, if that failed.
+    pub failure_code: Option<i32>,
     /// How many recipients texts do not reach any more: they answered STOP, or nothing arrives.
     pub unreachable: i64,
     /// Whether texting is switched on and nobody can be texted.

@@ -164,6 +164,15 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
     let is_enabled = admin::settings(conn).await?.settings.enabled;
     let latest = deliveries::table.order(deliveries::id.desc()).select(deliveries::provider);
     let provider: Option<String> = latest.first(conn).await.optional()?;
+    let failure_code: Option<Option<i32>> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::ended_at.is_not_null())
+        .filter(deliveries::recipient_id.is_not_null())
+        .order(attempts::started_at.desc())
+        .select(attempts::code)
+        .first(conn)
+        .await
+        .optional()?;
     Ok(NoticeHealth {
         oldest_due_at: oldest_due_at.map(Into::into),
         unsettled,
@@ -173,6 +182,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         unpublished,
         circuit_until: circuit.map(|(until, _)| until),
         circuit_code: circuit.and_then(|(_, code)| code),
+        failure_code: failure_code.flatten(),
         unreachable: count(&people, Recipient::is_lost),
         is_nobody_reachable: is_enabled
             && count(&people, |person| person.is_texted() && !person.is_lost()) == 0,

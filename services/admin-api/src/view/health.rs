@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_bus::Health;
-use deskbell_doctor::{Check, Status};
+use deskbell_doctor::{Check, Status, late_remedy, refusal};
 use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_twilio::explain;
 use serde::Serialize;
@@ -123,6 +123,13 @@ impl HealthFacts<'_> {
     }
 
     fn of_sms(self) -> HealthItem {
+        let is_held_back = self.notices.circuit_until.is_some() || self.notices.over_cap > 0;
+        refusal(self.notices)
+            .filter(|_| !is_held_back)
+            .map_or_else(|| self.of_sending(), |check| of_check(Part::Sms, &check))
+    }
+
+    fn of_sending(self) -> HealthItem {
         if self.notices.is_nobody_reachable {
             return HealthItem {
                 title: "Texts reach nobody, so nobody hears of customers.".to_owned(),
@@ -207,11 +214,7 @@ impl HealthFacts<'_> {
                 title: format!("Somebody should have been texted {} ago and was not yet.", in_words(age)),
                 ..alarm(
                     Part::Notices,
-                    if self.notices.circuit_until.is_some() {
-                        "They go out as soon as nothing holds texts back any more."
-                    } else {
-                        deskbell_doctor::LATE_REMEDY
-                    },
+                    if self.takes_writes { late_remedy(self.notices) } else { "Mend the database first." },
                 )
             },
             (None, 0) => ok(Part::Notices, "No text is overdue."),
