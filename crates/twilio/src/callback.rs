@@ -145,9 +145,8 @@ impl fmt::Debug for InboundMessage {
 /// What a text asks for by Twilio's standard words.
 pub fn opt_out_word(body: &str) -> Option<OptOutType> {
     match body.trim().to_ascii_uppercase().as_str() {
-        "STOP" | "STOPALL" | "UNSUBSCRIBE" | "END" | "QUIT" | "CANCEL" | "REVOKE" | "OPTOUT" => {
-            Some(OptOutType::Stop)
-        }
+        "STOP" | "STOP." | "STOP!" | "STOPALL" | "UNSUBSCRIBE" | "END" | "QUIT" | "CANCEL" | "REVOKE"
+        | "OPTOUT" => Some(OptOutType::Stop),
         "START" | "YES" | "UNSTOP" => Some(OptOutType::Start),
         "HELP" | "INFO" => Some(OptOutType::Help),
         _ => None,

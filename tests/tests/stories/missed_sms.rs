@@ -82,7 +82,7 @@ fn with_short_code() -> Setup {
 
 async fn a_short_code_answers_stop_start_and_help(deskbell: &mut Deployment) {
     for (body, reply) in [
-        ("Stop", "You get no more texts"),
+        ("Stop.", "You get no more texts"),
         ("yes", "You get our texts again"),
         ("HELP", "We text about chats"),
         ("Hello", ""),
