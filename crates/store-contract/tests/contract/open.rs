@@ -46,6 +46,7 @@ fn a_password_that_breaks_the_url_is_not_repeated() {
         "postgres://deskbell:?secret77=1@host/db",
         "postgres://deskbell:secret77",
         "postgres://deskbell:1?secret77",
+        "postgres://deskbell@host/db?password=a&secret77=b",
     ] {
         let said = refused(url).to_string();
         assert!(said.contains("DATABASE_URL") && said.contains("%40"), "{url}: {said}");

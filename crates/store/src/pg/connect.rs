@@ -71,7 +71,7 @@ fn read(url: &str) -> StoreResult<(Config, Option<String>)> {
     match plain.parse::<Config>() {
         Ok(settings) => Ok((settings, roots)),
         // The error names an option of the query, unless that is the rest of a password.
-        Err(error) if address.contains('@') && !query.contains('@') => {
+        Err(error) if address.contains('@') && !query.contains('@') && !query.contains("password=") => {
             Err(StoreError::BadUrl(format!("{error}{}", reason(std::error::Error::source(&error)))))
         }
         Err(_) => Err(unreadable()),
