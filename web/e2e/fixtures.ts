@@ -58,6 +58,13 @@ export class Visitor {
     await expect(this.question).toBeHidden();
   }
 
+  /** Writes first and leaves a number then, as a new installation has it. */
+  async ask(body: string): Promise<void> {
+    await this.open();
+    await this.writeFirst(body);
+    await this.leaveNumber();
+  }
+
   async say(body: string): Promise<void> {
     await this.composer.fill(body);
     await this.composer.press("Enter");

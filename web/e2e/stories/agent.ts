@@ -34,6 +34,15 @@ export class Agent {
     await post(path, headers, { client_message_id: randomUUID(), body });
   }
 
+  /** Texts what the customer has not seen, without waiting for more. */
+  async sendNow(conversationId: string): Promise<void> {
+    await post(
+      `${this.url}/api/v1/conversations/${conversationId}/send-now`,
+      { Cookie: this.cookie, Origin: this.url },
+      {},
+    );
+  }
+
   /** The links that were texted open the conversation no more. */
   async withdrawLinks(conversationId: string): Promise<void> {
     const headers = { Cookie: this.cookie, Origin: this.url };

@@ -43,7 +43,7 @@ async function writes(browser: Browser, stage: Stage, text: string): Promise<[Br
   const [context, page] = await person(browser);
   await page.goto(`${stage.scene.chat}/demo`);
   const visitor = new Visitor(page);
-  await visitor.begin(text);
+  await visitor.ask(text);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   return [context, visitor];
 }
@@ -330,3 +330,52 @@ async function linkIn(stage: Stage, mark: string): Promise<string> {
     .toBeTruthy();
   return link ?? "";
 }
+
+test("the answer follows a customer who has left, who answers by text and on another phone", async ({
+  page,
+  browser,
+  stage,
+}) => {
+  test.setTimeout(120_000);
+  await logIn(page, stage);
+  await page.getByRole("link", { name: "Notifications" }).first().click();
+  const settings = page.getByRole("region", { name: "Texts to customers", exact: true });
+  await settings.getByLabel("Web address of your terms").fill(`https://bright.example/terms-${sign()}`);
+  await settings.getByLabel("Web address of your privacy policy").fill("https://bright.example/privacy");
+  await page.getByRole("button", { name: /^Save/ }).click();
+  await expect
+    .poll(async () => (await fetch(`${stage.scene.chat}/api/v1/widget`)).json(), { timeout: SMS_TIMEOUT_MS })
+    .toMatchObject({ answers_by: ["text"] });
+
+  const [question, reply] = [`${sign()} My tap drips`, `${sign()} At ten`];
+  const [firstPhone, first] = await person(browser, PHONE);
+  await first.goto(`${stage.scene.chat}/chat?from=van`);
+  const visitor = new Visitor(first);
+  await visitor.writeFirst(question);
+  await visitor.leaveNumber("415 555 0010", "Boris");
+  await expect(visitor.promise).toContainText("we text (415) 555-0010");
+  const { conversationId } = JSON.parse(
+    (await first.evaluate(() => localStorage.getItem("deskbell:identity"))) ?? "{}",
+  );
+  await firstPhone.close();
+
+  await page.goto(`${stage.scene.admin}/inbox/${conversationId}`);
+  await says(page, reply);
+  await expect(page.getByRole("log")).toContainText("A text follows");
+  await (await stage.agent()).sendNow(conversationId);
+  await expect(page.getByRole("log")).toContainText("Delivered by text", { timeout: SMS_TIMEOUT_MS });
+
+  const [otherPhone, other] = await person(browser, PHONE);
+  const complaints = complaintsOf(other);
+  const text = (await stage.textMessages()).find((text) => text.includes(reply));
+  await other.goto(/http\S+/.exec(text ?? "")?.[0] ?? "");
+  await other.getByRole("button", { name: "Open the chat" }).click();
+  await expect(other.locator(".bubble")).toHaveText([question, reply]);
+  await page.request.post(`${stage.scene.twilio}/control/inbound`, {
+    data: { from: "+14155550010", body: "Thank you" },
+  });
+  await expect(other.locator(".bubble")).toHaveText([question, reply, "You answered by text message"]);
+  await expect(bubbles(page).last()).toContainText("Thank you");
+  expect(complaints).toEqual([]);
+  await otherPhone.close();
+});

@@ -25,7 +25,7 @@ test("the first message becomes an SMS, and the answer appears in the window", a
   visitor,
 }) => {
   const question = `${sign()} My sink is leaking`;
-  await visitor.begin(question);
+  await visitor.ask(question);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   await expect
     .poll(
@@ -49,7 +49,7 @@ test("a server that is killed and started again loses nothing and doubles nothin
   visitor,
 }) => {
   test.setTimeout(120_000);
-  await visitor.begin(`${sign()} first`);
+  await visitor.ask(`${sign()} first`);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   await stage.tell("kill", "chat-api");
   await visitor.say("second");
@@ -74,12 +74,12 @@ test("a page that was loaded before the latest release has a chat, too", async (
     await route.fulfill({ response: answer, body: loader });
   });
   await page.goto(`${stage.scene.chat}/demo`);
-  await visitor.begin(`${sign()} from an old page`);
+  await visitor.ask(`${sign()} from an old page`);
   await expect(page.locator(".meta").last()).toContainText("Sent");
 });
 
 test("two tabs and a reload see the same conversation", async ({ page, context, stage, visitor }) => {
-  await visitor.begin(`${sign()} from the first tab`);
+  await visitor.ask(`${sign()} from the first tab`);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   const other = await context.newPage();
   await other.goto(`${stage.scene.chat}/demo`);
@@ -92,7 +92,7 @@ test("two tabs and a reload see the same conversation", async ({ page, context, 
 });
 
 test("typing and seeing are told both ways", async ({ page, stage, visitor }) => {
-  await visitor.begin(`${sign()} hello?`);
+  await visitor.ask(`${sign()} hello?`);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   const agent = await stage.agent();
   const id = await conversationId(page);
@@ -123,10 +123,8 @@ test("markup as name, message and address is stored and shown as the text it is"
   const query = encodeURIComponent(PAYLOADS.join(""));
   await page.goto(`${stage.scene.chat}/demo?q='${query}<script>#${query}`);
   await visitor.open();
-  await page.locator("#name").fill(name);
-  await page.locator("#phone").fill("(415) 555-2671");
-  await page.locator("#body").fill(name);
-  await page.locator("button.primary").click();
+  await visitor.writeFirst(name);
+  await visitor.leaveNumber("(415) 555-2671", name);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   const agent = await stage.agent();
   const id = await conversationId(page);
