@@ -1,6 +1,6 @@
 /** Words first, the question how to reach the visitor, and what is promised. */
 import { expectAccessible } from "../accessible.ts";
-import { expect, test } from "../fixtures.ts";
+import { expect, test, type Visitor } from "../fixtures.ts";
 
 const NUMBER = "(415) 555-2671";
 const PROMISE = `Leave this page if you like: we text ${NUMBER}.`;
@@ -193,4 +193,59 @@ test("a server of an earlier release gets the form, and polls that it understand
   await visitor.catchUpWith(server.chat);
   await expect(page.locator(".reach")).toHaveText("Our answer will be here.");
   expect(server.requests.join()).not.toContain("/contact");
+});
+
+test.describe("on a phone with the keyboard up", () => {
+  test.use({ viewport: { width: 360, height: 400 } });
+  test.beforeEach(async ({ server, visitor }) => {
+    server.chat.info.text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
+    await visitor.open();
+    await visitor.writeFirst();
+  });
+
+  async function expectReadyForOk({ question, page }: Visitor) {
+    for (const part of ["h3", "#phone", "#terms", ".primary"])
+      await expect(question.locator(part)).toBeInViewport({ ratio: 0.95 });
+    const heading = await question.locator("h3").evaluate((one) => one.getBoundingClientRect().bottom);
+    expect((await question.locator("#phone").boundingBox())?.y).toBeGreaterThanOrEqual(heading);
+    await expect(page.locator(".latest")).toBeHidden();
+  }
+
+  test("the field, the consent and OK are in sight together", async ({ page, visitor }) => {
+    await expectReadyForOk(visitor);
+    await page.getByRole("button", { name: "I stay here" }).click();
+    await page.getByRole("button", { name: "Leave a number" }).click();
+    await page.keyboard.type(NUMBER);
+    await expectReadyForOk(visitor);
+  });
+
+  test("a number in a message is offered, and saved only by OK", async ({ page, server, visitor }) => {
+    await visitor.say("415 555 0101");
+    await expect(page.locator("#phone")).toHaveValue("415 555 0101");
+    await visitor.say(`No, call ${NUMBER}. 2 taps drip`);
+    await visitor.say("Since 2026-12-24");
+    await expect.poll(() => server.chat.log.length).toBe(4);
+    await expectReadyForOk(visitor);
+    expect(server.chat.changes).toEqual([]);
+    await page.getByRole("button", { name: "OK", exact: true }).click();
+    await expect.poll(() => server.chat.changes).toEqual([{ phone: NUMBER, agrees_to_texts: true }]);
+  });
+
+  test("the question keeps what was typed, and hides no answer or failure", async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    await page.locator("#phone").fill(NUMBER);
+    await visitor.say("My order is 1234567890");
+    await expectReadyForOk(visitor);
+    await expect(page.locator("#phone")).toHaveValue(NUMBER);
+    server.chat.agentSays("On my way");
+    await expect(page.getByText("On my way")).toBeInViewport({ ratio: 1 });
+    server.die();
+    await visitor.say("Thanks");
+    await visitor.waitFor(page.getByText("Not sent"));
+    await expect(page.getByText("Not sent")).toBeInViewport();
+    expect(server.chat.changes).toEqual([]);
+  });
 });

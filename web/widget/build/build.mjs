@@ -32,7 +32,13 @@ async function bundle(entry, options) {
 }
 
 async function shortened(text, module) {
-  const compress = { passes: 3, pure_getters: true, sequences: false, hoist_vars: true };
+  const compress = {
+    passes: 3,
+    pure_getters: true,
+    sequences: false,
+    hoist_vars: true,
+    lhs_constants: false,
+  };
   const { code } = await minify(text, { module, ecma: 2022, compress });
   return code;
 }

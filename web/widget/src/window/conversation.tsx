@@ -12,7 +12,7 @@ import { isToBeAsked, Question, Reach } from "./reach.tsx";
 import type { View } from "./view.ts";
 import { fill } from "./words.ts";
 
-/** Within this distance of the end, the reader is at the end. */
+/** Within this distance of the last message, the reader is at the end. */
 const NEAR_END_PX = 48;
 
 export function Conversation(view: View) {
@@ -28,39 +28,43 @@ export function Conversation(view: View) {
   const agent = presence?.agent ?? state.info?.business_name ?? words.team;
   const waiting = unread(state);
   const [leaving, setLeaving] = useState(false);
-  /** The message under which the visitor has called up the question. Later ones follow it, so it hides no answer. */
-  const [calledAt, setCalledAt] = useState<number>();
-  const questionAt = calledAt ?? (isToBeAsked(state) ? 0 : undefined);
+  const [called, setCalled] = useState(false);
+  const asking = called || isToBeAsked(state);
+  const part = (selector: string) => scroller.current?.querySelector(selector);
 
+  /** Where the question fills the window, an answer or a failure goes first, then the field for the number. */
   const toEnd = () => {
-    const element = scroller.current;
-    if (element) element.scrollTop = element.scrollHeight;
+    const element = scroller.current as HTMLDivElement;
+    element.scrollTop = element.scrollHeight;
+    const news = !part("input:focus") && part(".agent:last-child,.failed:last-child");
+    if (asking) (news || part("#phone,#email"))?.scrollIntoView({ block: "nearest" });
   };
-  useLayoutEffect(() => {
-    if (atEnd) toEnd();
-  }, [items.length, agentTypes, atEnd, questionAt]);
-  // What the visitor wrote themselves is always shown.
-  useLayoutEffect(toEnd, [own.length]);
+  const follow = useRef(toEnd);
+  follow.current = () => {
+    if (atEnd && !part("#name:focus")) toEnd();
+  };
+  useLayoutEffect(follow.current, [items.length, agentTypes, asking, newest?.phase]);
+  // What the visitor wrote or called up themselves is always shown.
+  useLayoutEffect(toEnd, [own.length, called]);
   // The window may shrink while the reader is at the end: the keyboard opens, the composer grows.
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(
-      () => atEnd && !scroller.current?.querySelector("input:focus") && toEnd(),
-    );
-    if (scroller.current) observer.observe(scroller.current);
+    const observer = new ResizeObserver(() => follow.current());
+    observer.observe(scroller.current as HTMLDivElement);
     return () => observer.disconnect();
-  }, [atEnd]);
+  }, []);
   useLayoutEffect(() => {
     // What is drawn together with the end of the history is history, too, so the log speaks from the next drawing on.
     complete.current = historyUpTo !== null && timeline.upTo >= historyUpTo;
-    if (atEnd && waiting) act.looked();
+    // Whoever types a number is not pulled away to an answer, so has not seen it.
+    if (atEnd && waiting && !part("input:focus")) act.looked();
   });
 
   const scrolled = () => {
     const { scrollTop, scrollHeight, clientHeight } = scroller.current as HTMLDivElement;
-    setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX);
+    setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX + (part("form")?.clientHeight ?? 0));
   };
   const answered = () => {
-    setCalledAt(undefined);
+    setCalled(false);
     composer.current?.focus();
   };
   return (
@@ -95,7 +99,7 @@ export function Conversation(view: View) {
             aria-live={complete.current ? "polite" : "off"}
             aria-relevant="additions"
           >
-            {items.map((item, place) => (
+            {items.map((item) => (
               <Fragment key={item.key}>
                 {item.newDay && <h3 class="day">{day(item.at, new Date(), options.locale)}</h3>}
                 <Bubble
@@ -103,9 +107,6 @@ export function Conversation(view: View) {
                   newest={item === newest}
                   focusComposer={() => composer.current?.focus()}
                 />
-                {place === questionAt && (
-                  <Question {...view} called={calledAt !== undefined} done={answered} />
-                )}
               </Fragment>
             ))}
           </div>
@@ -116,6 +117,7 @@ export function Conversation(view: View) {
               <i />
             </p>
           )}
+          {asking && <Question {...view} called={called} done={answered} />}
           <span class="hidden" role="status">
             {agentTypes && fill(words.typing, agent)}
           </span>
@@ -128,7 +130,7 @@ export function Conversation(view: View) {
         )}
       </div>
       <Notices {...view} />
-      <Reach {...view} change={() => setCalledAt(items.length - 1)} />
+      <Reach {...view} change={() => setCalled(true)} />
       <Composer {...view} field={composer} />
     </>
   );

@@ -11,6 +11,8 @@ type Field = "body" | "name" | "phone" | "email";
 const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
 /** Some towns have numbers this short. */
 const PHONE_DIGITS_MIN = 5;
+/** A number among words has nine digits or more: a date has eight. */
+const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
 
 /** Only the fields that are drawn are checked. */
 export function useFields(view: View, needsName: boolean, handIn: (given: Given, body: string) => void) {
@@ -28,6 +30,12 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
   const reach = byMail ? "email" : "phone";
   const ways = info?.answers_by ?? [];
   const texts = !byMail && ways.some((way) => way === "text");
+  /** The last number that the visitor wrote in a message, for a field that they have not touched. */
+  let written = "";
+  for (const { author, body } of state.timeline.messages) {
+    if (author === "visitor") written = PHONE.exec(body)?.[0] ?? written;
+  }
+  known.phone ??= written;
 
   useLayoutEffect(() => {
     if (!rejected) return;
@@ -102,12 +110,14 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
       />
       {problem(reach)}
       {texts && <Terms {...view} />}
-      <button type="button" class="link" onClick={() => setByMail(!byMail)}>
-        {byMail ? words.usePhone : words.useEmail}
-      </button>
     </>
   );
-  return { form: { ref, noValidate: true, onSubmit, onInput }, field, problem, contact, known };
+  const otherWay = (
+    <button type="button" class="link" onClick={() => setByMail(!byMail)}>
+      {byMail ? words.usePhone : words.useEmail}
+    </button>
+  );
+  return { form: { ref, noValidate: true, onSubmit, onInput }, field, problem, contact, otherWay, known };
 }
 
 /** What one agrees to by giving a number; carriers in the US and Canada ask for the longer sentence. */

@@ -12,7 +12,7 @@ export function Form(view: View) {
   const [urgent, setUrgent] = useState(false);
   // Servers of earlier releases do not say, and take no number later; one that is out of reach may be such a one.
   const contactFirst = info ? info.contact_first !== false : state.unreachable;
-  const { form, field, problem, contact, known } = useFields(view, true, (given, body) =>
+  const { form, field, problem, contact, otherWay, known } = useFields(view, true, (given, body) =>
     act.send(body, urgent, contactFirst ? given : named(known)),
   );
 
@@ -32,6 +32,7 @@ export function Form(view: View) {
         <textarea {...field("body")} rows={info && !contactFirst ? 5 : 2} defaultValue={draft} />
         {problem("body")}
         {contactFirst && contact}
+        {contactFirst && otherWay}
         {info?.urgent_allowed && (
           <label class="urgent">
             <input type="checkbox" name="urgent" checked={urgent} onChange={() => setUrgent(!urgent)} />

@@ -24,12 +24,12 @@ export function Question(view: View & { called: boolean; done: () => void }) {
     act.give(given);
     done();
   };
-  const { form, contact } = useFields(view, false, answer);
+  const { form, contact, otherWay } = useFields(view, false, answer);
   useLayoutEffect(() => {
     if (called) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
   }, [called]);
   return (
-    <form {...form} class="question" aria-label={words.question} aria-live="off">
+    <form {...form} class="question" aria-label={words.question}>
       <h3>{words.question}</h3>
       {contact}
       <div class="row">
@@ -40,6 +40,7 @@ export function Question(view: View & { called: boolean; done: () => void }) {
           {addressOf(state) ? words.cancel : words.stay}
         </button>
       </div>
+      {otherWay}
     </form>
   );
 }
