@@ -35,7 +35,7 @@ test("a notice says who was told and how it ended", () => {
   } as Delivery;
   expect(outcomeOf(delivery)).toEqual({
     who: "Luis",
-    text: "failed: the number is not registered (30034)",
+    text: "failed. The number is not registered (30034)",
     remedy: "Register it.",
     tone: "bad",
   });

@@ -96,7 +96,7 @@ test("it shows where the customer is, and what was written can go another way", 
   await expect(header).toContainText("on the website");
   await expect(away).toBeHidden();
   desk.change(maria, { visitor_online: false, visitor_left_at: ago(4) });
-  await expect(header).toContainText("left 4 min ago");
+  await expect(header).toContainText("· customer left 4 min ago");
   await page.getByRole("textbox", { name: "Answer" }).fill("On my way & soon there");
   const text = page.getByRole("link", { name: "Text", exact: true });
   await expect(text).toHaveAttribute("href", "sms:+14155552671?body=On%20my%20way%20%26%20soon%20there");

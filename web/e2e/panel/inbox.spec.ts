@@ -118,7 +118,7 @@ test("who was told, and how it ended, stands in the chat in plain words", async 
   const log = page.getByRole("log");
   await expect(log).toContainText(/Dana: delivered \d+:\d\d:\d\d/);
   await expect(log).toContainText(
-    "Luis: failed: the number is not registered for texts to the United States (30034)",
+    "Luis: failed. The number is not registered for texts to the United States (30034)",
   );
   await expect(log).toContainText("Register the sender's brand");
 });

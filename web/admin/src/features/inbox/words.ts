@@ -81,11 +81,7 @@ export function outcomeOf(delivery: Delivery): Outcome {
   const who =
     delivery.kind === "customer_answer" ? (recipient?.phone ?? "Customer") : (recipient?.name ?? "Nobody");
   const at = exactTime(updated_at);
-  const why = explanation
-    ? `: ${lower(explanation.title)}${code ? ` (${code})` : ""}`
-    : code
-      ? ` (${code})`
-      : "";
+  const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
   const remedy = explanation?.remedy ?? null;
   const plain = (text: string): Outcome => ({ who, text, remedy: null, tone: "plain" });
   switch (step) {
@@ -152,8 +148,4 @@ export function changeOf(
     default:
       return `${who}: ${action.replace(/^conversation\./, "").replaceAll("_", " ")}`;
   }
-}
-
-function lower(text: string): string {
-  return /^[A-Z][a-z]/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 }

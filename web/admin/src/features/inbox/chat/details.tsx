@@ -34,7 +34,7 @@ export function Details({ conversation, actions }: Props) {
   return (
     <div className={styles.details}>
       <div className={styles.person}>
-        <Avatar name={nameOf(conversation)} />
+        {conversation.name && <Avatar name={conversation.name} />}
         <h2>
           <bdi>{nameOf(conversation)}</bdi>
         </h2>

@@ -119,7 +119,7 @@ function Place({ conversation: { visitor_online, visitor_left_at } }: { conversa
   if (!visitor_left_at) return null;
   return (
     <span>
-      left <Ago at={visitor_left_at} />
+      · customer left <Ago at={visitor_left_at} />
     </span>
   );
 }
