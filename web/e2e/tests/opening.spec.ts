@@ -17,9 +17,11 @@ test("costs one request and stores nothing before it is wanted", async ({ page, 
 });
 
 test("asks nobody but the chat server", async ({ page, server, visitor }) => {
+  // Read now: a request may still come when the server has closed.
+  const { url } = server;
   const foreign: string[] = [];
   page.on("request", (request) => {
-    if (!request.url().startsWith(server.url)) foreign.push(request.url());
+    if (!request.url().startsWith(url)) foreign.push(request.url());
   });
   await page.goto(`${server.url}/demo`);
   await visitor.begin();
