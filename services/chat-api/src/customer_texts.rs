@@ -6,6 +6,8 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use std::time::Duration;
+
 use deskbell_domain::body::MessageBody;
 use deskbell_domain::reaching::name_of_texter;
 use deskbell_domain::sms_answer::is_automatic;
@@ -47,7 +49,11 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
     let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
     let (client_message_id, trace) = (text.id, RequestTrace::fresh());
     let stored = if let Some(chat) = read(state.store.chat_of_text(text)).await? {
-        let company = &state.settings.current().business_name;
+        let after = if chat.texted_at.is_ahead_of(text.received_at) {
+            Duration::MAX
+        } else {
+            text.received_at.since(chat.texted_at)
+        };
         let message = FurtherMessage {
             conversation_id: chat.id,
             token_hash: chat.token_hash,
@@ -55,7 +61,7 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
             body,
             urgent: false,
             by_text: Some(chat.privacy),
-            is_automatic: is_automatic(&text.body, company, text.received_at.since(chat.texted_at)),
+            is_automatic: is_automatic(&text.body, &state.settings.current(), after),
         };
         append(state, source, trace, message).await?
     } else {

@@ -6,6 +6,7 @@ use crate::delivery::DeliveryReason::{
 };
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
+use crate::sms_answer::is_automatic;
 use crate::time::Timestamp;
 
 fn company_in(country: &str) -> NotificationSettings {
@@ -125,4 +126,18 @@ fn each_limit_ends_where_it_says() {
     assert_eq!(first_refused(&|n| text(n, false, 1, 1)), Some((40, NewNumbersLimit)));
     assert_eq!(first_refused(&|n| text(n, true, 3, 1)), Some((33, CustomerCap)));
     assert_eq!(first_refused(&|n| text(n, true, 3, 1 + n / 30)), None);
+}
+
+#[test]
+fn neither_an_emergency_nor_an_objection_is_taken_for_a_phones_own_words() {
+    for (words, is_the_phones) in [
+        ("I'm driving right now", true),
+        ("I'm driving home, my wife says there is a gas leak!", false),
+        ("Liked “Bright Homes: We come about the gas leak”", true),
+        ("Disliked “Bright Homes: At ten”", false),
+        ("Questioned “Bright Homes: At ten”", false),
+    ] {
+        let found = is_automatic(words, &NotificationSettings::default(), Duration::ZERO);
+        assert_eq!(found, is_the_phones, "{words}");
+    }
 }

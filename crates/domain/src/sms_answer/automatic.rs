@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+use crate::conversation::urgency_of;
+use crate::settings::NotificationSettings;
+
 use crate::fold::fold_text;
 use crate::sms::{self, LEFT_TO_RIGHT};
 
@@ -10,6 +13,8 @@ const TELLING_CHARS: usize = 12;
 /// What English phones write before a text that somebody likes or dislikes.
 const REACTIONS: [&str; 7] =
     ["Liked ", "Loved ", "Disliked ", "Laughed at ", "Emphasized ", "Emphasised ", "Questioned "];
+const OBJECTIONS: [&str; 4] = ["Disliked ", "Questioned ", "👎", "Reacted 👎"];
+
 const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '‘', '’', '\''];
 /// What iPhones answer for somebody who drives, or is not to be disturbed; nobody else writes that.
 const CERTAIN: [&str; 3] =
@@ -43,9 +48,12 @@ const OF_STRANGERS: &[&str] = &[
 const AT_ONCE: Duration = Duration::from_secs(20);
 
 /// Whether a customer's phone has written this by itself, so long after it was texted. "I'm out of office until five, come
-/// then" takes a person longer.
-pub fn is_automatic(words: &str, company: &str, after: Duration) -> bool {
-    is_nothing(words, company) || (after <= AT_ONCE && says(words, LIKELY))
+/// then" takes a person longer, and no phone tells of an emergency. Whoever objects to an answer needs another.
+pub fn is_automatic(words: &str, settings: &NotificationSettings, after: Duration) -> bool {
+    if is_nothing(words, &settings.business_name) {
+        return !OBJECTIONS.iter().any(|objection| words.starts_with(objection));
+    }
+    after <= AT_ONCE && says(words, LIKELY) && urgency_of(words, false, settings).is_none()
 }
 
 /// Whether nobody has written it, or only that they like a text.
