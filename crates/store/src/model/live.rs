@@ -20,6 +20,9 @@ pub struct LiveView {
     pub seen_by_visitor: i64,
     /// Number of the last message that the company has seen; 0 for none.
     pub seen_by_agent: i64,
+
+    /// Whether it was opened with a key that a link gave, which can be revoked.
+    pub is_opened_by_link: bool,
 }
 
 /// When a conversation began, and when it was first answered.

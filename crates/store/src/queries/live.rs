@@ -44,7 +44,16 @@ fn columns() -> Columns {
 fn view(row: Row) -> QueryResult<LiveView> {
     let (id, last_seq, status, urgent_since, agent, seen_by_visitor, seen_by_agent) = row;
     let (id, status, urgent_since) = (id.into(), status.read()?, urgent_since.into());
-    Ok(LiveView { id, last_seq, status, urgent_since, agent, seen_by_visitor, seen_by_agent })
+    Ok(LiveView {
+        id,
+        last_seq,
+        status,
+        urgent_since,
+        agent,
+        seen_by_visitor,
+        seen_by_agent,
+        is_opened_by_link: false,
+    })
 }
 
 pub(crate) async fn opened_by(
@@ -62,7 +71,9 @@ pub(crate) async fn opened_by(
     let Some((hash, row)) = found else { return Ok(None) };
     let own =
         <[u8; 32]>::try_from(hash.as_slice()).is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&token));
-    (own || visitor_keys::opens(conn, id, token).await?).then(|| view(row)).transpose()
+    (own || visitor_keys::opens(conn, id, token).await?)
+        .then(|| Ok(LiveView { is_opened_by_link: !own, ..view(row)? }))
+        .transpose()
 }
 
 pub(crate) async fn views(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<LiveView>> {

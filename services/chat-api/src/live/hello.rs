@@ -59,13 +59,16 @@ pub(super) async fn greeted(
             return Err((connection, End::Close(CloseCode::TRY_LATER)));
         }
     };
+    let is_revocable = view.is_opened_by_link;
+
     let (view, state) = subscription.settle(view);
     let hours = BusinessHours::new(visit.state.settings.clone(), visit.state.clock.clone());
     let sent_seq = welcome(&visit, &mut connection, &hello, &view);
     connection.send(state_frame(&state, &hours));
     let token_hash = hello.token_hash;
     let transcript = Transcript::new(subscription, sent_seq);
-    let mut session = Box::new(Session { visit, connection, token_hash, typed_at: None, transcript });
+    let mut session =
+        Box::new(Session { visit, connection, token_hash, is_revocable, typed_at: None, transcript });
     match session.send_up_to(view.last_seq).await {
         Ok(()) => Ok(session),
         Err(end) => Err((session.connection, end)),

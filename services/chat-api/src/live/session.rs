@@ -39,6 +39,9 @@ pub(super) struct Session {
     pub(super) visit: Visit,
     pub(super) connection: Connection<TcpStream>,
     pub(super) token_hash: TokenHash,
+
+    /// Whether a link gave the token.
+    pub(super) is_revocable: bool,
     pub(super) typed_at: Option<Instant>,
     /// Its events come while this is held.
     pub(super) transcript: Transcript,
@@ -86,8 +89,26 @@ impl Session {
         self.visit.state.note_visit(self.visit.conversation_id);
     }
 
+    /// Whoever got a link by a mistyped number reads no further once it is corrected.
+    async fn check_token(&mut self) -> Result<(), End> {
+        if !self.is_revocable {
+            return Ok(());
+        }
+        match read(self.visit.state.store.visitor_may_read(self.visit.conversation_id, self.token_hash)).await
+        {
+            Ok(true) => Ok(()),
+            Ok(false) => Err(End::Close(CloseCode::UNAUTHORIZED)),
+            Err(problem) => {
+                self.report(None, &problem);
+                Err(End::Close(CloseCode::TRY_LATER))
+            }
+        }
+    }
+
     /// Sends what has come for the client.
     async fn deliver(&mut self, mail: VecDeque<Mail>) -> Result<(), End> {
+        self.check_token().await?;
+
         for mail in mail {
             let store = &self.visit.state.store;
             let sent = self.transcript.deliver(mail, &mut self.connection, store).await;
@@ -115,6 +136,8 @@ impl Session {
     }
 
     async fn handle_text(&mut self, text: &str) -> Result<(), End> {
+        self.check_token().await?;
+
         match serde_json::from_str(text) {
             Ok(ClientFrame::Send { client_message_id, body, urgent }) => {
                 self.store(client_message_id, &body, urgent).await;
