@@ -54,7 +54,8 @@ GRANT SELECT, INSERT, UPDATE (secret) ON daily_secrets TO chat_api;
 GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
 GRANT SELECT (kind) ON sender_budgets TO chat_api;
 GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
-    delivery_id, unreached_reason, phone, texted_at, confirmed_at, corrections, consent_phone, consent_sentence, consent_at
+    delivery_id, unreached_reason, is_untold, phone, texted_at, confirmed_at, corrections,
+    consent_phone, consent_sentence, consent_at
 ) ON customer_reach TO chat_api;
 GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
 GRANT SELECT, DELETE ON customer_texts TO chat_api;

@@ -184,6 +184,11 @@ pub struct AnswerFacts {
     pub locale: Option<String>,
     /// Whether somebody has texted from the customer's number, or opened a link that was sent there.
     pub is_confirmed: bool,
+
+    /// Whether it is the chat's first text to that number.
+    pub is_first: bool,
+    /// Whether they answer a text. Then it does not count that a window has shown them: it may be somebody else's.
+    pub answers_a_text: bool,
 }
 
 impl NoticeFacts {

@@ -43,7 +43,7 @@ async fn floods_of_frames_do_not_fill_the_memory(deskbell: &mut Deployment) {
     assert_eq!(chat.write("Still there?").await.seq, 2);
 }
 
-async fn open(deskbell: &Deployment, chat: &Chat) -> WebSocket {
+pub(crate) async fn open(deskbell: &Deployment, chat: &Chat) -> WebSocket {
     let url = deskbell.url(Service::ChatApi).replacen("http", "ws", 1);
     let url = format!("{url}/api/v1/conversations/{}/live", chat.id);
     let mut window = WebSocket::connect(&url, &[]).await.expect("the handshake is agreed to");

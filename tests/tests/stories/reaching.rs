@@ -6,6 +6,8 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
+use crate::floods::open;
+
 use crate::sms_answers::sms;
 
 const BORIS: &str = "+14155550101";
@@ -73,9 +75,14 @@ async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Depl
     assert_eq!(deskbell.database().tables_with(token_in(&text)).await, [] as [String; 0]);
     assert!(!deskbell.database().tables_with(BORIS).await.contains(&"outbox".to_owned()));
 
+    let mut window = open(deskbell, &on_another_phone).await;
+
     let path = format!("/api/v1/conversations/{}/contact", chat.id);
     admin.send(Method::PUT, &path, Some(&json!({ "phone": "415 555 0102" }))).await.succeeded();
     assert!(deskbell.website.open_link(token_in(&text)).await.is_err(), "it went to a wrong number");
+
+    chat.write("The key is under the mat").await;
+    assert_eq!(window.end().await, Some(4401));
 }
 
 async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployment) {
@@ -94,6 +101,8 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
     let curious = deskbell.website.begin(Opening::saying("Hello")).await;
     curious.give_number(BORIS).await;
     admin.answer_now(curious.id, "Hello?").await;
+
+    reach_in(&admin, curious.id, "delivered").await;
     deskbell.twilio.receive(sms(BORIS, "The key is under the mat")).await.expect("the stand-in takes it");
     let shown =
         eventually("it stands in the chat", SOON, async || curious.read().await.into_iter().nth(2)).await;
@@ -104,6 +113,20 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
         (&at_the_desk["body"], &at_the_desk["via"]),
         (&json!("The key is under the mat"), &json!("text"))
     );
+
+    let path = format!("/api/v1/conversations/{}", curious.id);
+    admin
+        .post(
+            &format!("{path}/messages"),
+            &json!({ "client_message_id": Uuid::new_v4(), "body": "Found it" }),
+        )
+        .await;
+    curious.read().await;
+    admin.post(&format!("{path}/send-now"), &json!({})).await;
+    eventually("the answer is texted, whoever has read it", SOON, async || {
+        deskbell.twilio.messages().into_iter().find(|text| text.to == BORIS && text.body.contains("Found it"))
+    })
+    .await;
 }
 
 async fn forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called(deskbell: &mut Deployment) {

@@ -89,6 +89,8 @@ impl Unreached<'_> {
 pub const fn why_not(reason: DeliveryReason) -> &'static str {
     match reason {
         DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),
+        DeliveryReason::WrongNumber => "The number was missing or wrong. Answer again once it is right.",
+
         DeliveryReason::TooOld => "The text could not be sent in time.",
         DeliveryReason::CarrierRefused => "The text did not arrive.",
         DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => "The text may not have arrived.",

@@ -28,6 +28,8 @@ pub(crate) struct ReachRow {
     pub(crate) delivery_id: Option<DeliveryId>,
     #[diesel(deserialize_as = MaybeSqlEnum)]
     pub(crate) unreached_reason: Option<DeliveryReason>,
+
+    pub(crate) is_untold: bool,
     pub(crate) phone: Option<String>,
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) texted_at: Option<Timestamp>,

@@ -1,16 +1,18 @@
 //! A customer's name, number and address, given or corrected after the chat began.
 
 use deskbell_domain::ConversationId;
+use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::phone::dialled;
 use deskbell_domain::token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, reach, visitor_keys};
+use super::{Conn, admin, reach, unreached, visitor_keys};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
-use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged};
+use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow};
 use crate::schema::{conversations, customer_reach};
 use crate::types::{SqlTimestamp, SqlUuid};
 
@@ -42,7 +44,7 @@ pub(crate) async fn change_by_visitor(
             .set((customer_reach::corrections.eq(corrections), consent))
             .execute(conn)
             .await?;
-        Ok(ContactChanged::Done(Box::new(write(conn, &chat, change, Some(author.token)).await?)))
+        Ok(ContactChanged::Done(Box::new(write(conn, &chat, &row, change, Some(author.token)).await?)))
     })
     .await
 }
@@ -54,9 +56,9 @@ pub(crate) async fn change_by_company(
     entry: &AuditEntry,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        let Some((chat, _)) = reach::lock(conn, id).await? else { return Ok(None) };
+        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(None) };
         admin::write_audit(conn, entry).await?;
-        write(conn, &chat, change, None).await.map(Some)
+        write(conn, &chat, &row, change, None).await.map(Some)
     })
     .await
 }
@@ -72,10 +74,19 @@ fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
 pub(super) async fn write(
     conn: &mut Conn,
     chat: &Conversation,
+    row: &ReachRow,
     change: &ContactChange,
     kept_key: Option<TokenHash>,
 ) -> QueryResult<Conversation> {
-    if replaces_phone(chat, change) {
+    let replaces = replaces_phone(chat, change);
+    let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
+    let ends_with_a_text = row.delivery_id.is_some() && row.phone.is_some() && row.told_seq == chat.last_seq;
+    let went_astray =
+        ends_with_a_text && chat.seen_by_visitor < row.told_seq && chat.status != ConversationStatus::Closed;
+    if (replaces || is_first_number) && (went_astray || chat.is_unreached()) {
+        unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
+    }
+    if replaces {
         visitor_keys::revoke(conn, chat.id, kept_key).await?;
         let unbound = (
             customer_reach::phone.eq(None::<&str>),

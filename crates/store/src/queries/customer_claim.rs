@@ -63,7 +63,8 @@ impl CustomerChecks {
     /// Why the text is not to be sent any more.
     pub(super) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
         let chat = SqlUuid::from(text.conversation_id.ok_or(DeliveryReason::WrongNumber)?);
-        if self.seen.get(&chat).is_some_and(|seen| *seen >= text.answer_seq()) {
+        let answers_a_text = text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
+        if !answers_a_text && self.seen.get(&chat).is_some_and(|seen| *seen >= text.answer_seq()) {
             return Err(DeliveryReason::Seen);
         }
         if self.phones.get(&chat).and_then(Option::as_ref) != Some(&text.phone) {

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversation::TextPrivacy;
 use deskbell_domain::reaching::message_of_text;
+use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
@@ -13,7 +14,7 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, chats, reach};
 use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
-use crate::schema::{customer_reach, customer_texts, recipients};
+use crate::schema::{customer_reach, customer_texts, recipients, visitor_keys};
 use crate::types::{SqlTimestamp, SqlUuid};
 
 /// A text that comes later than this after ours begins a new chat.
@@ -41,10 +42,18 @@ pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Inbo
 }
 
 pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<Option<TextedChat>> {
+    // A link is made when a text goes out. One that was only planned takes no answers from another chat.
+    let was_sent =
+        customer_reach::conversation_id.eq_any(visitor_keys::table.select(visitor_keys::conversation_id));
+    let is_later = customer_reach::texted_at.gt(SqlTimestamp(text.received_at.plus(CLOCK_SKEW_MAX)));
     let latest: Option<ReachRow> = customer_reach::table
         .filter(customer_reach::phone.eq(&text.phone))
         .filter(customer_reach::texted_at.gt(SqlTimestamp(text.received_at.minus(GOES_ON_FOR))))
-        .order(customer_reach::texted_at.desc())
+        .order((
+            customer_reach::confirmed_at.is_not_null().or(was_sent).desc(),
+            is_later,
+            customer_reach::texted_at.desc(),
+        ))
         .select(ReachRow::as_select())
         .first(conn)
         .await

@@ -44,7 +44,7 @@ pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -
 /// Tells whether it is kept for a chat as well: a customer's "Yes", "Help" or "Cancel" is likely to be about the job.
 async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> QueryResult<bool> {
     let is_stop = wish == SmsWish::Stop;
-    if is_stop || wish == SmsWish::Start || (wish == SmsWish::Yes && silenced::has(conn, sms.from).await?) {
+    if is_stop || wish == SmsWish::Start {
         silenced::set(conn, sms.from, is_stop.then_some(Silence::Stopped), sms.received_at).await?;
     }
     let says_more =

@@ -61,7 +61,7 @@ pub(crate) async fn follow_up(
     .await
 }
 
-/// Puts a chat that is locked among those that need an answer.
+/// Puts a chat that is locked among those that need an answer. Unless the caller does, admin-api will [`tell`] of it.
 pub(super) async fn mark(
     conn: &mut Conn,
     chat: &Conversation,
@@ -76,16 +76,22 @@ pub(super) async fn mark(
     let row = conversations::table.find(SqlUuid::from(chat.id));
     diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
     let reason = customer_reach::unreached_reason.eq(reason.as_str());
-    diesel::update(reach::row(chat.id)).set(reason).execute(conn).await.map(drop)
+    // Of a chat that was not reached before, only a first number to call is news.
+    let is_untold =
+        (!chat.is_unreached() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
+    diesel::update(reach::row(chat.id)).set((reason, is_untold)).execute(conn).await.map(drop)
 }
 
-async fn tell(
+/// Plans the notices. They are dropped when they are due if somebody has seen to the chat by then.
+pub(super) async fn tell(
     conn: &mut Conn,
     chat: &Conversation,
     seq: i64,
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<()> {
+    diesel::update(reach::row(chat.id)).set(customer_reach::is_untold.eq(false)).execute(conn).await?;
+
     let Some(answer) = chats::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
         return Ok(());
     };

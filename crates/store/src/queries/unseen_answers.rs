@@ -4,14 +4,14 @@ use deskbell_domain::conversation::{Author, VISIT_HOLDS};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
 use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::reaching::{UnseenAnswers, Whereabouts};
+use deskbell_domain::reaching::{TRIED_FOR, UnseenAnswers, Whereabouts};
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, events, presence, reach, silenced};
+use super::{Conn, admin, events, presence, reach, silenced, unreached};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery::{CUSTOMER_ROLE, Delivery, NewDelivery};
@@ -26,8 +26,10 @@ const KEPT_CHARS: usize = 1_000;
 pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
     let of_a_wrong_clock = customer_reach::looked_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
     let ids: Vec<SqlUuid> = customer_reach::table
-        .filter(customer_reach::look_at.is_not_null())
-        .filter(customer_reach::look_at.le(SqlTimestamp(now)).or(of_a_wrong_clock))
+        .filter(customer_reach::look_at.is_not_null().or(customer_reach::is_untold))
+        .filter(
+            customer_reach::look_at.le(SqlTimestamp(now)).or(of_a_wrong_clock).or(customer_reach::is_untold),
+        )
         .order(customer_reach::look_at)
         .limit(limit)
         .select(customer_reach::conversation_id)
@@ -46,15 +48,25 @@ pub(crate) async fn look(
     in_transaction!(conn, async |conn| {
         let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(None) };
         let now = clock.now();
-        let answers = answers_after(conn, id, row.told_seq.max(chat.seen_by_visitor)).await?;
+        if row.is_untold {
+            unreached::tell(conn, &chat, row.told_seq, clock, default_country).await?;
+        }
+        let (whereabouts, asked_seq, asked_at) = whereabouts(conn, id, now).await?;
+        let answers_a_text = whereabouts == Whereabouts::Texting;
+        let seen = if answers_a_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
+        let answers = answers_after(conn, id, row.told_seq.max(seen)).await?;
         let mut again_at = None;
         if let ([first, ..], [.., last]) = (&answers[..], &answers[..]) {
             let setup = reach::setup(conn, default_country).await?;
+            let is_stale = send_now.is_none() && row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
+
             let number = match setup.rules().number(chat.phone.as_deref()) {
                 Ok(number) if silenced::has(conn, number.as_e164()).await? => Err(DeliveryReason::Silenced),
+                Ok(_) if is_stale => Err(DeliveryReason::TooOld),
+
                 number => number,
             };
-            let (whereabouts, asked_at) = whereabouts(conn, id, now).await?;
+
             let unseen = UnseenAnswers {
                 first_at: first.created_at,
                 last_at: last.created_at,
@@ -68,7 +80,14 @@ pub(crate) async fn look(
                 None => again_at = unseen.wait_until(&setup.settings, now),
             }
             if again_at.is_none() {
-                plan(conn, &chat, &answers, number, &setup, clock).await?;
+                let facts = AnswerFacts {
+                    seq: last.seq,
+                    locale: chat.locale.clone(),
+                    is_confirmed: false,
+                    is_first: row.delivery_id.is_none(),
+                    answers_a_text,
+                };
+                plan(conn, &chat, &answers, facts, number, &setup, clock).await?;
             }
         }
         reach::look_at(conn, id, again_at, now).await?;
@@ -89,17 +108,17 @@ async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .await
 }
 
-/// Also tells when the customer last wrote.
+/// Also tells the number and the time of the customer's last message.
 async fn whereabouts(
     conn: &mut Conn,
     id: ConversationId,
     now: Timestamp,
-) -> QueryResult<(Whereabouts, Timestamp)> {
-    let (via, asked_at): (Option<String>, SqlTimestamp) = messages::table
+) -> QueryResult<(Whereabouts, i64, Timestamp)> {
+    let (via, seq, asked_at): (Option<String>, i64, SqlTimestamp) = messages::table
         .filter(messages::conversation_id.eq(SqlUuid::from(id)))
         .filter(messages::author.eq(Author::Visitor.as_str()))
         .order(messages::seq.desc())
-        .select((messages::via, messages::created_at))
+        .select((messages::via, messages::seq, messages::created_at))
         .first(conn)
         .await?;
     let online_until = presence::online_until(conn, vec![id.into()]).await?;
@@ -110,7 +129,7 @@ async fn whereabouts(
         }
         (None, _) => Whereabouts::Left,
     };
-    Ok((whereabouts, asked_at.0))
+    Ok((whereabouts, seq, asked_at.0))
 }
 
 /// What cannot be texted is written too, with its reason: it stands in the log, and is followed up like a text that failed.
@@ -118,6 +137,7 @@ async fn plan(
     conn: &mut Conn,
     chat: &Conversation,
     answers: &[Message],
+    facts: AnswerFacts,
     number: Result<PhoneNumber, DeliveryReason>,
     setup: &TextingSetup,
     clock: &dyn Clock,
@@ -129,7 +149,7 @@ async fn plan(
         .filter(customer_reach::confirmed_at.is_not_null());
     let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
     let words: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
-    let seq = answers.last().map_or(chat.last_seq, |last| last.seq);
+    let seq = facts.seq;
     let text = NewDelivery {
         id: DeliveryId::mint(clock),
         event_id: EventId::mint(clock),
@@ -140,7 +160,7 @@ async fn plan(
         facts: NoticeFacts {
             business_name: setup.settings.business_name.clone(),
             preview: words.join("\n").chars().take(KEPT_CHARS).collect(),
-            answer: Some(AnswerFacts { seq, locale: chat.locale.clone(), is_confirmed }),
+            answer: Some(AnswerFacts { is_confirmed, ..facts }),
             ..NoticeFacts::default()
         },
         suppressed: number.as_ref().err().copied(),
@@ -156,9 +176,7 @@ async fn plan(
     if number.is_ok() {
         reach::bind(conn, chat.id, phone, now).await?;
     }
-    let told = (
-        customer_reach::told_seq.eq(chat.last_seq),
-        customer_reach::delivery_id.eq(Some(SqlUuid::from(text.id))),
-    );
+    let told =
+        (customer_reach::told_seq.eq(seq), customer_reach::delivery_id.eq(Some(SqlUuid::from(text.id))));
     diesel::update(reach::row(chat.id)).set(told).execute(conn).await.map(drop)
 }

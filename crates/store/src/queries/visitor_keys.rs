@@ -108,7 +108,7 @@ pub(crate) async fn decline_link(
         silenced::set(conn, &phone, Some(silence), now).await?;
         if silence == Silence::NotTheirs {
             let no_number = ContactChange { phone: Some(None), ..ContactChange::default() };
-            contacts::write(conn, &chat, &no_number, None).await?;
+            contacts::write(conn, &chat, &row, &no_number, None).await?;
             // It may be the stranger who has read the answer.
             let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
             diesel::update(conversations::table.find(SqlUuid::from(chat.id)))

@@ -1,7 +1,7 @@
 //! The tables by which answers follow customers.
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Id, Instant, Integer, Nullable, Text};
+    use crate::types::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};
 
     customer_reach (conversation_id) {
         conversation_id -> Id,
@@ -10,6 +10,8 @@ diesel::table! {
         looked_at -> Nullable<Instant>,
         delivery_id -> Nullable<Id>,
         unreached_reason -> Nullable<Text>,
+
+        is_untold -> Bool,
         phone -> Nullable<Text>,
         texted_at -> Nullable<Instant>,
         confirmed_at -> Nullable<Instant>,
@@ -52,3 +54,5 @@ diesel::table! {
         since -> Instant,
     }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(customer_reach, visitor_keys);

@@ -39,7 +39,7 @@ impl Engine {
             locale: answer.and_then(|answer| answer.locale.as_deref()).unwrap_or("en"),
             link: &format!("{}/c/{}", self.options.chat_url, token.reveal()),
             can_be_answered: self.provider.kind() != SenderKind::OneWay,
-            is_confirmed: answer.is_some_and(|answer| answer.is_confirmed),
+            is_confirmed: answer.is_some_and(|answer| answer.is_confirmed && !answer.is_first),
         };
         self.attempt(text.compose(), token, true, self.options.customer_link_ttl)
     }

@@ -28,6 +28,8 @@ on_both_databases![
     whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it,
     a_link_opens_its_chat_while_the_number_is_the_customers,
     a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about,
+    a_number_that_changes_under_an_unseen_answer_is_told_once,
+    an_answer_from_before_an_outage_is_not_texted,
 ];
 
 const BORIS: &str = "+447400123456";
@@ -155,6 +157,8 @@ async fn what_has_changed_by_the_claim_counts(db: Db) {
     let heard_of_late = at.sms(OTHER, "START");
     let stopped = at.answered(OTHER).await.conversation_id;
     at.notifier.heed_sms(&at.sms(OTHER, "STOP"), SmsWish::Stop).await.unwrap();
+    at.notifier.heed_sms(&at.sms(OTHER, "Yes"), SmsWish::Yes).await.unwrap();
+
     at.notifier.heed_sms(&heard_of_late, SmsWish::Start).await.unwrap();
 
     assert_eq!(at.sent().await, []);
@@ -240,6 +244,10 @@ async fn a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about(db: Db
     let at = Services::of(db).await;
     at.answered(BORIS).await;
     let latest = at.answered(BORIS).await.conversation_id;
+    at.sent().await;
+    at.answered(BORIS).await;
+    assert_eq!(at.sent().await, [], "over the limit");
+
     at.give(started(&at.db, "I only type his number").await.conversation_id, BORIS).await;
     assert!(!at.notifier.keep_sms_answer(&at.sms("22395", "Your code is 1234")).await.unwrap());
     assert!(at.notifier.keep_sms_answer(&at.sms(BORIS, "Fine")).await.unwrap());
@@ -251,4 +259,31 @@ async fn a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about(db: Db
     assert_eq!(at.chat.inbound_texts(10).await.unwrap(), []);
     text.received_at = at.db.in_s(31 * 86_400);
     assert!(at.chat.chat_of_text(&text).await.unwrap().is_none());
+}
+
+async fn a_number_that_changes_under_an_unseen_answer_is_told_once(db: Db) {
+    let at = Services::of(db).await;
+    let owner = recipient(&at.db, Owner, 1);
+    at.admin.add_recipient(&owner, &at.db.entry("recipient.add")).await.unwrap();
+    let mistyped = at.answered(BORIS).await;
+    at.sent().await;
+    let without = started(&at.db, "Hello").await;
+    at.answer(&without, "At ten").await;
+
+    for id in [mistyped.conversation_id, without.conversation_id] {
+        at.give(id, OTHER).await;
+        assert_eq!(at.unreached(id).await, Some(DeliveryReason::WrongNumber));
+        at.db.advance_s(15 * 60);
+        assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 07400 123457")]);
+    }
+}
+
+async fn an_answer_from_before_an_outage_is_not_texted(db: Db) {
+    let at = Services::of(db).await;
+    let chat = started(&at.db, "My tap drips").await;
+    at.give(chat.conversation_id, BORIS).await;
+    at.admin.reply(&reply(&at.db, &chat, None, "I am at the door")).await.unwrap();
+    at.db.advance_s(2 * 86_400);
+    assert_eq!(at.unreached(chat.conversation_id).await, Some(DeliveryReason::TooOld));
+    assert_eq!(at.sent().await, []);
 }

@@ -21,6 +21,8 @@ CREATE TABLE customer_reach (
     looked_at integer,
     delivery_id blob,
     unreached_reason text,
+    -- The chat was marked as not reached, and admin-api has yet to plan who is told.
+    is_untold INTEGER NOT NULL DEFAULT 0,
     -- E.164: the number whose texts belong to this chat, and when it was last texted or began the chat.
     phone text,
     texted_at integer,
@@ -33,7 +35,8 @@ CREATE TABLE customer_reach (
     consent_sentence text,
     consent_at integer
 ) STRICT;
-CREATE INDEX customer_reach_due ON customer_reach (look_at) WHERE look_at IS NOT NULL;
+CREATE INDEX customer_reach_due ON customer_reach (look_at) WHERE look_at IS NOT NULL
+ OR is_untold;
 CREATE INDEX customer_reach_by_phone ON customer_reach (phone) WHERE phone IS NOT NULL;
 
 -- The links in texts to customers, which expire, and the visitor tokens that browsers got for them, which do not. There is no
