@@ -49,6 +49,8 @@ export class FakeChat {
   /** Live connections are closed at once, as by a proxy that knows none. */
   withoutSockets = false;
   #sockets = new Set<WebSocket>();
+
+  #beforeHello = new Set<WebSocket>();
   #lost = new WeakSet<WebSocket>();
   #held: (() => void)[] | null = null;
   #seen = { agent: 0, visitor: 0 };
@@ -124,17 +126,19 @@ export class FakeChat {
   }
 
   closeSockets(code: number): void {
-    for (const socket of this.#sockets) socket.close(code);
+    for (const socket of [...this.#sockets, ...this.#beforeHello]) socket.close(code);
     this.#sockets.clear();
   }
 
   cutSockets(): void {
-    for (const socket of this.#sockets) socket.terminate();
+    for (const socket of [...this.#sockets, ...this.#beforeHello]) socket.terminate();
     this.#sockets.clear();
   }
 
   connect(socket: WebSocket): void {
     if (this.withoutSockets) return socket.terminate();
+
+    this.#beforeHello.add(socket);
     socket.on("close", () => this.#sockets.delete(socket));
     socket.on("message", (data) => {
       if (this.#lost.has(socket)) return;
@@ -154,6 +158,8 @@ export class FakeChat {
         say({ type: "welcome", last_seq, epoch: this.epoch, seen_by_agent: agent, seen_by_visitor: visitor });
         say(this.status);
         for (const message of this.log.slice(frame.after_seq)) say({ type: "message", ...message });
+        this.#beforeHello.delete(socket);
+
         this.#sockets.add(socket);
         return;
       }
