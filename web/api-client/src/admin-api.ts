@@ -88,6 +88,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/conversations/{id}/block": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["block_conversation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/conversations/{id}/claim": {
         parameters: {
             query?: never;
@@ -1160,6 +1176,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/silenced": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["list_blocked_numbers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/silenced/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: operations["block_number"];
+        post?: never;
+        delete: operations["unblock_number"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/site": {
         parameters: {
             query?: never;
@@ -1324,6 +1372,8 @@ export interface components {
         };
         /** @description A recipient to add. */
         AddRecipient: {
+            email?: string | null;
+            email_when?: components["schemas"]["MailWhen"];
             name: string;
             /**
              * @description As people write it; without + it is a number of the default country.
@@ -1428,6 +1478,13 @@ export interface components {
             /** Format: password */
             password: string;
         };
+        BlockedNumber: {
+            blocked_at: components["schemas"]["Timestamp"];
+            phone: string;
+        };
+        BlockedNumbers: {
+            numbers: components["schemas"]["BlockedNumber"][];
+        };
         /**
          * Format: uuid
          * @description A challenge that a passkey is to answer.
@@ -1524,6 +1581,7 @@ export interface components {
         /** @description A conversation. */
         Conversation: {
             assignee?: components["schemas"]["Person"] | null;
+            blocked: boolean;
             closed_at?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
             /** @description As the customer wrote it; unchecked. */
@@ -1718,7 +1776,7 @@ export interface components {
          * @description Why a notice was not sent, is not sent yet, or did not arrive.
          * @enum {string}
          */
-        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off";
+        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit" | "blocked" | "chat_number_failed";
         /**
          * @description Where a delivery stands.
          * @enum {string}
@@ -1748,6 +1806,8 @@ export interface components {
         EditRecipient: {
             /** @description null switches the recipient on again; nothing else can be written. */
             disabled_reason?: string | null;
+            email?: string | null;
+            email_when?: components["schemas"]["MailWhen"] | null;
             name?: string | null;
             phone?: string | null;
             /** Format: int32 */
@@ -1962,6 +2022,8 @@ export interface components {
             /** @description `AuthenticationResponseJSON` (WebAuthn, level 3): `credential.toJSON()`. */
             credential: Record<string, never>;
         };
+        /** @enum {string} */
+        MailWhen: "never" | "at_once" | "if_text_fails";
         /** @description The user who is logged in. */
         Me: {
             away_until?: components["schemas"]["Timestamp"] | null;
@@ -2030,7 +2092,7 @@ export interface components {
          * @description A type of notice, or a test.
          * @enum {string}
          */
-        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached";
+        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached" | "customer_receipt";
         /** @description What to word; what is left out is taken from the settings, or made up. */
         NoticeToPreview: {
             body?: string | null;
@@ -2046,6 +2108,7 @@ export interface components {
         NoticeType: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat";
         /** @description Who is told what, when, and for how much. */
         NotificationSettings: {
+            acknowledge_texts?: boolean;
             /** @description The company's name, as texts begin with it; 1 to 60 characters. */
             business_name: string;
             /**
@@ -2080,6 +2143,7 @@ export interface components {
              * @example America/New_York
              */
             local_time_zone?: string | null;
+            mail_customers?: boolean;
             /**
              * @description Whether no customer is texted until terms and privacy policy are given, as in the United States and Canada. What is written
              *     here is passed over.
@@ -2178,7 +2242,7 @@ export interface components {
          * @description A part of the system.
          * @enum {string}
          */
-        Part: "database" | "broker" | "sms" | "notices" | "dead_letters" | "settings" | "services";
+        Part: "database" | "broker" | "sms" | "notices" | "dead_letters" | "settings" | "services" | "mail";
         /** @description A passkey, as its user sees it. */
         Passkey: {
             created_at: components["schemas"]["Timestamp"];
@@ -2312,6 +2376,7 @@ export interface components {
         /** @description Whether and how far answers follow the customer. */
         Reach: {
             at?: components["schemas"]["Timestamp"] | null;
+            by?: components["schemas"]["Via"] | null;
             /** @description Whether an answer that they do not see is texted to them. */
             can_text: boolean;
             state?: components["schemas"]["ReachState"] | null;
@@ -2328,6 +2393,8 @@ export interface components {
             away_until?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
             disabled_reason?: components["schemas"]["DisabledReason"] | null;
+            email?: string | null;
+            email_when: components["schemas"]["MailWhen"];
             id: components["schemas"]["RecipientId"];
             name: string;
             /**
@@ -2363,6 +2430,9 @@ export interface components {
         RecipientRole: "owner" | "manager";
         /** @description All recipients. */
         Recipients: {
+            can_mail?: boolean;
+            can_text?: boolean;
+            company_number?: string | null;
             recipients: components["schemas"]["Recipient"][];
         };
         /** @description What to keep for the day on which the phone is lost. */
@@ -2716,7 +2786,7 @@ export interface components {
          * @description How a customer's message came, if not through the chat window.
          * @enum {string}
          */
-        Via: "text";
+        Via: "text" | "mail";
         /** @description Slots by day; a day that is left out has none. */
         Weekly: {
             friday?: components["schemas"]["Slot"][];
@@ -2939,6 +3009,27 @@ export interface operations {
                 };
                 content: {
                     "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    block_conversation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
                 };
             };
         };
@@ -4935,6 +5026,63 @@ export interface operations {
                 content: {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
+            };
+        };
+    };
+    list_blocked_numbers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BlockedNumbers"];
+                };
+            };
+        };
+    };
+    block_number: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    unblock_number: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
         };
     };

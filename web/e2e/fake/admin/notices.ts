@@ -38,6 +38,8 @@ export class Notices {
   ];
   /** Whether there is no provider. */
   isDry = false;
+  canMail = false;
+  companyNumber: string | null = null;
   /** Whether somebody takes up what is to be sent. */
   isAwake = true;
   testsLeft = 5;
@@ -50,6 +52,8 @@ export class Notices {
       id: randomUUID(),
       name,
       phone,
+      email: null,
+      email_when: "never",
       role: "manager",
       types: null,
       quiet_hours: null,
@@ -105,6 +109,19 @@ export class Notices {
     return delivery;
   }
 
+  /** A mail in the log. */
+  mail(kind: Delivery["kind"], to: Recipient, rest: Partial<Delivery> = {}): Delivery {
+    const text = "New chat: Maria\n\nWater is coming through the ceiling";
+    const status = rest.step === "failed" ? "550 No such user" : "250 OK";
+    return this.text(kind, { ...to, phone: to.email ?? "" }, 0, {
+      provider: "mail",
+      state: "sent",
+      step: "sent",
+      attempts: [{ ...this.attempt(1, ago(0)), sid: null, text, status }],
+      ...rest,
+    });
+  }
+
   attempt(number: number, started_at: string): Schemas["Attempt"] {
     return {
       id: randomUUID(),
@@ -144,6 +161,9 @@ export class Notices {
             }
           : { state: "ready", step: "queued", attempts: [] }),
       });
+    for (const recipient of chosen)
+      if (this.canMail && recipient.email_when !== "never")
+        this.mail("test_notification", recipient, { event_id });
     this.tell(event_id);
   }
 

@@ -9,10 +9,13 @@ const DAY_MIN = 24 * 60;
 
 export const NOTIFICATIONS = [
   route("GET", "/notifications/recipients", ({ desk }) => {
-    const { recipients } = noticesOf(desk);
+    const { recipients, canMail, isDry, companyNumber } = noticesOf(desk);
     const isAdmin = desk.me.role === "admin";
     return ok({
       recipients: recipients.map((one) => (isAdmin ? one : { ...one, phone: masked(one.phone) })),
+      can_mail: canMail,
+      can_text: !isDry,
+      company_number: companyNumber,
     });
   }),
   route("POST", "/notifications/recipients", ({ desk, body }) => {
@@ -21,7 +24,11 @@ export const NOTIFICATIONS = [
     if (typeof number === "string") return problem(422, "invalid_body", number, "/phone");
     if (notices.recipients.some(({ phone }) => phone === number.e164)) return taken();
     const { name, role, types = null, quiet_hours = null, verified = false } = body as never;
-    return created(notices.recipient(name, number.e164, { role, types, quiet_hours, verified }));
+    const { email = null, email_when = "never" } = body as never;
+    return (
+      wrongAddress(body) ??
+      created(notices.recipient(name, number.e164, { role, types, quiet_hours, verified, email, email_when }))
+    );
   }),
   route("PATCH", "/notifications/recipients/{id}", ({ desk, params, body }) => {
     const { recipients } = noticesOf(desk);
@@ -34,7 +41,7 @@ export const NOTIFICATIONS = [
       if (recipients.some(({ id, phone }) => id !== recipient.id && phone === number.e164)) return taken();
       change.phone = number.e164;
     }
-    return ok(Object.assign(recipient, change));
+    return wrongAddress(body) ?? ok(Object.assign(recipient, change));
   }),
   route("DELETE", "/notifications/recipients/{id}", ({ desk, params }) => {
     const notices = noticesOf(desk);
@@ -132,6 +139,19 @@ export const NOTIFICATIONS = [
     delivery.acknowledged_at = ago(0);
     return nothing;
   }),
+  route("GET", "/silenced", ({ desk }) =>
+    ok({ numbers: [...desk.blockedNumbers].map(([phone, blocked_at]) => ({ phone, blocked_at })) }),
+  ),
+  route("PUT", "/silenced/{number}", ({ desk, params }) => {
+    const number = parsed(decodeURIComponent(params.number ?? ""));
+    if (typeof number === "string") return problem(422, "invalid_body", number);
+    desk.blockedNumbers.set(number.e164, ago(0));
+    return nothing;
+  }),
+  route("DELETE", "/silenced/{number}", ({ desk, params }) => {
+    desk.blockedNumbers.delete(decodeURIComponent(params.number ?? ""));
+    return nothing;
+  }),
 ];
 
 /** Agents see no text and not the whole number. */
@@ -164,4 +184,9 @@ function parsed(raw: string): { e164: string; national: string; country: string 
 
 function taken() {
   return problem(409, "number_taken", "belongs to another recipient", "/phone");
+}
+
+function wrongAddress({ email, email_when = "never" }: Record<string, unknown>) {
+  const isRight = email ? String(email).includes("@") : email_when === "never";
+  return isRight ? null : problem(422, "invalid_body", "must be one address", "/email");
 }

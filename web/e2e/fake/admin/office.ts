@@ -50,6 +50,8 @@ export class Office {
     other_scripts: "as_written",
     visitor_may_mark_urgent: true,
     daily_cap_segments: 200,
+    mail_customers: true,
+    acknowledge_texts: true,
     customer_texts: {
       enabled: true,
       countries: [],
