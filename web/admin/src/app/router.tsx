@@ -11,7 +11,7 @@ import { auditQuery } from "../features/audit/queries.ts";
 import { healthQuery } from "../features/health/queries.ts";
 import { quickRepliesQuery } from "../features/inbox/data.ts";
 import { inboxSearch } from "../features/inbox/search.ts";
-import { recipientsQuery, settingsQuery } from "../features/notifications/data.ts";
+import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/data.ts";
 import { notificationsSearch } from "../features/notifications/search.ts";
 import { enterSetup, setUpFirst, setupSearch } from "../features/setup/entry.ts";
 import { teamQuery } from "../features/team/queries.ts";
@@ -167,7 +167,11 @@ const notifications = createRoute({
   path: "/notifications",
   validateSearch: notificationsSearch,
   loader: () =>
-    Promise.all([queries.ensureQueryData(settingsQuery), queries.ensureQueryData(recipientsQuery)]),
+    Promise.all([
+      queries.ensureQueryData(settingsQuery),
+      queries.ensureQueryData(recipientsQuery),
+      queries.ensureQueryData(sendersQuery),
+    ]),
   component: lazyRouteComponent(
     part(() => import("../features/notifications/page.tsx")),
     "NotificationsPage",

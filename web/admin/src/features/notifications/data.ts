@@ -2,7 +2,16 @@
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import type { DeliveryPage, NoticeKind, Recipient, Settings, Spend, Step, TestStatus } from "./types.ts";
+import type {
+  DeliveryPage,
+  NoticeKind,
+  Recipient,
+  Senders,
+  Settings,
+  Spend,
+  Step,
+  TestStatus,
+} from "./types.ts";
 
 const LOOK_AGAIN_MS = 30_000;
 
@@ -25,6 +34,12 @@ export const recipientsQuery = queryOptions({
     const { recipients } = await the(api.GET("/api/v1/notifications/recipients", { signal }));
     return recipients;
   },
+});
+
+/** What this installation can send. It comes with the recipients, and does not change with them. */
+export const sendersQuery = queryOptions({
+  queryKey: ["senders"],
+  queryFn: ({ signal }): Promise<Senders> => the(api.GET("/api/v1/notifications/recipients", { signal })),
 });
 
 export const spendQuery = queryOptions({

@@ -3,6 +3,8 @@ import type { Schemas } from "@deskbell/api-client/admin";
 
 export type Recipient = Schemas["Recipient"];
 export type DisabledReason = Schemas["DisabledReason"];
+export type MailWhen = Schemas["MailWhen"];
+export type Senders = Omit<Schemas["Recipients"], "recipients">;
 export type RecipientRole = Schemas["RecipientRole"];
 export type NoticeType = Schemas["NoticeType"];
 /** A type of notice, or a test. */

@@ -11,7 +11,8 @@ import { SelectField, TextField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { toast } from "../../../ui/toast.tsx";
 import { teamQuery } from "../../team/queries.ts";
-import type { NoticeType, Recipient, RecipientRole } from "../types.ts";
+import { sendersQuery } from "../data.ts";
+import type { MailWhen, NoticeType, Recipient, RecipientRole } from "../types.ts";
 import { TYPE_WORDS, TYPES } from "../words.ts";
 import { useAdd, useEdit } from "./changes.ts";
 import styles from "./dialog.module.css";
@@ -43,6 +44,12 @@ const NAME_CHARS_MAX = 60;
 function RecipientForm({ recipient, suggestOwner, onClose }: FormProps) {
   const [name, setName] = useState(recipient?.name ?? "");
   const [phone, setPhone] = useState(recipient?.phone ?? "");
+  const [email, setEmail] = useState(recipient?.email ?? "");
+  const [mailWhen, setMailWhen] = useState<MailWhen>(
+    recipient?.email ? recipient.email_when : "if_text_fails",
+  );
+  const address = email.trim() || null;
+  const { data: senders } = useQuery(sendersQuery);
   const [userId, setUserId] = useState(recipient?.user_id ?? null);
   const team = useQuery(teamQuery).data?.users ?? [];
   const [role, setRole] = useState<RecipientRole>(recipient?.role ?? (suggestOwner ? "owner" : "manager"));
@@ -63,6 +70,8 @@ function RecipientForm({ recipient, suggestOwner, onClose }: FormProps) {
     const values = {
       name: name.trim(),
       phone: phone.trim(),
+      email: address,
+      email_when: address ? mailWhen : "never",
       user_id: userId,
       role,
       types: types && [...types],
@@ -80,7 +89,7 @@ function RecipientForm({ recipient, suggestOwner, onClose }: FormProps) {
   };
   const { error } = saving;
   const fields = Problem.is(error) ? error.fields : {};
-  const isPlain = error !== null && !fields.name && !fields.phone;
+  const isPlain = error !== null && !fields.name && !fields.phone && !fields.email;
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
       {isPlain && <Notice kind="bad">{error.message}</Notice>}
@@ -103,6 +112,33 @@ function RecipientForm({ recipient, suggestOwner, onClose }: FormProps) {
           saving.reset();
         }}
       />
+      <TextField
+        label="Email"
+        type="email"
+        autoComplete="off"
+        hint={
+          senders?.can_mail === false ? "No mail is sent until MAIL_URL is set on the server." : "Optional."
+        }
+        value={email}
+        error={fields.email}
+        onChange={({ target }) => {
+          setEmail(target.value);
+          saving.reset();
+        }}
+      />
+      {address && (
+        <Choice
+          label="Send a mail"
+          look="cards"
+          options={[
+            { id: "at_once", label: "At once" },
+            { id: "if_text_fails", label: "Only if the text does not arrive" },
+            { id: "never", label: "Never" },
+          ]}
+          value={mailWhen}
+          onChange={setMailWhen}
+        />
+      )}
       <SelectField
         label="In the team"
         hint="Chats that they take on this phone are theirs in the panel, too."

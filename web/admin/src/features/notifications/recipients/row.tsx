@@ -1,5 +1,6 @@
 /** One recipient: who, which number, what they get, and what stands in the way. */
 import { Menu } from "@base-ui/react/menu";
+import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Away } from "../../../ui/away.tsx";
@@ -8,10 +9,12 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuItem, MenuPopup } from "../../../ui/menu.tsx";
 import { Notice } from "../../../ui/notice.tsx";
+import { sendersQuery } from "../data.ts";
 import { summary } from "../settings/nights.ts";
 import type { Recipient } from "../types.ts";
 import { DISABLED_WORDS, ROLE_WORDS, readable, wishes } from "../words.ts";
 import { useEdit } from "./changes.ts";
+import { mailWords } from "./mailed.ts";
 import styles from "./row.module.css";
 
 interface Props {
@@ -25,7 +28,8 @@ interface Props {
 }
 
 export function Row({ recipient, readOnly, onTest, onEdit, onRemove, onUp, onDown }: Props) {
-  const { name, phone, role, types, quiet_hours, verified } = recipient;
+  const { name, phone, role, types, quiet_hours, verified, email_when } = recipient;
+  const { data: senders } = useQuery(sendersQuery);
   return (
     <div className={styles.row}>
       <Avatar name={name} />
@@ -44,6 +48,9 @@ export function Row({ recipient, readOnly, onTest, onEdit, onRemove, onUp, onDow
             </span>
           )}
         </p>
+        {senders && email_when !== "never" && (
+          <p className={styles.wishes}>{mailWords(recipient, senders)}</p>
+        )}
         <p className={styles.wishes}>{wishes(types)}</p>
         {quiet_hours && <p className={styles.wishes}>Only urgent ones {summary(quiet_hours)}</p>}
       </div>

@@ -1,9 +1,13 @@
 /** Texts on or off, and whether anybody would get one. */
+
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Card } from "../../../ui/card.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Switch } from "../../../ui/switch.tsx";
-import type { Recipient, Settings } from "../types.ts";
+import { sendersQuery } from "../data.ts";
+import { takesMail } from "../recipients/mailed.ts";
+import type { Recipient, Senders, Settings } from "../types.ts";
 import { counted } from "../words.ts";
 import { useSaving } from "./saving.tsx";
 
@@ -15,12 +19,13 @@ interface Props {
 
 export function Master({ settings, recipients, readOnly }: Props) {
   const saving = useSaving();
+  const { data: senders } = useQuery(sendersQuery);
   const enabled = saving.pending?.enabled ?? settings.enabled;
   return (
     <Card title="Text messages">
       <Switch
         label={enabled ? "On" : "Off"}
-        hint={statusOf(enabled, settings, recipients)}
+        hint={statusOf(enabled, settings, recipients, senders)}
         checked={enabled}
         disabled={readOnly}
         onChange={(next) => saving.save({ enabled: next })}
@@ -36,10 +41,19 @@ export function reached(recipients: readonly Recipient[]): Recipient[] {
   return recipients.filter(({ verified, disabled_reason }) => verified && !disabled_reason);
 }
 
-function statusOf(enabled: boolean, { types }: Settings, recipients: readonly Recipient[]): ReactNode {
-  if (!enabled) return "Nobody is texted, whatever happens. Chats still arrive in Live Chat.";
+function statusOf(
+  enabled: boolean,
+  { types }: Settings,
+  recipients: readonly Recipient[],
+  senders: Senders | undefined,
+): ReactNode {
+  const mailed = recipients.filter((one) => one.verified && takesMail(one, senders)).length;
+  if (!enabled)
+    return `Nobody is texted${mailed > 0 ? " or mailed" : ""}, whatever happens. Chats still arrive in Live Chat.`;
   if (recipients.length === 0) return "Nobody is texted yet: add yourself below.";
   const count = reached(recipients).length;
+  if (mailed > 0 && types.length > 0 && (count === 0 || !senders?.can_text))
+    return `Nobody is texted, but ${counted(mailed, "person gets", "people get")} a mail when a customer writes.`;
   if (count === 0)
     return recipients.some(({ verified }) => verified)
       ? "Nobody is texted: no confirmed number takes texts any more. It says below why."
