@@ -1,6 +1,7 @@
 /** What happened, in plain words. */
 import type { Conversation, Delivery } from "../../api/types.ts";
 import { goesOutAt } from "../notifications/waiting.ts";
+import { isForCustomer, isMail } from "../notifications/way.ts";
 import { exactTime, time } from "./time.ts";
 
 export function nameOf({ name, email, phone }: Conversation): string {
@@ -18,18 +19,27 @@ export function notReached({ reach, waiting_since, phone_uri }: Conversation): s
   return phone_uri ? "Not reached: call" : "Not reached";
 }
 
+/** How the next answer goes if it is not read. `by` alone may tell of the last one. */
+export function nextWay({ reach }: Conversation): "text" | "mail" | null {
+  if (reach.can_text) return "text";
+  return reach.by === "mail" && !reach.why ? "mail" : null;
+}
+
 /** How far the latest answer has come, while the customer has not seen it. */
 export function progressOf({ reach, visitor_left_at }: Conversation): string {
   const at = reach.at ? ` ${time(reach.at)}` : "";
+  const way = reach.by ?? "text";
   switch (reach.state) {
     case "follows":
-      return visitor_left_at ? "Left the website. A text follows." : "A text follows unless they read it.";
+      return visitor_left_at
+        ? `Left the website. A ${way} follows.`
+        : `A ${way} follows unless they read it.`;
     case "night":
       return "The text waits for the morning";
     case "sending":
-      return "Sending by text…";
+      return `Sending by ${way}…`;
     case "sent":
-      return `Sent by text${at}`;
+      return `Sent by ${way}${at}`;
     case "delivered":
       return `Delivered by text${at}`;
     case "simulated":
@@ -48,23 +58,27 @@ export function webAddress(text: string | null | undefined): string | null {
   return protocol === "http:" || protocol === "https:" ? href : null;
 }
 
+/** Goes on after "Text" or "Mail". */
 const KINDS: Record<string, string> = {
-  new_chat: "Text about the new chat",
-  urgent_chat: "Text about the urgent chat",
-  offline_hours: "Text about a chat out of hours",
-  customer_reply: "Text: the customer wrote again",
-  unassigned_chat: "Text: nobody had taken the chat",
-  new_link: "Text with a new link",
-  chat_taken: "Text: somebody has the urgent chat",
-  answer_receipt: "Text: what became of an answer by SMS",
-  daily_limit: "Text: the daily limit runs out",
-  recipient_unreachable: "Text: somebody gets no texts any more",
-  customer_answer: "Text to the customer",
-  customer_unreached: "Text: call the customer, the answer did not reach them",
+  new_chat: " about the new chat",
+  urgent_chat: " about the urgent chat",
+  offline_hours: " about a chat out of hours",
+  customer_reply: ": the customer wrote again",
+  unassigned_chat: ": nobody had taken the chat",
+  new_link: " with a new link",
+  chat_taken: ": somebody has the urgent chat",
+  answer_receipt: ": what became of an answer by SMS",
+  daily_limit: ": the daily limit runs out",
+  recipient_unreachable: ": somebody gets no texts any more",
+  customer_answer: " to the customer",
+  customer_receipt: " to the customer: “We have it”",
+  customer_unreached: ": call the customer, the answer did not reach them",
 };
 
-export function kindOf({ kind }: Delivery): string {
-  return KINDS[kind] ?? "Text";
+/** The heading over deliveries of one kind. */
+export function kindOf(...deliveries: readonly Delivery[]): string {
+  const way = deliveries.every(isMail) ? "Mail" : deliveries.some(isMail) ? "Text and mail" : "Text";
+  return `${way}${KINDS[deliveries[0]?.kind ?? ""] ?? ""}`;
 }
 
 export interface Outcome {
@@ -78,8 +92,10 @@ export interface Outcome {
 /** Who was told, and how it ended: "Owner: delivered 14:02:07". */
 export function outcomeOf(delivery: Delivery): Outcome {
   const { recipient, step, updated_at, explanation, code } = delivery;
-  const who =
-    delivery.kind === "customer_answer" ? (recipient?.phone ?? "Customer") : (recipient?.name ?? "Nobody");
+  const byMail = isMail(delivery);
+  const who = isForCustomer(delivery)
+    ? (recipient?.phone ?? "Customer")
+    : `${recipient?.name ?? "Nobody"}${byMail ? ", by mail" : ""}`;
   const at = exactTime(updated_at);
   const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
   const remedy = explanation?.remedy ?? null;
@@ -97,6 +113,7 @@ export function outcomeOf(delivery: Delivery): Outcome {
     case "sending":
       return plain("on its way");
     case "sent":
+      if (byMail) return { who, text: `sent ${at}`, remedy: null, tone: "good" };
       return plain(`sent ${at}, not yet confirmed`);
     case "delivered":
       return { who, text: `delivered ${at}`, remedy: null, tone: "good" };
@@ -141,6 +158,12 @@ export function changeOf(
       return `${who} changed the customer's details`;
     case "conversation.close":
       return `${who} closed the chat`;
+    case "conversation.block":
+      return `${who} blocked the chat`;
+    case "number.block":
+      return `${who} blocked the number`;
+    case "number.unblock":
+      return `${who} unblocked the number`;
     case "conversation.reopen":
       return `${who} reopened the chat`;
     case "conversation.revoke_links":

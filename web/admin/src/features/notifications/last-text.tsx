@@ -4,6 +4,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { Ago } from "../../ui/time.tsx";
 import { latestDeliveriesQuery } from "./data.ts";
 import type { Delivery } from "./types.ts";
+import { isForCustomer, isMail } from "./way.ts";
 
 export function LastText() {
   const { data, isPending } = useQuery(latestDeliveriesQuery);
@@ -14,7 +15,7 @@ export function LastText() {
   if (deliveries.length === 0)
     return <Notice>No text has been sent yet. Send a test to see one arrive.</Notice>;
   // A customer's landline says nothing about whether the company is alerted.
-  const alerts = deliveries.filter(({ kind }) => kind !== "customer_answer");
+  const alerts = deliveries.filter((one) => !isForCustomer(one) && !isMail(one));
   const last = alerts.find(({ step }) => step === "delivered" || step === "failed");
   if (!last) return null;
   const who = <bdi>{last.recipient?.name ?? "somebody who was removed"}</bdi>;

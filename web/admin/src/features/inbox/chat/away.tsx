@@ -1,6 +1,6 @@
-/** Says that the customer has left the website, and how an answer gets to them: by a text from here, or by hand. */
+/** Says that the customer has left the website, and how an answer gets to them: by text or mail from here, or by hand. */
 import type { Conversation } from "../../../api/types.ts";
-import { nameOf, notReached } from "../words.ts";
+import { nameOf, nextWay, notReached } from "../words.ts";
 import styles from "./composer.module.css";
 
 interface Props {
@@ -12,11 +12,12 @@ interface Props {
 export function Away({ conversation, text }: Props) {
   const { reach, visitor_left_at, phone_uri: call, email_uri: mail } = conversation;
   if (!visitor_left_at || reach.state === "night" || notReached(conversation)) return null;
-  if (reach.can_text)
+  const way = nextWay(conversation);
+  if (way)
     return (
       <p className={styles.away}>
         <span>
-          <bdi>{nameOf(conversation)}</bdi> has left the website. Your answer goes to them by text.
+          <bdi>{nameOf(conversation)}</bdi> has left the website. Your answer goes to them by {way}.
         </span>
       </p>
     );

@@ -8,6 +8,7 @@ import type { Pending } from "../../../live/state.ts";
 import type { Thread } from "../../../live/thread.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
+import { isForCustomer, isMail } from "../../notifications/way.ts";
 import { useNow } from "../clock.ts";
 import { usersQuery } from "../data.ts";
 import { useDraft } from "../drafts.ts";
@@ -149,25 +150,30 @@ function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
   const [first] = deliveries;
   if (!first) return null;
   const told = deliveries.filter(({ step }) => step !== "not_sent");
-  const others = deliveries.filter(({ step }) => step === "not_sent");
+  // Whoever was told one way is not among those who were not told.
+  const others = deliveries.filter((one) => !told.some((other) => personOf(other) === personOf(one)));
+  const untold = new Set(others.map(personOf)).size;
+  const shown = told.length > 0 ? told : others;
   return (
     <div className={styles.notices}>
       <p className={styles.noticeHead}>
-        <Icon name={first.kind === "customer_answer" ? "sms" : "bell"} size={16} />
-        {kindOf(first)}
+        <Icon name={isForCustomer(first) ? (isMail(first) ? "mail" : "sms") : "bell"} size={16} />
+        {kindOf(...shown)}
       </p>
-      <Outcomes of={told.length > 0 ? told : others} />
+      <Outcomes of={shown} />
       {/* Why some are never texted matters less than what the customer wrote above. */}
       {told.length > 0 && others.length > 0 && (
         <details>
-          <summary>
-            {others.length === 1 ? "1 other was not told" : `${others.length} others were not told`}
-          </summary>
+          <summary>{untold === 1 ? "1 other was not told" : `${untold} others were not told`}</summary>
           <Outcomes of={others} />
         </details>
       )}
     </div>
   );
+}
+
+function personOf({ id, recipient }: Delivery): string {
+  return recipient?.id ?? id;
 }
 
 function Outcomes({ of }: { of: readonly Delivery[] }) {

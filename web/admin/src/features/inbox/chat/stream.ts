@@ -1,6 +1,7 @@
 /** All that is shown of a chat in the order of time: messages, notes, who was told, who did what. Pure. */
 import type { Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
 import type { Pending } from "../../../live/state.ts";
+import { isForCustomer } from "../../notifications/way.ts";
 import { sameDay } from "../time.ts";
 
 export type Item =
@@ -80,8 +81,8 @@ function grouped(entries: readonly TimelineEntry[]): readonly Placed[] {
       placed.push({ at, item: { kind: "change", key: `change:${at}:${index}`, at, actor, action, detail } });
     }
     if (entry.type !== "notice") continue;
-    const { id, kind, event_id } = entry.delivery;
-    const key = kind === "customer_answer" ? `text:${id}` : `event:${event_id}`;
+    const { id, event_id } = entry.delivery;
+    const key = isForCustomer(entry.delivery) ? `text:${id}` : `event:${event_id}`;
     const known = byEvent.get(key);
     if (known) known.push(entry.delivery);
     else {

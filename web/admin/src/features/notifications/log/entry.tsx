@@ -1,12 +1,13 @@
-/** One text of the log, and behind it each request to the provider. */
+/** One text or mail of the log, and behind it each request to the provider. */
 import { Link } from "@tanstack/react-router";
 import { useId } from "react";
 import { Badge } from "../../../ui/badge.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { exactly } from "../../../ui/when.ts";
 import { Explained } from "../explained.tsx";
-import type { Attempt, Delivery } from "../types.ts";
+import type { Delivery } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
+import { isForCustomer, isMail } from "../way.ts";
 import { ATTEMPT_WORDS, counted, kindTitle, readable, STEP_WORDS } from "../words.ts";
 import styles from "./entry.module.css";
 import { Settle } from "./settle.tsx";
@@ -38,7 +39,10 @@ export function Entry({ delivery, open, onToggle }: Props) {
         </time>
         <span className={styles.who}>
           <bdi>{whoOf(delivery)}</bdi>
-          <span className={styles.kind}>{kindTitle(kind)}</span>
+          <span className={styles.kind}>
+            {kindTitle(kind)}
+            {isMail(delivery) && ", by mail"}
+          </span>
         </span>
         <span className={styles.outcome}>
           <Badge tone={tone}>{title}</Badge>
@@ -53,7 +57,7 @@ export function Entry({ delivery, open, onToggle }: Props) {
           <Explained delivery={delivery} />
           <Settle delivery={delivery} />
           <Facts delivery={delivery} />
-          <Attempts attempts={delivery.attempts} />
+          <Attempts delivery={delivery} />
         </div>
       )}
     </article>
@@ -61,8 +65,9 @@ export function Entry({ delivery, open, onToggle }: Props) {
 }
 
 /** Customers choose their own name, which may be that of a colleague. */
-function whoOf({ kind, recipient }: Delivery): string {
-  if (kind !== "customer_answer") return recipient?.name ?? "Nobody";
+function whoOf(delivery: Delivery): string {
+  const { recipient } = delivery;
+  if (!isForCustomer(delivery)) return recipient?.name ?? "Nobody";
   return recipient?.name ? `Customer: ${recipient.name}` : "Customer";
 }
 
@@ -73,7 +78,7 @@ function Facts({ delivery }: { delivery: Delivery }) {
     <dl className={styles.facts}>
       {recipient && (
         <div>
-          <dt>Number</dt>
+          <dt>{isMail(delivery) ? "Email" : "Number"}</dt>
           <dd dir="ltr">{readable(recipient.phone)}</dd>
         </div>
       )}
@@ -117,15 +122,16 @@ function Facts({ delivery }: { delivery: Delivery }) {
   );
 }
 
-function Attempts({ attempts }: { attempts: readonly Attempt[] }) {
+function Attempts({ delivery }: { delivery: Delivery }) {
+  const { attempts } = delivery;
   if (attempts.length === 0) return <p className={styles.none}>Nothing was handed to the provider.</p>;
   return (
     <ol className={styles.attempts} aria-label="Attempts">
       {attempts.map((attempt) => (
         <li key={attempt.id}>
           <p>
-            <strong>Attempt {attempt.number}</strong> · {exactly(attempt.started_at)} ·{" "}
-            {counted(attempt.segments, "segment")}
+            <strong>Attempt {attempt.number}</strong> · {exactly(attempt.started_at)}
+            {!isMail(delivery) && ` · ${counted(attempt.segments, "segment")}`}
           </p>
           <p className={styles.small}>
             {[

@@ -7,11 +7,13 @@ import { toastError } from "../../../ui/toast.tsx";
 import { exactly } from "../../../ui/when.ts";
 import { healthQuery } from "../../health/queries.ts";
 import type { Delivery } from "../types.ts";
+import { isForCustomer } from "../way.ts";
 
 /** With any other reason nobody needs the text any more. */
 const TO_SEE_TO = ["never_found", "provider_silent"];
 
-export function Settle({ delivery: { id, kind, state, reason, acknowledged_at } }: { delivery: Delivery }) {
+export function Settle({ delivery }: { delivery: Delivery }) {
+  const { id, state, reason, acknowledged_at } = delivery;
   const acknowledge = useMutation({
     mutationFn: () =>
       api.POST("/api/v1/notifications/deliveries/{id}/acknowledge", { params: { path: { id } } }),
@@ -22,7 +24,7 @@ export function Settle({ delivery: { id, kind, state, reason, acknowledged_at } 
         queries.invalidateQueries(healthQuery),
       ]),
   });
-  if (kind === "customer_answer" || state !== "unknown" || !TO_SEE_TO.includes(reason ?? "")) return null;
+  if (isForCustomer(delivery) || state !== "unknown" || !TO_SEE_TO.includes(reason ?? "")) return null;
   if (acknowledged_at) return <p>Settled: {exactly(acknowledged_at)}</p>;
   return (
     <div>

@@ -5,11 +5,12 @@ import { Card } from "../../../ui/card.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import { useNow } from "../../../ui/time.tsx";
-import { TEST_GIVEN_UP_AFTER_MS, testQuery } from "../data.ts";
+import { sendersQuery, TEST_GIVEN_UP_AFTER_MS, testQuery } from "../data.ts";
+import { takesMail } from "../recipients/mailed.ts";
 import type { Delivery, Recipient } from "../types.ts";
 import { STEP_WORDS } from "../words.ts";
 import styles from "./card.module.css";
-import { Result } from "./result.tsx";
+import { Result, titleOf } from "./result.tsx";
 import type { Test, useTest } from "./run.ts";
 
 interface Props {
@@ -20,7 +21,8 @@ interface Props {
 
 export function TestCard({ recipients, readOnly, test }: Props) {
   const { last, start, isStarting, error } = test;
-  const count = recipients.filter(({ disabled_reason }) => !disabled_reason).length;
+  const { data: senders } = useQuery(sendersQuery);
+  const count = recipients.filter((one) => !one.disabled_reason || takesMail(one, senders)).length;
   return (
     <Card
       title="Test"
@@ -54,7 +56,7 @@ const LONG_MS = 15_000;
 
 /** The owner first; it stays like this while they move on at different times. */
 function inOrder(deliveries: readonly Delivery[]): Delivery[] {
-  const rank = ({ recipient }: Delivery) => `${recipient?.role === "owner" ? 0 : 1}${recipient?.name ?? ""}`;
+  const rank = (one: Delivery) => `${one.recipient?.role === "owner" ? 0 : 1}${titleOf(one)}`;
   return [...deliveries].sort((a, b) => rank(a).localeCompare(rank(b)));
 }
 
@@ -77,9 +79,7 @@ export function Progress({ test: { eventId, startedAt } }: { test: Test }) {
         <Result key={delivery.id} delivery={delivery} late={passed > LONG_MS} />
       ))}
       <p className="unseen" role="status">
-        {deliveries
-          .map(({ recipient, step }) => `${recipient?.name ?? "Nobody"}: ${STEP_WORDS[step].title}`)
-          .join(". ")}
+        {deliveries.map((one) => `${titleOf(one)}: ${STEP_WORDS[one.step].title}`).join(". ")}
       </p>
       {passed > TEST_GIVEN_UP_AFTER_MS && !data?.done && (
         <p className={styles.small}>This is not followed any longer. The log has the last word.</p>

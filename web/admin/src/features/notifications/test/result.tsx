@@ -1,4 +1,4 @@
-/** How far one recipient's text has come. */
+/** How far one recipient's text or mail has come. */
 import { useQuery } from "@tanstack/react-query";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
@@ -6,6 +6,7 @@ import { timeOfDay } from "../../../ui/when.ts";
 import { spendQuery } from "../data.ts";
 import { Explained } from "../explained.tsx";
 import type { Delivery } from "../types.ts";
+import { isMail } from "../way.ts";
 import { counted, price, readable, STEP_WORDS, times } from "../words.ts";
 import { Arrival } from "./arrival.tsx";
 import styles from "./card.module.css";
@@ -19,13 +20,19 @@ const ICONS: Record<Mark, IconName | null> = {
   unknown: "alert",
 };
 
+/** One person may get a text and a mail. */
+export function titleOf(delivery: Delivery): string {
+  return `${delivery.recipient?.name ?? "Nobody"}${isMail(delivery) ? ", by mail" : ""}`;
+}
+
 export function Result({ delivery, late }: { delivery: Delivery; late: boolean }) {
   const { recipient, step, updated_at } = delivery;
-  const stages = stagesOf(delivery);
+  const byMail = isMail(delivery);
+  const stages = byMail ? null : stagesOf(delivery);
   return (
-    <section className={styles.result} aria-label={recipient?.name ?? "Nobody"}>
+    <section className={styles.result} aria-label={titleOf(delivery)}>
       <p className={styles.who}>
-        <bdi>{recipient?.name ?? "Nobody"}</bdi>
+        <bdi>{titleOf(delivery)}</bdi>
         {recipient && <span dir="ltr">{readable(recipient.phone)}</span>}
       </p>
       {stages && (
@@ -47,10 +54,27 @@ export function Result({ delivery, late }: { delivery: Delivery; late: boolean }
           <Cost delivery={delivery} />
         </p>
       )}
-      {step === "sent" && late && <Arrival recipientId={recipient?.id ?? null} />}
+      {byMail && <Mail delivery={delivery} />}
+      {step === "sent" && late && !byMail && <Arrival recipientId={recipient?.id ?? null} />}
       {step === "simulated" && <DryRun delivery={delivery} />}
       <Explained delivery={delivery} />
     </section>
+  );
+}
+
+function Mail({ delivery: { step, updated_at, attempts } }: { delivery: Delivery }) {
+  if (step === "sent")
+    return (
+      <p className={styles.small}>
+        Sent at <time dateTime={updated_at}>{timeOfDay(updated_at)}</time>. If it is not in the inbox, look in
+        the spam folder.
+      </p>
+    );
+  const said = attempts.at(-1)?.status;
+  return (
+    <p className={styles.small}>
+      {STEP_WORDS[step].title}.{said && ` Mail server: ${said}`}
+    </p>
   );
 }
 

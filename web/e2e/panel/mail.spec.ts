@@ -1,0 +1,86 @@
+/** Mails to recipients and customers: how they are asked for, and that none is taken for a text. */
+
+import { ago } from "../fake/admin/desk.ts";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
+
+const MAILED = { email: "sam@acme.example", email_when: "at_once" } as const;
+
+test("an address is given, stands in for texts, and is removed", async ({ page, server, desk }) => {
+  const notices = noticesOf(desk);
+  const sam = notices.recipient("Sam", "+14155552671");
+  const dialog = page.getByRole("dialog");
+  const save = dialog.getByRole("button", { name: "Save" });
+  const edit = async () => {
+    await page.getByRole("button", { name: "More for Sam" }).click();
+    await page.getByRole("menuitem", { name: "Edit" }).click();
+  };
+  await page.goto(`${server.url}/notifications`);
+  await edit();
+  await expect(dialog).toContainText("MAIL_URL");
+  await dialog.getByLabel("Email").fill("sam");
+  await expect(dialog.getByLabel("Only if the text does not arrive")).toBeChecked();
+  await save.click();
+  await expect(dialog.getByLabel("Email")).toHaveAccessibleDescription(/Must be one address/);
+  await expectAccessible(page);
+  await dialog.getByLabel("Email").fill(MAILED.email);
+  await save.click();
+  await expect(page.getByText("No mail goes to sam@acme.example")).toBeVisible();
+  expect(sam.email_when).toBe("if_text_fails");
+
+  notices.canMail = true;
+  notices.isDry = true;
+  await page.reload();
+  await expect(
+    page.getByText("Texts are not set up. Until then we write to sam@acme.example."),
+  ).toBeVisible();
+  await expect(page.getByText("Nobody is texted, but 1 person gets a mail")).toBeVisible();
+  await edit();
+  await dialog.getByLabel("Email").clear();
+  await save.click();
+  await expect.poll(() => sam).toMatchObject({ email: null, email_when: "never" });
+});
+
+test("the test and the log tell a mail from a text, also after STOP", async ({ page, server, desk }) => {
+  const notices = noticesOf(desk);
+  notices.canMail = true;
+  const sam = notices.recipient("Sam", "+14155552671", { ...MAILED, disabled_reason: "opted_out" });
+  notices.text("new_chat", sam, 5);
+  notices.mail("new_chat", sam, { state: "failed", step: "failed" });
+  await page.goto(`${server.url}/notifications`);
+  await expect(page.getByText("The last one reached Sam")).toBeVisible();
+  await page.getByRole("button", { name: "Send a test", exact: true }).click();
+  const mail = page.getByRole("region", { name: "Sam, by mail" });
+  await expect(mail).toContainText("Sent at");
+  await expect(mail).not.toContainText("Arriving");
+  await page.getByRole("tab", { name: "Log" }).click();
+  await page.getByRole("button", { name: "New chat, by mail Failed" }).click();
+  const attempts = page.getByRole("list", { name: "Attempts" });
+  await expect(attempts).toContainText("550 No such user");
+  await expect(attempts).not.toContainText("segment");
+});
+
+test("a chat says what went by mail", async ({ page, server, desk }) => {
+  const notices = noticesOf(desk);
+  const sam = notices.recipient("Sam", "+14155552671", MAILED);
+  const { id } = desk.begins("Boris", "The tap drips", { minutesAgo: 9, visitor_left_at: ago(8) });
+  const { event_id } = notices.text("new_chat", sam, 8);
+  notices.mail("new_chat", sam, { event_id, state: "suppressed", step: "not_sent", reason: "text_arrived" });
+  notices.mail("unassigned_chat", sam);
+  for (const delivery of notices.deliveries) desk.note(id, { type: "notice", delivery });
+  desk.agentSays(id, "At four", desk.me);
+  await page.goto(`${server.url}/inbox/${id}`);
+  const log = page.getByRole("log");
+  await expect(log).toContainText("Text about the new chat");
+  await expect(log).toContainText(/Mail: nobody had taken the chat.*Sam, by mail: sent/);
+  await expect(log).not.toContainText(/not told|not yet confirmed/);
+  for (const [state, words] of [
+    ["follows", "A mail follows"],
+    ["sending", "Sending by mail…"],
+    ["sent", /Sent by mail \d/],
+  ] as const) {
+    desk.textMoves(id, { can_text: false, by: "mail", state, at: ago(0) });
+    await expect(log).toContainText(words);
+  }
+  await expect(chatOf(page)).toContainText("Your answer goes to them by mail.");
+});
