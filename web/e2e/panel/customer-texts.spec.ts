@@ -20,7 +20,7 @@ test("where terms are needed, it says so until both addresses are saved", async 
   await expect(card).not.toContainText("No customer is texted until");
 });
 
-test("countries, the limit and the switch are saved", async ({ page, server, desk }) => {
+test("countries, the limit and the switches are saved", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/notifications`);
   const card = cardOf(page);
   for (const label of ["Canada", "Mexico"]) {
@@ -31,12 +31,15 @@ test("countries, the limit and the switch are saved", async ({ page, server, des
   await card.getByLabel("Daily limit for customers").clear();
   await expect(card).toContainText("A whole number");
   await card.getByLabel("Daily limit for customers").fill("40");
-  await card.getByRole("switch").click();
+  for (const name of ["Text answers", "Mail answers", "Confirm texts"])
+    await card.getByRole("switch", { name }).click();
   await card.getByRole("button", { name: "Save" }).click();
   await expect
     .poll(() => officeOf(desk).settings)
     .toMatchObject({
       daily_cap_segments: 200,
+      mail_customers: false,
+      acknowledge_texts: false,
       customer_texts: { enabled: false, countries: ["MX"], daily_cap_segments: 40 },
     });
 });
@@ -45,7 +48,7 @@ test("an agent only sees how it is", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   await page.goto(`${server.url}/notifications`);
   const card = cardOf(page);
-  await expect(card.getByRole("switch")).toBeDisabled();
+  await expect(card.getByRole("switch", { disabled: true })).toHaveCount(3);
   await expect(card.getByLabel("Other countries")).toBeDisabled();
   await expect(card.getByLabel("your terms")).not.toBeEditable();
 });

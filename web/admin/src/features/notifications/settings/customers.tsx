@@ -1,7 +1,10 @@
-/** Whether answers are texted to customers who have not read them, to which countries, and how many a day. */
+/** Whether answers are texted or mailed to customers who have not read them, to which countries, and how many a day. */
+
+import { useQuery } from "@tanstack/react-query";
 import { TextField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Switch } from "../../../ui/switch.tsx";
+import { sendersQuery } from "../data.ts";
 import type { CustomerTexts, Settings } from "../types.ts";
 import { useDraft } from "./draft.ts";
 import { capFault } from "./limits.tsx";
@@ -16,6 +19,7 @@ const PAGES = [
 
 export function Customers({ settings, readOnly }: { settings: Settings; readOnly: boolean }) {
   const draft = useDraft(settings);
+  const { data: senders } = useQuery(sendersQuery);
   const texts = draft.value.customer_texts;
   if (!texts) return null;
   const set = (change: Partial<CustomerTexts>) => draft.set({ customer_texts: { ...texts, ...change } });
@@ -36,6 +40,24 @@ export function Customers({ settings, readOnly }: { settings: Settings; readOnly
             checked={texts.enabled}
             disabled={readOnly}
             onChange={(enabled) => set({ enabled })}
+          />
+          <Switch
+            label="Mail answers where no text can go"
+            hint={
+              senders?.can_mail === false
+                ? "No mail is sent until MAIL_URL is set on the server."
+                : "An answer that was not read goes to the address that the customer left."
+            }
+            checked={draft.value.mail_customers ?? true}
+            disabled={readOnly}
+            onChange={(mail_customers) => draft.set({ mail_customers })}
+          />
+          <Switch
+            label="Confirm texts from customers"
+            hint="Whoever texts your number gets “We have it and answer here”, once a day."
+            checked={draft.value.acknowledge_texts ?? true}
+            disabled={readOnly}
+            onChange={(acknowledge_texts) => draft.set({ acknowledge_texts })}
           />
           {settings.needs_text_terms && texts.enabled && <TermsNeeded settings={settings} />}
           {PAGES.map(({ field, label }) => (
