@@ -1,3 +1,4 @@
+import { noticesOf } from "../fake/admin/notices.ts";
 import { installation, officeOf } from "../fake/admin/office.ts";
 import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
@@ -211,4 +212,13 @@ test("the chat's own page comes as a link, as HTML and as a QR code to keep", as
   const file = await saving;
   expect(file.suggestedFilename()).toBe("chat-qr-code.png");
   expect(await file.failure()).toBeNull();
+});
+
+test("a number that customers can text has a QR code of its own", async ({ page, server, desk }) => {
+  noticesOf(desk).companyNumber = "+14155550100";
+  await page.goto(`${server.url}/website`);
+  await expect(page.getByText("Text us: +1 415 555 0100")).toBeVisible();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download QR code for texts" }).click();
+  expect((await download).suggestedFilename()).toBe("text-us-qr-code.png");
 });

@@ -1,8 +1,10 @@
-/** The chat as a page of its own: a link, its HTML and a QR code. */
+/** The chat as a page of its own: a link, its HTML and a QR code. Another code begins a text to the company. */
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../ui/button.tsx";
 import { Card } from "../../ui/card.tsx";
 import { CopyBox } from "../../ui/copy.tsx";
+import { sendersQuery } from "../notifications/data.ts";
+import { readable } from "../notifications/words.ts";
 import { QrCode, saveQrCode } from "../profile/qr-code.tsx";
 import { PageIsLocal } from "./local-only.tsx";
 import styles from "./own-page.module.css";
@@ -10,6 +12,7 @@ import { snippetQuery } from "./queries.ts";
 
 export function OwnPage() {
   const { data } = useQuery(snippetQuery);
+  const number = useQuery(sendersQuery).data?.company_number;
   if (!data) return null;
   const { page_url: url, local_only } = data;
   return (
@@ -24,9 +27,24 @@ export function OwnPage() {
           <CopyBox text={`<a href="${url}">Chat with us</a>`} what="the HTML" />
         </div>
         <div className={styles.code}>
+          {number && <p>Chat with us</p>}
           <QrCode text={url} label="QR code that opens the chat" />
           <Button onClick={() => saveQrCode(url, "chat-qr-code.png")}>Download QR code</Button>
         </div>
+        {number && (
+          <div className={styles.code}>
+            <p>
+              Text us: <span dir="ltr">{readable(number)}</span>
+            </p>
+            <QrCode text={`sms:${number}`} label="QR code that begins a text to you" />
+            <Button
+              aria-label="Download QR code for texts"
+              onClick={() => saveQrCode(`sms:${number}`, "text-us-qr-code.png")}
+            >
+              Download QR code
+            </Button>
+          </div>
+        )}
       </div>
     </Card>
   );
