@@ -9,6 +9,7 @@ function chat(id: string, minute: number, parts: Partial<Conversation> = {}): Co
     id,
     status: "waiting",
     last_seq: 1,
+    reach: { can_text: false },
     created_at: at(0),
     last_message_at: at(minute),
     waiting_since: at(minute),

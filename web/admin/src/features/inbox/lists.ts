@@ -45,6 +45,7 @@ function waits({ status, waiting_since }: Conversation): boolean {
 
 /** Whether a customer begins to need somebody; not when they write on and nobody has looked since `before`. */
 export function needsLook(now: Conversation, before: Conversation | undefined): boolean {
+  if (now.reach.state === "not_reached" && before?.reach.state !== "not_reached") return waits(now);
   const { last_seq, seen_by_agent = 0 } = now;
   return waits(now) && last_seq > seen_by_agent && !(before && before.last_seq > seen_by_agent);
 }
