@@ -33,7 +33,8 @@ async function bundle(entry, options) {
 
 async function shortened(text, module) {
   const compress = {
-    passes: 3,
+    passes: 5,
+    reduce_funcs: false,
     pure_getters: true,
     sequences: false,
     hoist_vars: true,

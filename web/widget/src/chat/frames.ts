@@ -22,21 +22,19 @@ const SHAPES: Record<ServerFrame["type"], Record<string, (value: unknown) => boo
 
 export function parseFrame(data: unknown): ServerFrame | null {
   if (typeof data !== "string") return null;
-  let value: unknown;
+  let fields: Fields;
   try {
-    value = JSON.parse(data);
+    fields = JSON.parse(data) ?? {};
   } catch {
     return null;
   }
-  if (typeof value !== "object" || value === null) return null;
-  const fields = value as Fields;
   const type = fields.type;
   if (typeof type !== "string" || !Object.hasOwn(SHAPES, type)) return null;
   const shape = SHAPES[type as ServerFrame["type"]];
   for (const name in shape) {
     if (Object.hasOwn(shape, name) && !shape[name]?.(fields[name])) return null;
   }
-  return value as ServerFrame;
+  return fields as ServerFrame;
 }
 
 /** The message as the timeline keeps it. */

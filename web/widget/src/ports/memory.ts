@@ -50,8 +50,7 @@ function readIdentity(): Identity | null {
 function readPending(): Saved["outbox"] {
   const outbox: Stored[] = [];
   attempt(() => {
-    for (let i = 0; i < localStorage.length; i += 1) {
-      const key = localStorage.key(i) ?? "";
+    for (const key in localStorage) {
       const pending = key.startsWith(PENDING) ? (read(key) as Stored | null) : null;
       if (typeof pending?.body === "string") outbox.push(pending);
     }

@@ -3,8 +3,7 @@
 /** 32 random bytes in base64url. */
 export function visitorToken(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(32));
-  let text = "";
-  for (let i = 0; i < bytes.length; i += 1) text += String.fromCharCode(bytes[i] as number);
+  const text = String.fromCharCode(...bytes);
   return btoa(text).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
 }
 
@@ -14,6 +13,6 @@ export function uuid(): string {
   bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;
   bytes[8] = ((bytes[8] as number) & 0x3f) | 0x80;
   let hex = "";
-  for (let i = 0; i < 16; i += 1) hex += (256 + (bytes[i] as number)).toString(16).slice(1);
+  for (const byte of bytes) hex += (256 + byte).toString(16).slice(1);
   return hex.replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }

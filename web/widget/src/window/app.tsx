@@ -9,13 +9,14 @@ import { isFullScreen, trackViewport } from "./viewport.ts";
 export function App(view: View) {
   const { state, options, act } = view;
   const panel = useRef<HTMLDivElement>(null);
-  const begun = Boolean(state.identity?.conversationId) || state.outbox.length > 0;
+  const begun = !!state.identity?.conversationId || state.outbox.length > 0;
   const full = isFullScreen();
 
   useLayoutEffect(() => trackViewport(panel.current as HTMLDivElement), []);
   useLayoutEffect(() => {
     // Who comes to the page to read an answer needs no keyboard over it.
-    if (!(options.page && full && state.identity?.conversationId)) focusFirst(panel.current);
+    if (!(options.page && full && state.identity?.conversationId))
+      panel.current?.querySelector("textarea")?.focus();
   }, [begun]);
 
   const pressed = (event: KeyboardEvent) => {
@@ -41,11 +42,7 @@ export function App(view: View) {
   );
 }
 
-const FOCUSABLE = "a[href], button, input:not([type=radio]):not(:disabled), textarea, [tabindex='0']";
-
-function focusFirst(panel: HTMLElement | null): void {
-  panel?.querySelector<HTMLElement>("textarea")?.focus();
-}
+const FOCUSABLE = "a, button, input, textarea, [tabindex]";
 
 /** On a phone the window covers the page, so Tab stays in it. */
 function keepInside(event: KeyboardEvent, panel: HTMLElement | null): void {

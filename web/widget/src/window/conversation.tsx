@@ -124,7 +124,7 @@ export function Conversation(view: View) {
         </div>
         {!atEnd && (
           <button type="button" class="latest" onClick={toEnd}>
-            <Icon name="latest" />
+            <Icon name="down" />
             {waiting ? fill(words.unread, `${waiting}`) : words.latest}
           </button>
         )}

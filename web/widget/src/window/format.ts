@@ -10,7 +10,7 @@ export function duration(seconds: number, locale: string): string {
   const hours = seconds >= 1.5 * HOUR_S;
   const value = Math.max(1, Math.ceil(seconds / (hours ? HOUR_S : MINUTE_S)));
   const unit = hours ? "hour" : "minute";
-  return new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: "short" }).format(value);
+  return new Intl.NumberFormat(locale, { style: "unit", unit }).format(value);
 }
 
 export function clock(at: Date, locale: string): string {
@@ -36,5 +36,5 @@ export function backAt(iso: string, words: Words, locale: string): string {
 }
 
 export function midnight(at: Date): number {
-  return new Date(at.getFullYear(), at.getMonth(), at.getDate()).getTime();
+  return new Date(at).setHours(0, 0, 0, 0);
 }

@@ -238,7 +238,7 @@ export function start(launcher: Launcher): ChatWindow {
     pause: () => engine.dispatch({ type: "paused" }),
     resume: () => engine.dispatch({ type: "resumed" }),
     update: () => {
-      mount.host.setAttribute("data-theme", launcher.host.dataset.theme ?? "auto");
+      (mount.host as HTMLElement).dataset.theme = launcher.host.dataset.theme ?? "auto";
       recognise();
       void speak();
     },

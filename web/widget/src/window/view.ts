@@ -50,7 +50,5 @@ export const BODY_MAX_CHARS = 4_000;
 
 /** How many characters, as the server counts them, the text is too long. */
 export function excess(text: string): number {
-  let count = -BODY_MAX_CHARS;
-  for (const _ of text.trim()) count += 1;
-  return Math.max(0, count);
+  return Math.max(0, [...text.trim()].length - BODY_MAX_CHARS);
 }

@@ -7,9 +7,9 @@ export function isFullScreen(): boolean {
 }
 
 /** Keeps the size of the visible part of the page in two properties of the element; returns how to stop. */
-export function trackViewport(element: HTMLElement): () => void {
+export function trackViewport(element: HTMLElement): (() => void) | undefined {
   const viewport = window.visualViewport;
-  if (!viewport) return () => undefined;
+  if (!viewport) return;
   const measure = () => {
     element.style.setProperty("--visible", `${viewport.height}px`);
     element.style.setProperty("--top", `${viewport.offsetTop}px`);
