@@ -174,6 +174,8 @@ export interface components {
              */
             answers_to: string | null;
             email: string | null;
+            /** @description The address to which unseen answers are mailed; null if they are not. */
+            mails_to: string | null;
             name: string | null;
             phone: string | null;
         };
@@ -448,7 +450,7 @@ export interface components {
          * @description How a customer's message came, if not through the chat window.
          * @enum {string}
          */
-        Via: "text";
+        Via: "text" | "mail";
         /** @description What the chat window shows before there is a conversation. */
         WidgetInfo: {
             /** @description The ways by which an answer can follow a customer who has left. Promise no other. */

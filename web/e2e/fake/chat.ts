@@ -38,7 +38,7 @@ export class FakeChat {
   token: string | null = null;
   /** What the visitor said of themselves. */
   started: Record<string, unknown> | null = null;
-  contact: Contact = { name: null, phone: null, email: null, answers_to: null };
+  contact: Contact = { name: null, phone: null, email: null, answers_to: null, mails_to: null };
   /** The changes of it that came in. */
   changes: ChangeContact[] = [];
   landlines: string[] = [];
@@ -81,8 +81,9 @@ export class FakeChat {
   #note(change: ChangeContact): void {
     for (const field of ["name", "phone", "email"] as const)
       this.contact[field] = change[field] || this.contact[field];
-    const { phone, agrees_to_texts } = change;
+    const { phone, email, agrees_to_texts } = change;
     if (phone) this.contact.answers_to = agrees_to_texts && !this.landlines.includes(phone) ? phone : null;
+    if (email && this.info.answers_by.includes("mail")) this.contact.mails_to = email;
   }
 
   /** Empty words are withheld. */

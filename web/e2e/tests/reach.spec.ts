@@ -4,6 +4,7 @@ import { expect, test, type Visitor } from "../fixtures.ts";
 
 const NUMBER = "(415) 555-2671";
 const PROMISE = `Leave this page if you like: we text ${NUMBER}.`;
+const MAILS = "We email you our answer if you leave this page.";
 const AGREED = { name: "Maria", phone: NUMBER, agrees_to_texts: true };
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -103,11 +104,67 @@ test("an address agrees to no texts, and no mail is promised", async ({ page, se
   await visitor.writeFirst();
   await page.getByRole("button", { name: "Use email instead" }).click();
   await page.locator("#email").fill("maria@example.com");
+  await expect(visitor.question).not.toContainText(MAILS);
   await page.keyboard.press("Enter");
   await expect(visitor.promise).toHaveText(
     "Our answer will be here. We may also call or write: maria@example.com.",
   );
   expect(server.chat.changes).toEqual([{ email: "maria@example.com" }]);
+});
+
+test("where only mail is sent, the address is asked for first", async ({ page, server, visitor }) => {
+  const email = `${"boris".repeat(12)}@example.com`;
+  server.chat.info.answers_by = ["mail"];
+  await page.setViewportSize({ width: 360, height: 720 });
+  await visitor.open();
+  await visitor.writeFirst();
+  await expect(page.locator("#email")).toHaveAccessibleDescription(MAILS);
+  await page.getByRole("button", { name: "Use a phone number instead" }).click();
+  await expect(page.locator("#phone")).toHaveAccessibleDescription("");
+  await page.getByRole("button", { name: "I stay here" }).click();
+  await page.getByRole("button", { name: "Leave an email address" }).click();
+  await page.locator("#email").fill(email);
+  await page.keyboard.press("Enter");
+  await expect(visitor.promise).toHaveText(`Leave this page if you like: we write to ${email}.`);
+  for (const part of ["bdi", "button"])
+    await expect(page.locator(`.reach ${part}`)).toBeInViewport({ ratio: 1 });
+  expect(server.chat.changes).toEqual([{ email }]);
+});
+
+test("the form asks for the address, too, where only mail is sent", async ({ page, server, visitor }) => {
+  Object.assign(server.chat.info, { contact_first: true, answers_by: ["mail"] });
+  await visitor.open();
+  await page.locator("#name").fill("Boris");
+  await page.locator("#email").fill("boris@example.com");
+  await visitor.writeFirst();
+  await expect(visitor.promise).toContainText("we write to boris@example.com.");
+});
+
+test("an address is added to a landline, and a mobile number goes before it", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const tap = (name: string) => page.getByRole("button", { name }).click();
+  server.chat.info.answers_by = ["text", "mail"];
+  server.chat.landlines = ["(415) 555-0199"];
+  await visitor.open();
+  await visitor.writeFirst();
+  await visitor.leaveNumber("(415) 555-0199");
+  await tap("Change");
+  await tap("Use email instead");
+  await expect(visitor.question).toContainText(MAILS);
+  await page.locator("#email").fill("maria@example.com");
+  await page.keyboard.press("Enter");
+  await expect(visitor.promise).toContainText("we write to maria@example.com.");
+  await tap("Change");
+  await expect(page.locator("#email")).toHaveValue("maria@example.com");
+  await tap("Use a phone number instead");
+  await visitor.leaveNumber();
+  await expect(visitor.promise).toHaveText(PROMISE);
+  await tap("Change");
+  await tap("Use email instead");
+  await expect(page.locator("#email")).toHaveAccessibleDescription("");
 });
 
 test("where no texts are sent, none are spoken of", async ({ server, visitor }) => {

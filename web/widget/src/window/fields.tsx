@@ -1,6 +1,8 @@
 /** What the first form and the later question share: the fields for name and number, and the complaints about them. */
+import type { WidgetInfo } from "@deskbell/api-client";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Given } from "../chat/state.ts";
+import { link } from "./links.tsx";
 import { excess, type View } from "./view.ts";
 import { named } from "./visitor.ts";
 import { fill } from "./words.ts";
@@ -14,6 +16,11 @@ const PHONE_DIGITS_MIN = 5;
 /** A number among words has nine digits or more: a date has eight. */
 const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
 
+const answersBy = (info: WidgetInfo | null, way: WidgetInfo["answers_by"][number]) =>
+  !!info?.answers_by && info.answers_by.some((one) => one === way);
+
+export const mailsOnly = (info: WidgetInfo | null) => answersBy(info, "mail") && !answersBy(info, "text");
+
 /** Only the fields that are drawn are checked. */
 export function useFields(view: View, needsName: boolean, handIn: (given: Given, body: string) => void) {
   const { state, options, words, draft, typed, act } = view;
@@ -21,15 +28,19 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
   const said = state.contact ? named(state.contact) : state.identity?.visitor;
   const known = { ...options.visitor, ...said, ...typed };
   const ref = useRef<HTMLFormElement>(null);
-  const [byMail, setByMail] = useState(!(said ?? known).phone && !!known.email);
+  const texted = state.contact?.answers_to;
+  const hasAddress = (!texted && state.contact?.mails_to) || (!(said ?? known).phone && known.email);
+  const [chosen, setByMail] = useState<boolean | null>(hasAddress ? true : null);
+  // The ways may be told late, and then take no field from somebody who types in it.
+  const byMail = chosen ?? (mailsOnly(info) && (said?.phone ?? typed.phone) === undefined);
   const [wrong, setWrong] = useState<readonly string[]>([]);
   /** Grows with each try, which leads to what is wrong. */
   const [tries, setTries] = useState(0);
   /** The number as it was handed in before: one that seems too short is asked about once, then believed. */
   const [doubted, setDoubted] = useState(said?.phone);
   const reach = byMail ? "email" : "phone";
-  const ways = info?.answers_by ?? [];
-  const texts = !byMail && ways.some((way) => way === "text");
+  /** Whether answers go to what is asked for. Whoever is texted is promised no mail. */
+  const follows = byMail ? answersBy(info, "mail") && !texted : answersBy(info, "text");
   /** The last number that the visitor wrote in a message, for a field that they have not touched. */
   let written = "";
   for (const { author, body } of state.timeline.messages) {
@@ -66,7 +77,7 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
     setDoubted(text("phone") || doubted);
     if (found.length > 0) return;
     const given: Given = named({ name: text("name"), [reach]: text(reach) });
-    if (texts) given.agrees_to_texts = true;
+    if (follows && !byMail) given.agrees_to_texts = true;
     handIn(given, text("body"));
   };
   const onInput = ({ target }: Event) => {
@@ -83,7 +94,7 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
     id: name,
     name,
     "aria-invalid": isWrong(name),
-    "aria-describedby": `${name}-problem${texts && name === "phone" ? " terms" : ""}`,
+    "aria-describedby": `${name}-problem${follows && name === reach ? " terms" : ""}`,
   });
   const problem = (name: Field) => (
     <span class="problem" id={`${name}-problem`}>
@@ -109,7 +120,11 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
         dir="ltr"
       />
       {problem(reach)}
-      {texts && <Terms {...view} />}
+      {follows && (
+        <p class="terms" id="terms">
+          {byMail ? words.mails : <Terms {...view} />}
+        </p>
+      )}
     </>
   );
   const otherWay = (
@@ -122,21 +137,12 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
 
 /** What one agrees to by giving a number; carriers in the US and Canada ask for the longer sentence. */
 function Terms({ state: { info }, words }: View) {
-  const link = (address: string, text: string) => (
-    <a href={address} target="_blank" rel="noopener noreferrer nofollow">
-      {text}
-    </a>
-  );
-  return (
-    <p class="terms" id="terms">
-      {info?.text_terms ? (
-        <>
-          {fill(words.consent, info.business_name)} {link(info.text_terms.terms_url, words.terms)},{" "}
-          {link(info.text_terms.privacy_url, words.privacy)}.
-        </>
-      ) : (
-        words.texts
-      )}
-    </p>
+  return info?.text_terms ? (
+    <>
+      {fill(words.consent, info.business_name)} {link(info.text_terms.terms_url, words.terms)},{" "}
+      {link(info.text_terms.privacy_url, words.privacy)}.
+    </>
+  ) : (
+    words.texts
   );
 }

@@ -1,7 +1,7 @@
 /** Asks how to reach a visitor who leaves, and says how the answer will come. Only the server's word is promised. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ChatState, Given } from "../chat/state.ts";
-import { useFields } from "./fields.tsx";
+import { mailsOnly, useFields } from "./fields.tsx";
 import type { View } from "./view.ts";
 
 /** Servers of earlier releases take no contact after the first message. */
@@ -59,9 +59,11 @@ export function Reach({ state, words, act, change }: View & { change: () => void
 
   const promise = contact?.answers_to
     ? around(words.weText, contact.answers_to)
-    : contact && address
-      ? around(`${words.here} ${words.mayReach}`, address)
-      : words.here;
+    : contact?.mails_to
+      ? around(words.weMail, contact.mails_to)
+      : contact && address
+        ? around(`${words.here} ${words.mayReach}`, address)
+        : words.here;
   return (
     <div class="reach row">
       <p>
@@ -73,14 +75,14 @@ export function Reach({ state, words, act, change }: View & { change: () => void
       </p>
       {changeable && (
         <button type="button" class="link" onClick={change}>
-          {address ? words.change : words.leaveContact}
+          {address ? words.change : mailsOnly(info) ? words.leaveEmail : words.leaveContact}
         </button>
       )}
     </div>
   );
 }
 
-/** A number reads from left to right in Arabic, too. The key makes screen readers tell a changed sentence as a whole. */
+/** A number or an address reads from left to right in Arabic, too. The key makes screen readers tell a changed sentence as a whole. */
 function around(text: string, address: string | null | undefined) {
   const [before, after] = text.split("%");
   return (
