@@ -1,4 +1,4 @@
-/** `/chat`, and the link in a text. */
+/** `/chat`, and the link in a text or a mail. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../accessible.ts";
@@ -128,6 +128,16 @@ for (const [reason, label] of Object.entries({ not_theirs: "This is not for me",
     expect(server.withdrawals).toEqual([]);
     await tap(page, "Yes, no more texts");
     await expect(page.getByText(/You get no more texts from us\.$/)).toBeFocused();
+    expect(server.withdrawals).toEqual([reason]);
+  });
+
+for (const [reason, label] of Object.entries({ not_theirs: "This is not for me", stopped: "No more emails" }))
+  test(`"${label}" speaks of mail where the link came by mail`, async ({ page, server }) => {
+    await page.goto(`${linkOf(server)}?by=mail).`);
+    await tap(page, label);
+    await expect(page.locator("#step")).not.toContainText(/text|number/);
+    await tap(page, "Yes, no more emails");
+    await expect(page.getByText(/You get no more emails from us\.$/)).toBeFocused();
     expect(server.withdrawals).toEqual([reason]);
   });
 

@@ -6,7 +6,7 @@ import { WORDS as LOADER_WORDS, localeOf } from "../loader/words.ts";
 import { browserMemory } from "../ports/memory.ts";
 import { offerLink } from "./link.ts";
 import { show } from "./screen.ts";
-import { WORDS } from "./words.ts";
+import { MAIL_WORDS, WORDS } from "./words.ts";
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;
 const base = new URL("..", src);
@@ -50,5 +50,8 @@ speak(history.state || root.lang || navigator.language);
 
 // Messengers take the punctuation after a link for a part of it.
 const token = /^c\/([\w-]*)/.exec(location.pathname.slice(base.pathname.length))?.[1];
+const byMail = /[?&]by=mail\b/.test(location.search);
+const locale = localeOf(root.lang);
+const words = { ...WORDS[locale], ...(byMail && MAIL_WORDS[locale]) };
 if (token === undefined) enter();
-else offerLink(new URL(`api/v1/links/${token}`, base), WORDS[localeOf(root.lang)], leaveLink);
+else offerLink(new URL(`api/v1/links/${token}`, base), words, leaveLink);

@@ -102,3 +102,63 @@ export const WORDS: Record<Locale, Words> = {
     failed: "لم ينجح ذلك. يرجى المحاولة بعد قليل.",
   },
 };
+
+type WayOut = "notTheirsSure" | "notTheirsDone" | "stopped" | "stoppedSure" | "stoppedDone" | "yes";
+
+/** What is said instead where the link came by mail. */
+export const MAIL_WORDS: Record<Locale, Pick<Words, WayOut>> = {
+  en: {
+    notTheirsSure:
+      "Take your email address out of this chat? You get no more emails from us, and this link stops working.",
+    notTheirsDone: "Sorry for the trouble. You get no more emails from us.",
+    stopped: "No more emails",
+    stoppedSure: "End all emails from us? Our answers will be in the chat only.",
+    stoppedDone: "You get no more emails from us.",
+    yes: "Yes, no more emails",
+  },
+  de: {
+    notTheirsSure:
+      "Ihre E-Mail-Adresse aus diesem Chat entfernen? Sie bekommen keine E-Mails mehr von uns, und dieser Link wird ungültig.",
+    notTheirsDone: "Entschuldigen Sie die Störung. Sie bekommen keine E-Mails mehr von uns.",
+    stopped: "Keine E-Mails mehr",
+    stoppedSure: "Alle E-Mails von uns beenden? Unsere Antworten stehen dann nur im Chat.",
+    stoppedDone: "Sie bekommen keine E-Mails mehr von uns.",
+    yes: "Ja, keine E-Mails mehr",
+  },
+  es: {
+    notTheirsSure:
+      "¿Quitar tu dirección de correo de este chat? No recibirás más correos nuestros y este enlace dejará de funcionar.",
+    notTheirsDone: "Perdona la molestia. No recibirás más correos nuestros.",
+    stopped: "No más correos",
+    stoppedSure: "¿Cancelar todos nuestros correos? Nuestras respuestas estarán solo en el chat.",
+    stoppedDone: "No recibirás más correos nuestros.",
+    yes: "Sí, no más correos",
+  },
+  fr: {
+    notTheirsSure:
+      "Retirer votre adresse e-mail de ce chat ? Vous ne recevrez plus nos e-mails et ce lien ne fonctionnera plus.",
+    notTheirsDone: "Désolés du dérangement. Vous ne recevrez plus nos e-mails.",
+    stopped: "Arrêter les e-mails",
+    stoppedSure: "Arrêter tous nos e-mails ? Nos réponses seront seulement dans le chat.",
+    stoppedDone: "Vous ne recevrez plus nos e-mails.",
+    yes: "Oui, arrêter les e-mails",
+  },
+  pt: {
+    notTheirsSure:
+      "Remover seu endereço de e-mail deste chat? Você não receberá mais nossos e-mails e este link deixará de funcionar.",
+    notTheirsDone: "Desculpe o incômodo. Você não receberá mais nossos e-mails.",
+    stopped: "Parar os e-mails",
+    stoppedSure: "Parar todos os nossos e-mails? Nossas respostas ficarão só no chat.",
+    stoppedDone: "Você não receberá mais nossos e-mails.",
+    yes: "Sim, parar os e-mails",
+  },
+  ar: {
+    notTheirsSure:
+      "إزالة بريدك الإلكتروني من هذه الدردشة؟ لن تصلك منا رسائل بريد إلكتروني أخرى وسيتوقف هذا الرابط.",
+    notTheirsDone: "نعتذر عن الإزعاج. لن تصلك منا رسائل بريد إلكتروني أخرى.",
+    stopped: "إيقاف رسائل البريد الإلكتروني",
+    stoppedSure: "إيقاف كل رسائلنا بالبريد الإلكتروني؟ ستجد ردودنا في الدردشة فقط.",
+    stoppedDone: "لن تصلك منا رسائل بريد إلكتروني أخرى.",
+    yes: "نعم، أوقف رسائل البريد",
+  },
+};
