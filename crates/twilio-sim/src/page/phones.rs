@@ -10,9 +10,17 @@ const MESSAGES_MAX: usize = 1_000;
 const PHONES_MAX: usize = 24;
 const MESSAGES_PER_PHONE_MAX: usize = 30;
 
-/// A phone with its messages, newest first.
+/// Outside the part that changes, so that it keeps what is typed; the script fills in the company's number.
+const ANOTHER_PHONE: &str = "<details id=\"another\"><summary>Text from another phone</summary><form>\
+    <label>From<input name=\"from\" type=\"tel\" required placeholder=\"+14155550123\"></label>\
+    <label>To<input name=\"to\" type=\"tel\" required></label>\
+    <label>Text<input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" required></label>\
+    <button>Send</button><output></output></form></details>";
+
+/// A phone's thread with one of the company's numbers, newest message first.
 struct Phone<'a> {
     number: &'a str,
+    company: &'a str,
     messages: Vec<&'a Message>,
 }
 
@@ -22,7 +30,7 @@ pub(super) fn page(sim: &Sim) -> String {
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" \
          content=\"width=device-width, initial-scale=1\">\n<title>Phones</title>\n<link rel=\"stylesheet\" href=\"/sim.css\">\n\
          <script src=\"/sim.js\" defer></script>\n<header><h1>Phones</h1><p>No SMS leaves this machine: this page shows what \
-         Twilio would have sent.</p></header>\n{}\n</html>\n",
+         Twilio would have sent.</p></header>\n{ANOTHER_PHONE}\n{}\n</html>\n",
         fragment(sim)
     )
 }
@@ -31,7 +39,9 @@ pub(super) fn page(sim: &Sim) -> String {
 pub(super) fn fragment(sim: &Sim) -> String {
     let state = sim.state();
     let phones = phones(&state);
-    let mut html = String::from("<main id=\"phones\" aria-live=\"polite\">");
+    let first = state.messages.iter().map(company_of).find(|company| company.starts_with('+'));
+    let first = escape(first.unwrap_or_default());
+    let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
     if phones.is_empty() {
         html.push_str("<p class=\"none\">No SMS yet. The first one will appear here by itself.</p>");
     }
@@ -46,12 +56,13 @@ pub(super) fn fragment(sim: &Sim) -> String {
 fn phones(state: &State) -> Vec<Phone<'_>> {
     let mut phones: Vec<Phone<'_>> = Vec::new();
     for message in state.messages.iter().rev().take(MESSAGES_MAX) {
-        match phones.iter().position(|phone| phone.number == message.phone()) {
+        let (number, company) = (message.phone(), company_of(message));
+        match phones.iter().position(|phone| phone.number == number && phone.company == company) {
             Some(known) if phones[known].messages.len() < MESSAGES_PER_PHONE_MAX => {
                 phones[known].messages.push(message);
             }
             None if phones.len() < PHONES_MAX => {
-                phones.push(Phone { number: message.phone(), messages: vec![message] });
+                phones.push(Phone { number, company, messages: vec![message] });
             }
             Some(_) | None => {}
         }
@@ -59,9 +70,22 @@ fn phones(state: &State) -> Vec<Phone<'_>> {
     phones
 }
 
+/// The company's end of a message: a number, or a sender's name.
+fn company_of(message: &Message) -> &str {
+    match message.direction {
+        Direction::Inbound => &message.to,
+        Direction::Outbound | Direction::Reply => message.from.as_deref().unwrap_or_default(),
+    }
+}
+
 fn push_phone(html: &mut String, phone: &Phone<'_>) {
     let number = escape(phone.number);
-    let _ = write!(html, "<section class=\"phone\" data-number=\"{number}\"><h2>{number}</h2><ol>");
+    let company = escape(phone.company);
+    let _ = write!(
+        html,
+        "<section class=\"phone\" data-number=\"{number}\" data-company=\"{company}\"><h2>{number} \
+         <small>with {company}</small></h2><ol>"
+    );
     for message in phone.messages.iter().rev() {
         push_message(html, message);
     }
@@ -75,10 +99,6 @@ fn push_phone(html: &mut String, phone: &Phone<'_>) {
 fn push_message(html: &mut String, message: &Message) {
     let step = message.step();
     let side = if message.direction == Direction::Inbound { "mine" } else { "theirs" };
-    let from = match message.direction {
-        Direction::Inbound => String::new(),
-        Direction::Outbound | Direction::Reply => escape(message.from.as_deref().unwrap_or_default()) + " · ",
-    };
     let body = if message.deleted { "<em>deleted</em>".to_owned() } else { with_links(&message.body) };
     let status = escape(step.status.as_str());
     let code = step.error_code.map(|code| format!(" · {code}")).unwrap_or_default();
@@ -88,7 +108,7 @@ fn push_message(html: &mut String, message: &Message) {
     let clock_time = at.get(11..19).unwrap_or(&at);
     let _ = write!(
         html,
-        "<li class=\"{side}\"><p>{body}</p><small>{from}<time datetime=\"{at}\">{clock_time} UTC</time> · {segments} · \
+        "<li class=\"{side}\"><p>{body}</p><small><time datetime=\"{at}\">{clock_time} UTC</time> · {segments} · \
          <b class=\"{status}\">{status}</b>{code}</small></li>"
     );
 }

@@ -3,20 +3,24 @@
 
 const POLL_MS = 1000;
 
+const another = document.querySelector("#another form");
+const threadOf = ({ dataset }) => `${dataset.number} ${dataset.company}`;
+
 async function refresh() {
   const answer = await fetch("/phones");
   if (!answer.ok) return;
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const fresh = page.getElementById("phones");
   const shown = document.getElementById("phones");
+  another.elements.to.defaultValue = fresh.dataset.firstCompany;
   if (fresh.innerHTML === shown.dataset.seen) return;
   shown.dataset.seen = fresh.innerHTML;
-  const known = new Map([...shown.querySelectorAll(".phone")].map((phone) => [phone.dataset.number, phone]));
+  const known = new Map([...shown.querySelectorAll(".phone")].map((phone) => [threadOf(phone), phone]));
   const phones = [...fresh.querySelectorAll(".phone")];
   for (const none of shown.querySelectorAll(".none")) none.hidden = phones.length > 0;
   phones.forEach((phone, place) => {
-    const old = known.get(phone.dataset.number);
-    known.delete(phone.dataset.number);
+    const old = known.get(threadOf(phone));
+    known.delete(threadOf(phone));
     if (old) updateList(old.querySelector("ol"), phone.querySelector("ol"));
     else shown.insertBefore(phone, shown.querySelectorAll(".phone")[place] ?? null);
   });
@@ -32,13 +36,17 @@ function updateList(shown, fresh) {
 
 async function send(form) {
   const input = form.elements.body;
-  const from = form.closest(".phone").dataset.number;
+  const thread = form.closest(".phone")?.dataset;
+  const typed = (name) => form.elements[name].value.replace(/[\s().-]/g, "");
+  const from = thread?.number ?? typed("from");
+  const to = thread?.company ?? typed("to");
   const answer = await fetch("/control/inbound", {
     method: "POST",
     headers: { "Content-Type": "application/json" },
-    body: JSON.stringify({ from, body: input.value }),
+    body: JSON.stringify({ from, to, body: input.value }),
   });
   if (answer.ok) input.value = "";
+  if (!thread) form.querySelector("output").value = answer.ok ? "" : (await answer.json()).error;
   await refresh();
 }
 

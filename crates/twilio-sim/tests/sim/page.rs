@@ -38,6 +38,31 @@ async fn the_page_shows_each_phones_messages_with_links_and_nothing_executable()
 }
 
 #[tokio::test]
+async fn a_phone_has_a_thread_with_each_number_of_the_company() {
+    const OTHER: &str = "+15558675388";
+    let sim = start().await;
+    create(&sim, &form(&[("Body", "one")])).await;
+    create(&sim, &form(&[("From", OTHER), ("Body", "two")])).await;
+    let answer = NewInbound {
+        from: TO.to_owned(),
+        to: Some(FROM.to_owned()),
+        body: "three".to_owned(),
+        ..NewInbound::default()
+    };
+    sim.receive(answer).await.unwrap();
+
+    let html = get(sim.url.clone()).await.text().await.unwrap();
+    let parts: Vec<&str> = html.split("<section").collect();
+    let [top, first, other] = parts[..] else { panic!("not two threads: {html}") };
+    assert!(top.contains("Text from another phone"));
+    assert!(top.contains(&format!("data-first-company=\"{FROM}\"")));
+    assert!(first.contains(&format!("data-number=\"{TO}\" data-company=\"{FROM}\"")));
+    assert!(first.contains("<p>one</p>") && first.contains("<p>three</p>"));
+    assert!(other.contains(&format!("data-number=\"{TO}\" data-company=\"{OTHER}\"")));
+    assert!(other.contains("<p>two</p>"));
+}
+
+#[tokio::test]
 async fn the_parts_of_the_page_are_served() {
     let sim = start().await;
     for (path, content_type) in [
