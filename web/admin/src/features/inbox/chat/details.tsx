@@ -17,9 +17,6 @@ import styles from "./details.module.css";
 const ContactDialog = lazy(
   part(() => import("./contact-dialog.tsx").then((module) => ({ default: module.ContactDialog }))),
 );
-const BlockDialog = lazy(
-  part(() => import("./block-dialog.tsx").then((module) => ({ default: module.BlockDialog }))),
-);
 const DeleteDialog = lazy(
   part(() => import("./delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog }))),
 );
@@ -127,36 +124,29 @@ function Fact({ name, children }: { name: string; children: ReactNode }) {
   );
 }
 
-/** What ends somebody's sight of the chat, or its ringing. */
+/** What ends somebody's sight of the chat. */
 function Privacy({ conversation, actions }: Props) {
   const isAdmin = useMe().role === "admin";
-  const [asked, ask] = useState<"block" | "delete" | null>(null);
-  const stop = () => ask(null);
-  const Question = asked === "block" ? BlockDialog : DeleteDialog;
+  const [deleting, setDeleting] = useState(false);
+  const stop = () => setDeleting(false);
   return (
     <div className={styles.privacy}>
       <Button icon="link" onClick={() => actions.revokeLinks(conversation)}>
         Withdraw the links in texts
       </Button>
-      <Button
-        icon="lock"
-        onClick={() => (conversation.blocked ? actions.reopen(conversation) : ask("block"))}
-      >
-        {conversation.blocked ? "Unblock" : "Block…"}
-      </Button>
       {isAdmin && (
-        <Button icon="trash" look="danger" onClick={() => ask("delete")}>
+        <Button icon="trash" look="danger" onClick={() => setDeleting(true)}>
           Delete the chat…
         </Button>
       )}
-      {asked && (
+      {deleting && (
         <Late
           onMissing={() => {
             stop();
             toastMissing();
           }}
         >
-          <Question conversation={conversation} actions={actions} onClose={stop} />
+          <DeleteDialog conversation={conversation} actions={actions} onClose={stop} />
         </Late>
       )}
     </div>
