@@ -17,6 +17,7 @@ mod rabbit;
 #[cfg(feature = "service")]
 pub mod service;
 pub mod shared;
+mod smtp;
 mod wait;
 mod web_socket;
 
@@ -24,5 +25,6 @@ pub use openapi::check_openapi;
 pub use postgres::{Postgres, PostgresServer, TestDatabase};
 pub use process::{Process, free_port, workspace_binary};
 pub use rabbit::{Broker, RabbitServer, TestVhost};
+pub use smtp::{ReceivedMail, SmtpFault, SmtpSecurity, SmtpServer};
 pub use wait::{wait_until, wait_until_blocking};
 pub use web_socket::{Received, Refused, WebSocket};

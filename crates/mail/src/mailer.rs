@@ -1,0 +1,192 @@
+//! The SMTP dialogue, step by step: what a refusal means depends on the step, which `lettre`'s own transport does not tell.
+
+use std::fmt;
+use std::time::Duration;
+
+use lettre::Address;
+use lettre::message::Mailbox;
+use lettre::transport::smtp::authentication::DEFAULT_MECHANISMS;
+use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
+use lettre::transport::smtp::extension::ClientId;
+use lettre::transport::smtp::{Error, commands};
+use tokio::time::{Instant, timeout, timeout_at};
+
+use crate::Mail;
+use crate::server::{Encryption, Server};
+
+const DETAIL_CHARS_MAX: usize = 300;
+const GOODBYE_MAX: Duration = Duration::from_millis(500);
+
+/// Through which server mails go, and in whose name.
+#[derive(Clone, Debug)]
+pub struct Account {
+    /// `MAIL_URL`.
+    pub server: Server,
+    /// `MAIL_FROM`; bounces go there.
+    pub from: Mailbox,
+    /// `MAIL_REPLY_TO`.
+    pub reply_to: Option<Mailbox>,
+}
+
+/// The kinds of failure, by what helps against them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failure {
+    /// No connection, or it ended before the mail was handed over.
+    Unreachable,
+    /// The server says to try again later (4xx), as greylisting does.
+    Deferred,
+    /// Encryption, login or sender are refused: somebody has to mend the settings.
+    Account,
+    /// There is no such mailbox.
+    Address,
+    /// The server has read the mail and refuses it.
+    Content,
+    /// The mail was handed over, and no answer came.
+    Unconfirmed,
+}
+
+/// Why the server has not said that it takes a mail.
+#[derive(Clone, Debug, thiserror::Error)]
+#[error("{detail}")]
+pub struct SendError {
+    /// What helps.
+    pub failure: Failure,
+    /// The server's words on one line, without mail addresses: they are logged.
+    pub detail: String,
+}
+
+impl SendError {
+    fn new(failure: Failure, detail: impl fmt::Display) -> Self {
+        let detail = detail.to_string().replace(char::is_control, " ");
+        let words: Vec<&str> =
+            detail.split_whitespace().map(|word| if word.contains('@') { "…" } else { word }).collect();
+        Self { failure, detail: words.join(" ").chars().take(DETAIL_CHARS_MAX).collect() }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Step {
+    Opening,
+    Recipient,
+    Content,
+}
+
+impl Step {
+    async fn run<T>(
+        self,
+        deadline: Instant,
+        work: impl Future<Output = Result<T, Error>>,
+    ) -> Result<T, SendError> {
+        let cut_off = if self == Self::Content { Failure::Unconfirmed } else { Failure::Unreachable };
+        let ended =
+            timeout_at(deadline, work).await.map_err(|_| SendError::new(cut_off, "no answer in time"))?;
+        ended.map_err(|error| {
+            let failure = match self {
+                _ if error.is_transient() => Failure::Deferred,
+                Self::Content if error.is_permanent() => Failure::Content,
+                Self::Recipient if error.is_permanent() && !blames_us(&error) => Failure::Address,
+                Self::Opening | Self::Recipient if error.is_permanent() || error.is_client() => {
+                    Failure::Account
+                }
+                _ => cut_off,
+            };
+            SendError::new(failure, error)
+        })
+    }
+}
+
+/// Postfix and Exim keep what they hold against the client or the sender until the recipient is named.
+fn blames_us(error: &Error) -> bool {
+    let words = SendError::new(Failure::Account, error).detail.to_lowercase();
+    !words.contains("5.1.1")
+        && ["5.7.", "relay", "sender", "auth", "helo"].iter().any(|sign| words.contains(sign))
+}
+
+/// Sends each mail over a connection of its own: servers drop those that are kept, and the next mail would be in doubt.
+pub struct Mailer {
+    account: Account,
+    tls: Option<TlsParameters>,
+    timeout: Duration,
+}
+
+impl fmt::Debug for Mailer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Mailer({})", self.account.server)
+    }
+}
+
+impl Mailer {
+    /// `timeout` is for a whole mail, from connecting on.
+    ///
+    /// # Errors
+    /// When the certificates cannot be read.
+    pub fn new(account: Account, timeout: Duration) -> Result<Self, SendError> {
+        let tls = (account.server.encryption != Encryption::None).then(|| tls(&account.server)).transpose();
+        let tls = tls.map_err(|error| {
+            SendError::new(Failure::Account, format!("its certificates cannot be read: {error}"))
+        })?;
+        Ok(Self { account, tls, timeout })
+    }
+
+    /// Tries once.
+    ///
+    /// # Errors
+    /// Only after [`Failure::Unconfirmed`] may the server have the mail.
+    pub async fn send(&self, mail: &Mail<'_>) -> Result<(), SendError> {
+        let deadline = Instant::now() + self.timeout;
+        let to = mail.to.parse().map_err(|error| SendError::new(Failure::Address, error))?;
+        let content =
+            mail.formatted(&self.account, &to).map_err(|error| SendError::new(Failure::Content, error))?;
+        let mut connection = self.begin(to, deadline).await?;
+        Step::Opening.run(deadline, connection.command(commands::Data)).await?;
+        Step::Content.run(deadline, connection.message(&content)).await?;
+        let _taken_either_way = timeout(GOODBYE_MAX, connection.quit()).await;
+        Ok(())
+    }
+
+    /// Begins a mail to where replies go, and sends none.
+    ///
+    /// # Errors
+    /// What the server holds against it.
+    pub async fn check(&self) -> Result<(), SendError> {
+        let replies = self.account.reply_to.as_ref().unwrap_or(&self.account.from);
+        let mut connection = self.begin(replies.email.clone(), Instant::now() + self.timeout).await?;
+        let _known_either_way = timeout(GOODBYE_MAX, connection.quit()).await;
+        Ok(())
+    }
+
+    async fn begin(&self, to: Address, deadline: Instant) -> Result<Box<AsyncSmtpConnection>, SendError> {
+        let mut connection = Step::Opening.run(deadline, Box::pin(self.open())).await?;
+        Step::Recipient.run(deadline, connection.command(commands::Rcpt::new(to, Vec::new()))).await?;
+        Ok(connection)
+    }
+
+    async fn open(&self) -> Result<Box<AsyncSmtpConnection>, Error> {
+        let Account { server, from, .. } = &self.account;
+        // Many servers refuse a name that is no domain, as that of a container is.
+        let hello = ClientId::Domain(from.email.domain().to_owned());
+        let tls_for = |encryption| self.tls.clone().filter(|_| server.encryption == encryption);
+        let place = (&*server.host, server.port);
+        // Half of the time, so that a host's second address is tried if the first is silent.
+        let patience = Some(self.timeout / 2);
+        let mut connection =
+            AsyncSmtpConnection::connect_tokio1(place, patience, &hello, tls_for(Encryption::Tls), None)
+                .await?;
+        if let Some(tls) = tls_for(Encryption::StartTls) {
+            connection.starttls(tls, &hello).await?;
+        }
+        if let Some(credentials) = &server.credentials {
+            connection.auth(DEFAULT_MECHANISMS, credentials).await?;
+        }
+        connection.command(commands::Mail::new(Some(from.email.clone()), Vec::new())).await?;
+        Ok(Box::new(connection))
+    }
+}
+
+fn tls(server: &Server) -> Result<TlsParameters, Box<dyn std::error::Error>> {
+    let mut tls = TlsParameters::builder(server.host.clone());
+    if let Some(file) = &server.ca_file {
+        tls = tls.add_root_certificate(Certificate::from_pem(&std::fs::read(file)?)?);
+    }
+    Ok(tls.build()?)
+}

@@ -1,0 +1,51 @@
+//! A mail and its headers.
+
+use lettre::message::header::{ContentType, HeaderName, HeaderValue};
+use lettre::message::{Mailbox, SinglePart};
+use lettre::{Address, Message};
+
+use crate::Account;
+
+/// A plain-text mail to one person.
+#[derive(Clone, Copy)]
+pub struct Mail<'a> {
+    /// Makes the `Message-ID`: most mailboxes show a mail once that comes twice with the same one.
+    pub id: &'a str,
+    /// Mails with the same one are one thread.
+    pub thread: Option<&'a str>,
+    /// The sender's name, unless the account's address has one.
+    pub sender_name: &'a str,
+    /// A bare address.
+    pub to: &'a str,
+    /// Control characters in it become spaces.
+    pub subject: &'a str,
+    /// Lines may be of any length.
+    pub body: &'a str,
+}
+
+impl Mail<'_> {
+    pub(crate) fn formatted(&self, account: &Account, to: &Address) -> Result<Vec<u8>, lettre::error::Error> {
+        let one_line = |text: &str| text.replace(char::is_control, " ");
+        let header =
+            |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
+        let Mailbox { name, email } = account.from.clone();
+        let id = |id| format!("<{id}@{}>", email.domain());
+        let mut message = Message::builder()
+            .from(Mailbox::new(name.or_else(|| Some(one_line(self.sender_name))), email.clone()))
+            .to(to.clone().into())
+            .subject(one_line(self.subject))
+            .message_id(Some(id(self.id)))
+            // These keep out-of-office replies away: RFC 3834, and what Exchange reads instead.
+            .raw_header(header("Auto-Submitted", "auto-generated"))
+            .raw_header(header("X-Auto-Response-Suppress", "All"));
+        if let Some(reply_to) = &account.reply_to {
+            message = message.reply_to(reply_to.clone());
+        }
+        if let Some(thread) = self.thread {
+            message = message.references(id(thread)).in_reply_to(id(thread));
+        }
+        // A lone carriage return could end the mail early on some servers.
+        let body = self.body.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), "");
+        Ok(message.singlepart(SinglePart::builder().header(ContentType::TEXT_PLAIN).body(body))?.formatted())
+    }
+}

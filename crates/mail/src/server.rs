@@ -1,0 +1,129 @@
+//! `MAIL_URL`: where the server is, how the connection is encrypted, and who logs in.
+
+use std::fmt;
+use std::net::IpAddr;
+use std::str::FromStr;
+
+use lettre::transport::smtp::authentication::Credentials;
+use percent_encoding::percent_decode_str;
+use url::Url;
+
+const TLS_PORT: u16 = 465;
+const STARTTLS_PORT: u16 = 587;
+
+/// There is no "if the server offers it": whoever is in between could take the offer away and read the password.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Encryption {
+    Tls,
+    StartTls,
+    None,
+}
+
+/// An SMTP server. Displays as `host:port`.
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub(crate) host: String,
+    pub(crate) port: u16,
+    pub(crate) encryption: Encryption,
+    pub(crate) credentials: Option<Credentials>,
+    /// A PEM file with certificates that are trusted beside the system's.
+    pub(crate) ca_file: Option<String>,
+}
+
+/// It does not repeat the URL, which holds a password.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "expected smtps://user:password@host or smtp://user:password@host:587; the options are ?tls=none, ?tls=required and ?ca=FILE"
+)]
+pub struct UrlError;
+
+impl FromStr for Server {
+    type Err = UrlError;
+
+    fn from_str(text: &str) -> Result<Self, UrlError> {
+        let (scheme, rest) = text.trim().split_once("://").ok_or(UrlError)?;
+        // Passwords are pasted as they are, with `@`, `/` and `#`, which a URL parser would take for its own.
+        let (login, place) =
+            rest.rsplit_once('@').map_or((None, rest), |(login, place)| (Some(login), place));
+        let url = Url::parse(&format!("{scheme}://{place}")).map_err(|_| UrlError)?;
+        let host = url
+            .host_str()
+            .filter(|_| url.path().len() <= 1)
+            .ok_or(UrlError)?
+            .trim_matches(['[', ']'])
+            .to_owned();
+        let is_local = host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
+        // The two well-known ports say more than the scheme, which people mix up.
+        let mut encryption = match (url.scheme(), url.port()) {
+            ("smtps", Some(STARTTLS_PORT)) => Encryption::StartTls,
+            ("smtps", _) | ("smtp", Some(TLS_PORT)) => Encryption::Tls,
+            ("smtp", _) if is_local => Encryption::None,
+            ("smtp", _) => Encryption::StartTls,
+            _ => return Err(UrlError),
+        };
+        let mut ca_file = None;
+        for (name, value) in url.query_pairs() {
+            match (&*name, &*value) {
+                ("tls", "required") if encryption == Encryption::Tls => {}
+                ("tls", "required") => encryption = Encryption::StartTls,
+                ("tls", "none") if url.scheme() == "smtp" => encryption = Encryption::None,
+                ("ca", file) => ca_file = Some(file.to_owned()),
+                _ => return Err(UrlError),
+            }
+        }
+        let port = url.port().unwrap_or(if encryption == Encryption::Tls { TLS_PORT } else { STARTTLS_PORT });
+        Ok(Self { host, port, encryption, credentials: login.map(credentials).transpose()?, ca_file })
+    }
+}
+
+fn credentials(login: &str) -> Result<Credentials, UrlError> {
+    let (user, password) = login.split_once(':').ok_or(UrlError)?;
+    let decoded = |text: &str| percent_decode_str(text).decode_utf8().unwrap_or(text.into()).into_owned();
+    Ok(Credentials::new(decoded(user), decoded(password)))
+}
+
+impl fmt::Display for Server {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}", self.host, self.port)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_this_machine_is_spoken_to_in_the_clear_unless_somebody_says_so() {
+        for (url, port, encryption) in [
+            ("smtps://mail.example", 465, Encryption::Tls),
+            ("SMTP://mail.example/", 587, Encryption::StartTls),
+            ("smtp://mail.example:25", 25, Encryption::StartTls),
+            ("smtp://mail.example:465", 465, Encryption::Tls),
+            ("smtps://mail.example:587", 587, Encryption::StartTls),
+            ("smtp://relay:25?tls=none", 25, Encryption::None),
+            ("smtp://[::1]:25", 25, Encryption::None),
+            ("smtp://localhost?tls=required", 587, Encryption::StartTls),
+        ] {
+            let server: Server = url.parse().unwrap();
+            assert_eq!((server.port, server.encryption), (port, encryption), "{url}");
+        }
+        for url in [
+            "mail.example:587",
+            "https://mail.example",
+            "smtp://",
+            "smtp://sam@mail.example",
+            "smtps://a?tls=none",
+        ] {
+            assert_eq!(url.parse::<Server>().unwrap_err(), UrlError, "{url}");
+        }
+    }
+
+    #[test]
+    fn a_password_is_taken_pasted_or_escaped_and_is_not_shown() {
+        for login in ["sam@acme.example:p@ss/w#rd?+ :", "sam%40acme.example:p%40ss%2Fw%23rd%3F+%20%3A"] {
+            let server: Server = format!("smtps://{login}@mail.example").parse().unwrap();
+            assert_eq!(server.credentials, Some(("sam@acme.example", "p@ss/w#rd?+ :").into()));
+            assert!(!format!("{server} {server:?}").contains("p@ss"));
+        }
+    }
+}

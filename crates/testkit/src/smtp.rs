@@ -1,0 +1,227 @@
+//! An SMTP server that keeps what it is sent. Like real ones it wants a login, speaks TLS in either way, greylists, and breaks off.
+
+use std::collections::VecDeque;
+use std::io;
+use std::sync::{Arc, Mutex, MutexGuard};
+
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use mail_parser::MessageParser;
+use tempfile::NamedTempFile;
+use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWrite, AsyncWriteExt as _, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+use tokio_rustls::TlsAcceptor;
+use tokio_rustls::rustls::ServerConfig;
+
+const USER: &str = "chat@bright.example";
+const PASSWORD: &str = "s3cr/t#";
+
+/// How connections are encrypted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SmtpSecurity {
+    /// Not at all.
+    Plain,
+    /// From the first byte.
+    Tls,
+    /// After `STARTTLS`. Of logins this one knows only `LOGIN`, as Microsoft's does.
+    StartTls,
+}
+
+/// What goes wrong with one mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SmtpFault {
+    /// This answers `RCPT`: 4xx greylists.
+    Recipient(&'static str),
+    /// This answers the content, which is not kept.
+    Content(&'static str),
+    /// The mail is kept, and the connection ends without a word.
+    HangUp,
+    /// The mail is kept, and nothing is said.
+    Silence,
+}
+
+/// A mail as its reader's program shows it.
+#[derive(Clone, Debug)]
+pub struct ReceivedMail {
+    /// From the envelope.
+    pub to: String,
+    /// The name in `From`.
+    pub sender_name: String,
+    /// Decoded.
+    pub subject: String,
+    /// Decoded, with `\n` between lines.
+    pub body: String,
+    /// As it came.
+    pub raw: String,
+}
+
+impl ReceivedMail {
+    fn read(to: String, raw: String) -> Option<Self> {
+        let mail = MessageParser::default().parse(&raw)?;
+        let (sender_name, subject) = (mail.from()?.first()?.name()?.to_owned(), mail.subject()?.to_owned());
+        let body = mail.body_text(0)?.trim_end().replace("\r\n", "\n");
+        Some(Self { to, sender_name, subject, body, raw })
+    }
+
+    /// Not decoded.
+    pub fn header(&self, name: &'static str) -> Option<String> {
+        Some(MessageParser::default().parse(&self.raw)?.header_raw(name)?.trim().to_owned())
+    }
+}
+
+#[derive(Debug, Default)]
+struct State {
+    mails: Vec<ReceivedMail>,
+    faults: VecDeque<SmtpFault>,
+}
+
+/// Runs as long as the test's runtime does.
+#[derive(Clone, Debug)]
+pub struct SmtpServer {
+    security: SmtpSecurity,
+    port: u16,
+    certificate: Arc<NamedTempFile>,
+    state: Arc<Mutex<State>>,
+}
+
+trait Stream: AsyncRead + AsyncWrite + Unpin {}
+
+impl<S: AsyncRead + AsyncWrite + Unpin> Stream for S {}
+
+impl SmtpServer {
+    /// Listens on a free loopback port.
+    pub async fn start(security: SmtpSecurity) -> Self {
+        let made =
+            rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate can be made");
+        let certificate = NamedTempFile::new().expect("a temporary file can be made");
+        std::fs::write(&certificate, made.cert.pem()).expect("it can be written");
+        let key = made.signing_key.serialize_der().try_into().expect("it is PKCS #8");
+        let config = ServerConfig::builder()
+            .with_no_client_auth()
+            .with_single_cert(vec![made.cert.der().clone()], key);
+        let tls = TlsAcceptor::from(Arc::new(config.expect("the key is the certificate's")));
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
+        let port = listener.local_addr().expect("it listens").port();
+        let server = Self { security, port, certificate: Arc::new(certificate), state: Arc::default() };
+        let serving = server.clone();
+        tokio::spawn(async move {
+            while let Ok((socket, _)) = listener.accept().await {
+                tokio::spawn(serving.clone().serve(socket, tls.clone()));
+            }
+        });
+        server
+    }
+
+    /// Its `MAIL_URL`.
+    pub fn url(&self) -> String {
+        let (place, ca) =
+            (format!("{USER}:{PASSWORD}@127.0.0.1:{}", self.port), self.certificate.path().display());
+        match self.security {
+            SmtpSecurity::Plain => format!("smtp://{place}"),
+            SmtpSecurity::Tls => format!("smtps://{place}?ca={ca}"),
+            SmtpSecurity::StartTls => format!("smtp://{place}?tls=required&ca={ca}"),
+        }
+    }
+
+    /// Each of the next mails meets one of these.
+    pub fn script(&self, faults: impl IntoIterator<Item = SmtpFault>) {
+        self.state().faults.extend(faults);
+    }
+
+    /// All that it has kept, oldest first.
+    pub fn mails(&self) -> Vec<ReceivedMail> {
+        self.state().mails.clone()
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().expect("nothing panics under the lock")
+    }
+
+    async fn serve(self, socket: TcpStream, tls: TlsAcceptor) -> io::Result<()> {
+        let mut plain = BufReader::new(socket);
+        match self.security {
+            SmtpSecurity::Plain => self.converse(plain, "220 ready\r\n", "PLAIN").await,
+            SmtpSecurity::Tls => self.converse(tls.accept(plain).await?, "220 ready\r\n", "PLAIN").await,
+            SmtpSecurity::StartTls => {
+                ask(&mut plain, "220 ready").await?;
+                if ask(&mut plain, "250-hello\r\n250 STARTTLS").await? != "STARTTLS" {
+                    return plain.write_all(b"530 5.7.0 STARTTLS first\r\n").await;
+                }
+                plain.write_all(b"220 go on\r\n").await?;
+                self.converse(tls.accept(plain).await?, "", "LOGIN").await
+            }
+        }
+    }
+
+    async fn converse(&self, stream: impl Stream, greeting: &str, mechanism: &str) -> io::Result<()> {
+        let stream = &mut BufReader::new(stream);
+        stream.write_all(greeting.as_bytes()).await?;
+        let offer = format!("250-hello\r\n250 AUTH {mechanism}");
+        let (mut command, mut is_logged_in, mut to, mut fault) =
+            (line(stream).await?, false, String::new(), None);
+        loop {
+            let answer = match command.split_once(' ').unwrap_or((&command, "")) {
+                ("EHLO", name) if name.contains('.') && !name.starts_with('[') => &offer,
+                ("AUTH", login) => {
+                    is_logged_in = log_in(stream, login).await?;
+                    if is_logged_in { "235 welcome" } else { "535 5.7.8 wrong password" }
+                }
+                ("MAIL", _) => "250 ok",
+                ("RCPT", _) if !is_logged_in => "554 5.7.1 no relaying without a login",
+                ("RCPT", path) => {
+                    to = path.trim_start_matches("TO:<").trim_end_matches('>').to_owned();
+                    fault = self.state().faults.pop_front();
+                    if let Some(SmtpFault::Recipient(refusal)) = fault { refusal } else { "250 ok" }
+                }
+                ("DATA", _) => self.take(stream, to.clone(), fault).await?,
+                ("QUIT", _) => "221 bye",
+                _ => "504 5.5.2 not like that",
+            };
+            command = ask(stream, answer).await?;
+        }
+    }
+
+    async fn take(
+        &self,
+        stream: &mut BufReader<impl Stream>,
+        to: String,
+        fault: Option<SmtpFault>,
+    ) -> io::Result<&'static str> {
+        let (mut raw, mut next) = (String::new(), ask(stream, "354 go on").await?);
+        while next != "." {
+            raw.extend([next.strip_prefix('.').unwrap_or(&next), "\r\n"]);
+            next = line(stream).await?;
+        }
+        if let Some(SmtpFault::Content(refusal)) = fault {
+            return Ok(refusal);
+        }
+        let Some(mail) = ReceivedMail::read(to, raw) else { return Ok("550 5.6.0 not a mail") };
+        self.state().mails.push(mail);
+        match fault {
+            Some(SmtpFault::HangUp) => Err(io::ErrorKind::ConnectionAborted.into()),
+            Some(SmtpFault::Silence) => std::future::pending().await,
+            _ => Ok("250 queued"),
+        }
+    }
+}
+
+async fn log_in(stream: &mut BufReader<impl Stream>, login: &str) -> io::Result<bool> {
+    let encoded = |text: &str| BASE64_STANDARD.encode(text);
+    if let Some(given) = login.strip_prefix("PLAIN ") {
+        return Ok(given == encoded(&format!("\0{USER}\0{PASSWORD}")));
+    }
+    let user = ask(stream, &format!("334 {}", encoded("Username:"))).await?;
+    let password = ask(stream, &format!("334 {}", encoded("Password:"))).await?;
+    Ok([user, password] == [USER, PASSWORD].map(encoded))
+}
+
+async fn ask(stream: &mut BufReader<impl Stream>, words: &str) -> io::Result<String> {
+    stream.write_all(format!("{words}\r\n").as_bytes()).await?;
+    stream.flush().await?;
+    line(stream).await
+}
+
+async fn line(stream: &mut BufReader<impl Stream>) -> io::Result<String> {
+    let mut line = String::new();
+    stream.read_line(&mut line).await?;
+    line.strip_suffix("\r\n").map(str::to_owned).ok_or_else(|| io::ErrorKind::UnexpectedEof.into())
+}
