@@ -98,6 +98,9 @@ services:
       TWILIO_API_KEY_SID: ${TWILIO_API_KEY_SID:-}
       TWILIO_API_KEY_SECRET: ${TWILIO_API_KEY_SECRET:-}
       TWILIO_API_BASE_URL: ${TWILIO_API_BASE_URL:-}
+      MAIL_URL: ${MAIL_URL:-}
+      MAIL_FROM: ${MAIL_FROM:-}
+      MAIL_REPLY_TO: ${MAIL_REPLY_TO:-}
 
   # Brings the schema up to date, as the database's owner, and ends.
   migrate:

@@ -37,3 +37,5 @@ stringData:
   TWILIO_ACCOUNT_SID: ""
   TWILIO_AUTH_TOKEN: ""
   TWILIO_PHONE_NUMBER: ""
+  MAIL_URL: ""
+  MAIL_FROM: ""

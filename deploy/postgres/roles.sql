@@ -54,7 +54,7 @@ GRANT SELECT, INSERT, UPDATE (secret) ON daily_secrets TO chat_api;
 GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
 GRANT SELECT (kind) ON sender_budgets TO chat_api;
 GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
-    delivery_id, unreached_reason, is_untold, phone, texted_at, confirmed_at, corrections,
+    delivery_id, unreached_reason, is_untold, phone, email, texted_at, confirmed_at, corrections,
     consent_phone, consent_sentence, consent_at
 ) ON customer_reach TO chat_api;
 GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
@@ -78,7 +78,7 @@ GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
 GRANT INSERT, SELECT (conversation_id) ON link_chats TO sms_notifier;
 GRANT SELECT, INSERT ON inbound_sms TO sms_notifier;
 GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
-GRANT SELECT (conversation_id, phone) ON customer_reach TO sms_notifier;
+GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 
 -- admin-api: what people see and change, the relay of their events, and forgetting what is old or whom a customer asked to
 -- forget: events about them then count as recorded, and texts that they shared become those of the others. It never sees a
@@ -108,7 +108,7 @@ GRANT SELECT, INSERT, UPDATE (
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
 GRANT SELECT ON sender_budgets TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
-GRANT SELECT (conversation_id, link_expires_at), DELETE ON visitor_keys TO admin_api;
+GRANT SELECT (conversation_id, phone, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;
 GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT (received_at), DELETE ON inbound_sms TO admin_api;

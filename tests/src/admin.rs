@@ -89,6 +89,13 @@ impl Admin {
         page["recipients"].as_array().expect("a page holds recipients").clone()
     }
 
+    /// Changes the first recipient.
+    pub async fn edit_owner(&self, change: &Value) -> Answer {
+        let owner = self.recipients().await.remove(0);
+        let id = owner["id"].as_str().expect("a recipient has an id");
+        self.send(Method::PATCH, &format!("/api/v1/notifications/recipients/{id}"), Some(change)).await
+    }
+
     /// Why the recipient with this number is not texted any more.
     pub async fn disabled_reason(&self, phone: &str) -> Option<String> {
         let recipients = self.recipients().await;

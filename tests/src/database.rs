@@ -79,10 +79,13 @@ impl Database {
         let columns = format!(
             "'due', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)) \
                + (SELECT count(*) FROM sms_answers WHERE state = 'new') \
+             + (SELECT count(*) FROM recipients WHERE disabled_reason IS NOT NULL AND NOT unreachable_told) \
              + (SELECT count(*) FROM customer_texts) \
              + (SELECT count(*) FROM {UNSEEN} AND look_at <= {now}) \
              + (SELECT count(*) FROM deliveries WHERE kind = 'customer_answer' AND state = 'suppressed' \
                 AND acknowledged_at IS NULL) \
+               + (SELECT count(*) FROM deliveries WHERE state IN ('accepted', 'sent') AND provider = 'twilio' \
+                  AND event_id IN (SELECT event_id FROM deliveries WHERE provider = 'mail')) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('sending', 'ambiguous')) \
                + (SELECT count(*) FROM deliveries WHERE state = 'ready' AND next_at <= {now}) \
                + (SELECT count(*) FROM conversations WHERE unassigned_due_at <= {now} OR added_due_at <= {now}), \

@@ -8,7 +8,7 @@ use std::process::{Command, ExitStatus, Output};
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_testkit::{Process, wait_until};
+use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until};
 use deskbell_twilio_sim::{AcceptedMessage, Behaviour, RequestRecord, SimHandle, SimSettings, TwilioSim};
 use tempfile::TempDir;
 
@@ -56,6 +56,8 @@ impl Service {
 pub struct Deployment {
     /// The stand-in for Twilio, with all phones.
     pub twilio: SimHandle,
+    /// The mail server, with all mailboxes.
+    pub smtp: SmtpServer,
     /// The way to chat-api.
     pub website: Website,
     mode: Mode,
@@ -86,6 +88,7 @@ impl Deployment {
         let ledger = Arc::new(Ledger::default());
         let deployment = Self {
             twilio: twilio(&addresses).await,
+            smtp: SmtpServer::start(SmtpSecurity::StartTls).await,
             website: Website::new(addresses.chat_url(), Arc::clone(&ledger)),
             mode,
             ledger,
@@ -185,6 +188,9 @@ impl Deployment {
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new(binary(program));
         command.env_clear().env("RUST_BACKTRACE", "1").current_dir(self.folder.path());
+        if self.setup.settings().any(|(name, _)| name == "MAIL_FROM") {
+            command.env("MAIL_URL", self.smtp.url());
+        }
         command
             .envs(self.addresses.settings())
             .env("TWILIO_API_BASE_URL", &self.twilio.url)
@@ -266,11 +272,11 @@ impl Deployment {
 
     /// All that the checker needs to know.
     pub async fn facts(&self) -> Facts {
-        Facts {
-            sent: self.ledger.sent(),
-            texts: checker::texts(&self.twilio.messages()),
-            stored: self.database().all().await,
-        }
+        let (sent, mut texts, mails) =
+            (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.mails());
+        let stored = self.database().all().await;
+        texts.extend(mails.into_iter().map(|mail| checker::Text::of_mail(mail, &stored)));
+        Facts { sent, stored, texts }
     }
 
     fn program(&self, service: Service) -> &'static str {

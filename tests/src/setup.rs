@@ -84,6 +84,11 @@ impl Setup {
         self
     }
 
+    /// With the deployment's own mail server.
+    pub fn with_mail(self) -> Self {
+        self.with("MAIL_FROM", "chat@bright.example")
+    }
+
     /// Leaves a setting out.
     pub fn without(mut self, name: &str) -> Self {
         self.settings.remove(name);

@@ -175,9 +175,18 @@ impl Chat {
     /// # Panics
     /// When it is not taken.
     pub async fn give_number(&self, phone: &str) -> Value {
+        self.give(&json!({ "phone": phone })).await["answers_to"].take()
+    }
+
+    /// The same for a mail address.
+    pub async fn give_address(&self, email: &str) -> Value {
+        self.give(&json!({ "email": email })).await["mails_to"].take()
+    }
+
+    async fn give(&self, contact: &Value) -> Value {
         let url = format!("{}/api/v1/conversations/{}/contact", self.website.url, self.id);
-        let request = self.website.http.put(url).bearer_auth(&self.token).json(&json!({ "phone": phone }));
-        Answer::of(request).await.expect("chat-api answers").succeeded().json()["answers_to"].take()
+        let request = self.website.http.put(url).bearer_auth(&self.token).json(contact);
+        Answer::of(request).await.expect("chat-api answers").succeeded().json()
     }
 
     /// All that stands in the chat: who wrote it and what.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use anyhow::Result;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
 use deskbell_domain::{Clock as _, RecipientId, SystemClock};
 use deskbell_store::{Store, StoreOptions};
@@ -111,6 +111,8 @@ pub(super) async fn prepare_site(site: &Site) -> Result<()> {
         position: 0,
         verified_at: Some(now),
         disabled_reason: None,
+        email: None,
+        email_when: MailWhen::Never,
         texts_fail: false,
         user_id: None,
         created_at: now,

@@ -155,7 +155,8 @@ async fn notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
         count => Check::warning(DEAD_LETTERS, format!("{count} could not be handled"))
             .with_remedy("See `deskbell dead-letters list`, or Health in the panel, and replay them."),
     };
-    Ok(refusal(&health).into_iter().chain([notices, letters]).collect())
+    let mails = crate::mails(store, &health, now).await?;
+    Ok(refusal(&health).into_iter().chain([notices, letters]).chain(mails).collect())
 }
 
 #[cfg(test)]

@@ -5,8 +5,10 @@
 mod account;
 mod addresses;
 mod content;
+mod mail;
 
 pub use content::{late_remedy, refusal};
+pub use mail::mails;
 
 use std::time::Duration;
 
@@ -78,6 +80,7 @@ impl Check {
 #[derive(Clone, Debug)]
 pub struct Doctor {
     sms: Result<SmsProviderSettings, String>,
+    mail: Option<deskbell_mail::Account>,
     public: PublicSettings,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
@@ -90,6 +93,7 @@ impl Doctor {
     pub fn new(settings: &Settings) -> Self {
         Self {
             sms: settings.sms_provider().map_err(|error| error.to_string()),
+            mail: settings.mail.account(),
             public: settings.public.clone(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
@@ -114,6 +118,7 @@ impl Doctor {
         checks.push(self.broker(bus).await);
         checks.extend(self.settings());
         checks.extend(self.sms().await);
+        checks.extend(self.mail().await);
         checks.extend(self.content(store, now).await);
         checks
     }
@@ -228,6 +233,11 @@ impl Doctor {
                 checks
             }
         }
+    }
+
+    /// Whether the mail server would take a mail; nothing if this process knows of none.
+    pub async fn mail(&self) -> Option<Check> {
+        Some(mail::server(self.mail.as_ref()?).await)
     }
 
     /// What the database holds. A service's own database user may not see all of it, which is no fault.

@@ -8,7 +8,7 @@ mod details;
 mod mail;
 
 pub use details::{ContactEmail, ContactPhone, CustomerName, DetailError, Locale, PageUrl};
-pub use mail::{mail_address, mailto_uri};
+pub use mail::{mail_address, mailable, mailto_uri, masked_address};
 
 use std::fmt;
 

@@ -17,6 +17,8 @@ const BURST_ALLOWANCE: Duration = Duration::from_millis(50);
 const TEXT_SEGMENTS_MAX: u32 = 10;
 /// After so long it is tried whether texts can be sent again, whatever kept them back.
 pub const CIRCUIT_MAX: Duration = Duration::from_secs(3_600);
+/// Most mails a day to customers, and as many to recipients: ordinary mailboxes may send about 500.
+pub const MAILS_PER_DAY: u32 = 200;
 /// Least segments that are kept for emergencies.
 const URGENT_RESERVE_MIN: u32 = 5;
 

@@ -45,6 +45,8 @@ crate::stable_names!(Author { Visitor = "visitor", Agent = "agent" });
 pub enum Via {
     /// By SMS.
     Text,
+    /// By mail; only from the company to a customer.
+    Mail,
 }
 
 /// Who may read what a customer has sent by SMS.

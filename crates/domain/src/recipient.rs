@@ -1,11 +1,12 @@
 //! The people whose phones are texted.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{RecipientId, UserId};
-use crate::notice::NoticeType;
+use crate::notice::{NoticeKind, NoticeType};
 use crate::opening_hours::QuietHours;
 use crate::phone::PhoneNumber;
 use crate::time::Timestamp;
@@ -49,6 +50,25 @@ impl DisabledReason {
 
 crate::stable_names!(DisabledReason { OptedOut = "opted_out", BadNumber = "bad_number" });
 
+const MAIL_AFTER: Duration = Duration::from_secs(5 * 60);
+const URGENT_MAIL_AFTER: Duration = Duration::from_secs(60);
+
+/// When a recipient is told by mail.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum MailWhen {
+    /// Texts only.
+    #[default]
+    Never,
+    /// Beside each text.
+    AtOnce,
+    /// When the text has not arrived after 5 minutes (1 in an emergency), and at once where none can be sent.
+    IfTextFails,
+}
+
+crate::stable_names!(MailWhen { Never = "never", AtOnce = "at_once", IfTextFails = "if_text_fails" });
+
 /// Someone who may be texted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recipient {
@@ -60,6 +80,10 @@ pub struct Recipient {
     pub user_id: Option<UserId>,
     /// Where the texts go.
     pub phone: PhoneNumber,
+    /// Where mails go: see [`crate::body::mailable`].
+    pub email: Option<String>,
+    /// When they do.
+    pub email_when: MailWhen,
     /// Owner or manager.
     pub role: RecipientRole,
     /// The types of notice they want; `None` is all that are switched on.
@@ -88,6 +112,33 @@ impl Recipient {
     /// Whether texts did reach them once, or might have, and do not any more.
     pub const fn is_lost(&self) -> bool {
         self.disabled_reason.is_some() || self.texts_fail
+    }
+
+    /// Their address, if they want mails.
+    pub fn mailed_at(&self) -> Option<&str> {
+        self.email.as_deref().filter(|_| self.email_when != MailWhen::Never)
+    }
+
+    /// The same person for the rules of who is told by mail: STOP and a bad number end texts only.
+    #[must_use]
+    pub fn for_mail(&self) -> Self {
+        Self { disabled_reason: None, texts_fail: self.is_lost(), ..self.clone() }
+    }
+
+    /// How long a mail leaves to the text; none if they get no mail of this kind.
+    pub fn mail_delay(&self, kind: NoticeKind, are_texts_sent: bool) -> Option<Duration> {
+        self.mailed_at().filter(|_| kind != NoticeKind::AnswerReceipt)?;
+        let waits = self.is_mailed_only_without_text(kind) && are_texts_sent && !self.is_lost();
+        Some(match (waits, kind.is_urgent()) {
+            (false, _) => Duration::ZERO,
+            (true, true) => URGENT_MAIL_AFTER,
+            (true, false) => MAIL_AFTER,
+        })
+    }
+
+    /// A test tries both ways.
+    pub fn is_mailed_only_without_text(&self, kind: NoticeKind) -> bool {
+        self.email_when == MailWhen::IfTextFails && kind != NoticeKind::Test
     }
 
     /// Whether they want notices of this type.

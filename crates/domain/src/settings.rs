@@ -70,12 +70,19 @@ pub struct NotificationSettings {
     /// Texts to customers who have not seen an answer.
     #[serde(default)]
     pub customer_texts: CustomerTexts,
+    /// Whether those whom no text reaches get the answer by mail.
+    #[serde(default = "on")]
+    pub mail_customers: bool,
     /// What a segment costs; none: costs are not shown.
     #[serde(default = "list_price")]
     pub price_per_segment: Option<Amount>,
     /// The currency of that price.
     #[serde(default = "list_currency")]
     pub currency: Currency,
+}
+
+const fn on() -> bool {
+    true
 }
 
 const fn customer_reply_after_s() -> u32 {
@@ -107,6 +114,7 @@ impl Default for NotificationSettings {
             opening_hours: None,
             daily_cap_segments: 500,
             customer_texts: CustomerTexts::default(),
+            mail_customers: true,
             price_per_segment: list_price(),
             currency: list_currency(),
         }

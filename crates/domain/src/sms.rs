@@ -1,8 +1,9 @@
-//! The text of an SMS: which characters it may use, what it costs, and how a notice is worded.
+//! The text of an SMS: which characters it may use, what it costs, and how a notice is worded; the same words as a mail.
 
 mod customer;
 mod direction;
 pub mod gsm7;
+mod mail;
 mod segments;
 mod text;
 mod transliterate;
@@ -10,5 +11,6 @@ mod unlink;
 
 pub use customer::CustomerText;
 pub(crate) use direction::LEFT_TO_RIGHT;
+pub use mail::MailText;
 pub use segments::{Encoding, SegmentCount, count};
 pub use text::{Budget, ComposeInput, Headline, OtherScripts, SmsText, as_sent};

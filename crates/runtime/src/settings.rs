@@ -10,6 +10,7 @@ mod dotenv;
 mod error;
 mod layers;
 mod listeners;
+mod mail;
 mod names;
 mod notifications;
 mod notifier;
@@ -32,6 +33,7 @@ pub use listeners::{
     AdminApiSettings, ChatApiSettings, DemoPage, ForwardedHeader, HttpSettings, MonitoringSettings,
     PublicSettings, SmsNotifierSettings,
 };
+pub use mail::MailSettings;
 pub use names::{SHORT_NAMES, environment_name};
 pub use notifications::{FirstRecipients, NotificationSettings};
 pub use notifier::NotifierSettings;
@@ -78,6 +80,8 @@ pub struct Settings {
     pub monitoring: MonitoringSettings,
     /// The Twilio account.
     pub twilio: TwilioSettings,
+    /// The mail server.
+    pub mail: MailSettings,
     /// Who is told about what, at the first start.
     pub notifications: NotificationSettings,
     /// How SMS are sent.
@@ -143,6 +147,7 @@ impl Settings {
         let sms_notifier = section(layers, "sms_notifier");
         let monitoring = section(layers, "monitoring");
         let twilio = section(layers, "twilio");
+        let mail = section(layers, "mail");
         let notifications = section(layers, "notifications");
         let notifier = section(layers, "notifier");
         let retention = section(layers, "retention");
@@ -160,6 +165,7 @@ impl Settings {
             sms_notifier: sms_notifier?,
             monitoring: monitoring?,
             twilio: twilio?,
+            mail: mail?,
             notifications: notifications?,
             notifier: notifier?,
             retention: retention?,

@@ -16,6 +16,7 @@ mod inbound_sms;
 mod inbox;
 mod ingest;
 mod live;
+mod mail;
 pub mod model;
 mod networks;
 pub mod notices;

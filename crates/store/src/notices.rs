@@ -1,7 +1,7 @@
 //! Notices: events recorded and planned in one transaction, attempts committed before their requests, every move of a
 //! delivery decided by `deskbell_domain::delivery` under the delivery's row lock.
 
-use deskbell_domain::budget::{CapNews, SenderBudget, SpendRules};
+use deskbell_domain::budget::{CapNews, MAILS_PER_DAY, SenderBudget, SpendRules};
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryPolicy, Progress, Transition};
 use deskbell_domain::flood::FloodRules;
 use deskbell_domain::phone::Country;
@@ -12,7 +12,7 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 
 use crate::backend::{Store, change, read};
 use crate::error::StoreResult;
-use crate::model::delivery::{Attempt, Delivery, NewAttempt, NewDelivery, NoticeHealth};
+use crate::model::delivery::{Attempt, Delivery, MAIL, NewAttempt, NewDelivery, NoticeHealth};
 use crate::model::event::DeadLetter;
 
 /// The name in the inbox of the consumer that tells people of events.
@@ -280,11 +280,16 @@ impl std::fmt::Debug for DeliveryChange {
 }
 
 impl ClaimRequest<'_> {
+    pub(crate) fn is_mail(&self) -> bool {
+        self.sender == MAIL
+    }
+
     /// The rules that apply with these settings.
     pub(crate) fn rules(&self, settings: &NotificationSettings) -> SpendRules {
         SpendRules {
             segment_time: self.segment_time,
-            daily_cap: settings.daily_cap_segments,
+            // A low limit is meant to save money, which mails do not cost.
+            daily_cap: settings.daily_cap_segments.max(if self.is_mail() { MAILS_PER_DAY } else { 0 }),
             today: settings.day_at(self.now),
         }
     }

@@ -27,7 +27,13 @@ impl Store {
 
     /// What the notifier can do for customers; none if it cannot text them.
     pub async fn sender_kind(&self) -> StoreResult<Option<SenderKind>> {
-        read!(self, |conn, queries| queries::budgets::sender_kind(conn))
+        read!(self, |conn, queries| queries::budgets::announced(conn))
+    }
+
+    /// The number that customers can text, in E.164 form. Those of a Messaging Service are not known.
+    pub async fn company_number(&self) -> StoreResult<Option<String>> {
+        let sender: StoreResult<_> = read!(self, |conn, queries| queries::budgets::two_way_sender(conn));
+        Ok(sender?.filter(|sender| sender.starts_with('+')))
     }
 
     /// Whether and how far answers follow the customers of these chats, in their order.

@@ -124,6 +124,8 @@ diesel::table! {
         unreachable_told -> Bool,
         user_id -> Nullable<Id>,
         opted_at -> Nullable<Instant>,
+        email -> Nullable<Text>,
+        email_when -> Text,
     }
 }
 

@@ -1,5 +1,6 @@
 //! Lines of the audit log: who did what to what, with what changed. Never a secret, never a whole phone number.
 
+use deskbell_domain::body::masked_address;
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, InvitationId, UserId};
 use deskbell_store::model::admin::AuditEntry;
@@ -91,6 +92,8 @@ pub(crate) fn about(recipient: &Recipient) -> Value {
         "name": recipient.name,
         "user_id": recipient.user_id,
         "phone": recipient.phone.masked(),
+        "email": recipient.email.as_deref().map(masked_address),
+        "email_when": recipient.email_when,
         "role": recipient.role,
         "types": recipient.types,
         "quiet_hours": recipient.quiet_hours,

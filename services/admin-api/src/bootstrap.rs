@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use anyhow::{Context as _, bail};
 use deskbell_domain::notice::NoticeType;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::SetupCode;
 use deskbell_domain::user::UserRole;
@@ -195,6 +195,8 @@ fn without_repeats(numbers: FirstRecipients, clock: &dyn Clock) -> Vec<Recipient
             verified_at: Some(clock.now()),
             disabled_reason: None,
             user_id: None,
+            email: None,
+            email_when: MailWhen::Never,
             texts_fail: false,
             created_at: clock.now(),
         });

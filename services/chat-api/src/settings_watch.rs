@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::{Bus, Hint};
-use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::reaching::{MailAudience, SenderKind};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::site::SiteSettings;
 use deskbell_http::Origins;
@@ -22,12 +22,15 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A new installation gets its first settings from admin-api, which starts at the same time.
 const FIRST_INTERVAL: Duration = Duration::from_millis(250);
 
+/// Of texts, and of mails.
+type Senders = (Option<SenderKind>, Option<MailAudience>);
+
 /// Reads the settings in force.
 #[derive(Debug, Clone)]
 pub(crate) struct SettingsWatch {
     settings: watch::Receiver<Arc<NotificationSettings>>,
     site: watch::Receiver<Arc<SiteSettings>>,
-    sender: watch::Receiver<Option<SenderKind>>,
+    sender: watch::Receiver<Senders>,
 }
 
 /// Keeps a [`SettingsWatch`] up to date.
@@ -38,7 +41,7 @@ pub(crate) struct Refresher {
     version: i64,
     site: watch::Sender<Arc<SiteSettings>>,
     site_version: i64,
-    sender: watch::Sender<Option<SenderKind>>,
+    sender: watch::Sender<Senders>,
     origins: Origins,
     failing: bool,
 }
@@ -56,7 +59,7 @@ impl SettingsWatch {
         origins.set_additional_origins(names(&stored_site));
         let (settings, watched) = watch::channel(Arc::new(stored.settings));
         let (site, watched_site) = watch::channel(Arc::new(stored_site));
-        let (sender, watched_sender) = watch::channel(store.sender_kind().await?);
+        let (sender, watched_sender) = watch::channel(senders(&store).await?);
         let version = stored.version;
         let refresher = Refresher {
             store,
@@ -78,7 +81,7 @@ impl SettingsWatch {
     }
 
     /// What the notifier can do for customers.
-    pub(crate) fn sender(&self) -> Option<SenderKind> {
+    pub(crate) fn senders(&self) -> Senders {
         *self.sender.borrow()
     }
 
@@ -138,7 +141,7 @@ impl Refresher {
             self.version = stored.version;
             self.settings.send_replace(Arc::new(stored.settings));
         }
-        self.sender.send_replace(self.store.sender_kind().await?);
+        self.sender.send_replace(senders(&self.store).await?);
         let (site, version) = self.store.site_section().await?;
         if version != self.site_version {
             tracing::info!(settings.version = version, "the settings of the websites have changed");
@@ -148,6 +151,10 @@ impl Refresher {
         }
         Ok(())
     }
+}
+
+async fn senders(store: &Store) -> StoreResult<Senders> {
+    Ok((store.sender_kind().await?, store.mail_audience().await?))
 }
 
 fn names(site: &SiteSettings) -> Vec<String> {

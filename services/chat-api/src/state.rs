@@ -45,12 +45,8 @@ pub(crate) struct AppState {
 impl AppState {
     /// What visitors may be promised. Which numbers are the company's own, or want no texts, is not for them to find out.
     pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> Texting<'a> {
-        Texting {
-            settings,
-            default_country: self.default_country,
-            sender: self.settings.sender(),
-            recipients: &[],
-        }
+        let (sender, mail) = self.settings.senders();
+        Texting { settings, default_country: self.default_country, sender, mail, recipients: &[] }
     }
 
     /// Notes that the visitor of a conversation is on the website, or was until now.

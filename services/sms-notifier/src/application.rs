@@ -4,9 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use actix_web::web::Data;
+use anyhow::Context as _;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
+use deskbell_mail::Mailer;
 use deskbell_relay::beat;
 use deskbell_runtime::{Settings, Tasks, shutdown};
 use deskbell_store::Store;
@@ -25,6 +27,7 @@ pub struct Application {
     bound: BoundServer,
     probes: Probes,
     engine: Engine,
+    mail_engine: Option<Engine>,
     reception: Arc<Reception>,
     bus: Bus,
     clock: Arc<dyn Clock>,
@@ -51,6 +54,11 @@ impl Application {
         let options = EngineOptions::from(settings);
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
+        let mailer = settings.mail.account().map(|account| Mailer::new(account, engine.mail_timeout()));
+        let mail_engine = mailer
+            .transpose()
+            .context("MAIL_URL")?
+            .map(|mailer| engine.for_mail(Arc::new(providers::Smtp(mailer))));
         let oldest_due_alarm = Duration::from_millis(settings.notifier.oldest_due_alarm_ms);
         let probes = Probes::new(
             "sms-notifier",
@@ -84,7 +92,19 @@ impl Application {
         let lanes =
             [lane(settings.notifier.in_flight, false), lane(settings.notifier.urgent_in_flight, true)];
         let drain = settings.process.shutdown_timeout();
-        Ok(Self { bound, probes, engine, reception, bus, clock, lanes, oldest_due_alarm, drain, shutdown })
+        Ok(Self {
+            bound,
+            probes,
+            engine,
+            mail_engine,
+            reception,
+            bus,
+            clock,
+            lanes,
+            oldest_due_alarm,
+            drain,
+            shutdown,
+        })
     }
 
     /// How the service is, for [`deskbell_http::monitoring`].
@@ -105,6 +125,17 @@ impl Application {
         let wake = Arc::new(Notify::new());
         let (engine, bus, stop) = (|| self.engine.clone(), || self.bus.clone(), || self.shutdown.clone());
         let mut tasks = Tasks::new(stop());
+        if let Some(engine) = self.mail_engine {
+            // Three connections at once, which is what Microsoft allows a mailbox.
+            let lanes = self
+                .lanes
+                .map(|lane| LaneOptions { in_flight: if lane.urgent_only { 1 } else { 2 }, ..lane });
+            let ([lane, urgent_lane], settling) = dispatcher::open(&engine, lanes);
+            tasks.spawn("sending mails", lane.run(Arc::clone(&wake), stop()));
+            tasks.spawn("sending urgent mails", urgent_lane.run(Arc::clone(&wake), stop()));
+            tasks.spawn("writing down what became of mails", settling);
+            tasks.spawn("looking after mails", maintenance::run_for_mail(engine, stop()));
+        }
         let ([lane, urgent_lane], settling) = dispatcher::open(&self.engine, self.lanes);
         let taking_up = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
         tasks.spawn("taking up events", taking_up);

@@ -4,6 +4,7 @@ mod claim;
 mod customers;
 mod hints;
 mod inbound;
+mod mail;
 mod news;
 mod reconcile;
 mod record_events;
@@ -27,7 +28,7 @@ use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 
 use crate::faults::{Crash, Faults};
-use crate::providers::SmsProvider;
+use crate::providers::Provider;
 use hints::HintSender;
 
 pub use record_events::{RawEvent, TakenUp};
@@ -55,6 +56,8 @@ pub struct EngineOptions {
     pub is_chat_public: bool,
     /// Whether the panel can.
     pub is_panel_public: bool,
+    /// Whether mails are planned, for an engine that [`Engine::for_mail`] makes.
+    pub has_mail: bool,
     /// The country of a company that has not said where it is; texts say times as people do there.
     pub default_country: Country,
 }
@@ -92,6 +95,7 @@ impl From<&Settings> for EngineOptions {
             customer_link_ttl: Duration::from_secs(settings.chat_api.customer_link_ttl_s),
             is_chat_public: Reach::of(&settings.public.chat_url) != Reach::ThisMachine,
             is_panel_public: Reach::of(&settings.public.admin_url) != Reach::ThisMachine,
+            has_mail: settings.mail.account().is_some(),
             default_country: settings.notifications.default_country(),
         }
     }
@@ -123,7 +127,7 @@ impl StepError {
 pub struct Engine {
     store: Store,
     clock: Arc<dyn Clock>,
-    provider: Arc<dyn SmsProvider>,
+    provider: Arc<dyn Provider>,
     options: Arc<EngineOptions>,
     faults: Faults,
     rng: Arc<Mutex<StdRng>>,
@@ -144,7 +148,7 @@ impl Engine {
     pub fn new(
         store: Store,
         clock: Arc<dyn Clock>,
-        provider: Arc<dyn SmsProvider>,
+        provider: Arc<dyn Provider>,
         options: EngineOptions,
         faults: Faults,
         seed: [u8; 32],

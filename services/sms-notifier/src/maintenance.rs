@@ -30,6 +30,11 @@ pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: Ca
     );
 }
 
+/// All else is looked after with the texts.
+pub(crate) async fn run_for_mail(engine: Engine, shutdown: CancellationToken) {
+    every(&engine, Watch::Ambiguous, &shutdown).await;
+}
+
 #[derive(Clone, Copy)]
 enum Watch {
     PutOff,
@@ -62,6 +67,8 @@ async fn measure(engine: &Engine, oldest_due_alarm: Duration) -> Result<(), Step
     let health = engine.store().notice_health(now).await?;
     let age = health.oldest_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
     metrics::gauge!("notices_oldest_due_seconds").set(age.as_secs_f64());
+    let mail_age = health.oldest_mail_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
+    metrics::gauge!("mails_oldest_due_seconds").set(mail_age.as_secs_f64());
     metrics::gauge!("notices_late").set(if age > oldest_due_alarm { 1.0 } else { 0.0 });
     for (name, count) in [
         ("notices_unsettled", health.unsettled),

@@ -1,6 +1,7 @@
-//! The SMS providers. To add one, add a file here and a match arm in [`open`].
+//! Who carries texts and mails. For another SMS provider, add a file here and a match arm in [`open`].
 
 mod dry_run;
+mod mail;
 mod twilio;
 
 use std::fmt::Debug;
@@ -13,11 +14,12 @@ use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{DryRunReason, SmsProviderSettings};
-use deskbell_store::model::delivery::TWILIO;
+use deskbell_store::model::delivery::{Delivery, TWILIO};
 use deskbell_store::model::inbound_sms::SmsWish;
 use secrecy::SecretString;
 
 pub use dry_run::DryRun;
+pub use mail::Smtp;
 pub use twilio::Twilio;
 pub(crate) use twilio::{received_by_webhook, report_of};
 
@@ -26,7 +28,9 @@ pub(crate) use twilio::{received_by_webhook, report_of};
 pub struct Outgoing<'a> {
     /// The attempt; its id goes into the callback URL.
     pub attempt_id: AttemptId,
-    /// The number, E.164.
+    /// What it serves.
+    pub delivery: &'a Delivery,
+    /// The number (E.164) or mail address.
     pub to: &'a str,
     /// The text.
     pub body: &'a str,
@@ -91,9 +95,9 @@ pub struct ReceivedSms {
     pub wish: Option<SmsWish>,
 }
 
-/// Somebody who carries an SMS to a phone.
+/// Somebody who carries a text to a phone, or a mail to a mailbox.
 #[async_trait]
-pub trait SmsProvider: Debug + Send + Sync {
+pub trait Provider: Debug + Send + Sync {
     /// The stable name, as stored and shown.
     fn name(&self) -> &'static str;
 
@@ -115,10 +119,14 @@ pub trait SmsProvider: Debug + Send + Sync {
     }
 
     /// Asks how a message stands that was taken; none when there is no answer.
-    async fn ask(&self, sid: &str) -> Option<LookupResult>;
+    async fn ask(&self, _sid: &str) -> Option<LookupResult> {
+        None
+    }
 
     /// Looks for attempts to text a number in the provider's own records; tells of each in their order.
-    async fn look_up(&self, to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult>;
+    async fn look_up(&self, _to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
+        vec![LookupResult::nothing(Lookup::Missing); attempts.len()]
+    }
 
     /// What was sent to us since then, oldest first; none when there is no answer.
     async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
@@ -133,7 +141,7 @@ pub trait SmsProvider: Debug + Send + Sync {
 pub fn open(
     settings: &Settings,
     clock: Arc<dyn Clock>,
-) -> anyhow::Result<(Arc<dyn SmsProvider>, Option<SecretString>)> {
+) -> anyhow::Result<(Arc<dyn Provider>, Option<SecretString>)> {
     match settings.sms_provider()? {
         SmsProviderSettings::Twilio(account) => {
             let token = account.auth_token.clone();

@@ -1,5 +1,6 @@
 //! The three books.
 
+use deskbell_testkit::ReceivedMail;
 use deskbell_twilio_sim::AcceptedMessage;
 use serde::Deserialize;
 use serde_json::Value;
@@ -98,7 +99,7 @@ pub struct Attempt {
     pub delivery_id: Uuid,
 }
 
-/// An SMS that Twilio accepted.
+/// An SMS that Twilio accepted, or a mail that its server did.
 #[derive(Debug, Clone)]
 pub struct Text {
     /// Twilio's id.
@@ -107,6 +108,15 @@ pub struct Text {
     pub attempt_id: Option<Uuid>,
     /// The number.
     pub to: String,
+}
+
+impl Text {
+    /// A mail names its delivery only, so any attempt of that stands for its own.
+    pub(crate) fn of_mail(mail: ReceivedMail, stored: &Stored) -> Self {
+        let sid = mail.header("Message-ID").unwrap_or_default();
+        let attempt = stored.attempts.iter().find(|attempt| sid.contains(&attempt.delivery_id.to_string()));
+        Self { attempt_id: attempt.map(|attempt| attempt.id), sid, to: mail.to }
+    }
 }
 
 /// The SMS among the stand-in's messages that were asked for through the API.

@@ -1,8 +1,9 @@
-//! Each service dies in turn while texts go to customers and come from them.
+//! Each service dies in turn while texts and mails go to customers and come from them.
 
 use deskbell_e2e::{EVENTUALLY, Mode, Opening, SENDER, Service};
-use deskbell_testkit::wait_until;
+use deskbell_testkit::{SmtpFault, wait_until};
 use deskbell_twilio_sim::NewInbound;
+use serde_json::json;
 
 use crate::{impatient, start};
 
@@ -37,4 +38,41 @@ async fn no_text_to_or_from_a_customer_is_lost_or_doubled() {
     {
         assert_eq!(database.count(once_each).await, 15, "{once_each}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_mail_is_lost_or_doubled_unflagged() {
+    let mut deskbell = start(Mode::Services, impatient().with_mail()).await;
+    let (admin, smtp) = (deskbell.admin().await, deskbell.smtp.clone());
+    admin.edit_owner(&json!({ "email": "sam@bright.example", "email_when": "at_once" })).await.succeeded();
+    wait_until("the mail server is known", EVENTUALLY, async || {
+        admin.get("/api/v1/notifications/recipients").await["can_mail"] == true
+    })
+    .await;
+    for (round, service) in
+        [Service::SmsNotifier, Service::AdminApi, Service::ChatApi].into_iter().enumerate()
+    {
+        let before = smtp.mails().len();
+        smtp.script([SmtpFault::Silence]);
+        for customer in 0..3 {
+            let chat = deskbell
+                .website
+                .begin(Opening::saying("Hello").reached_at(&format!("c{round}{customer}@example.com")))
+                .await;
+            admin.answer_now(chat.id, "At ten").await;
+        }
+        wait_until("a mail is on its way", EVENTUALLY, async || smtp.mails().len() > before).await;
+        deskbell.kill9(service);
+        deskbell.start_all().await;
+        deskbell.settled().await;
+    }
+
+    deskbell.check().await;
+    assert_eq!(
+        deskbell.database().count("deliveries WHERE kind = 'customer_answer' AND state = 'sent'").await,
+        9
+    );
+    assert!(
+        deskbell.database().count("deliveries WHERE provider = 'mail' AND resend IS NOT NULL").await >= 3
+    );
 }

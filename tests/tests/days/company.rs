@@ -14,7 +14,7 @@ use deskbell_e2e::{
 };
 use deskbell_runtime::Settings;
 use deskbell_testkit::wait_until;
-use deskbell_twilio_sim::NewInbound;
+use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
 use reqwest::Method;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
@@ -40,6 +40,7 @@ pub struct Company {
     browsers: BTreeMap<String, ChatLink>,
     /// How many text messages have been told of.
     texts: usize,
+    mails: usize,
     told: String,
     /// Lines that belong to what somebody does next.
     caption: String,
@@ -48,9 +49,9 @@ pub struct Company {
 }
 
 impl Company {
-    pub async fn open(first_day: &str) -> Self {
+    pub async fn open(first_day: &str, setup: Setup) -> Self {
         let managers = PEOPLE[1..].iter().map(|(_, phone)| *phone).collect::<Vec<_>>().join(",");
-        let setup = Setup::ordinary()
+        let setup = setup
             .with("MANAGER_PHONE_NUMBERS", &managers)
             .with("DESKBELL__CHAT_API__URGENT_MARKS_PER_HOUR", "5")
             .with("DESKBELL__NOTIFIER__CLAIM_POLL_MS", "20")
@@ -70,6 +71,7 @@ impl Company {
             strangers: Vec::new(),
             browsers: BTreeMap::new(),
             texts: 0,
+            mails: 0,
             told: String::new(),
             caption: String::new(),
             shutdown,
@@ -103,8 +105,8 @@ impl Company {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
             Some((_, event))
-                if event.starts_with("SMS") || event.starts_with("text to") || event.contains(" reads: ") => {
-            }
+                if ["SMS", "text to", "mail to"].iter().any(|what| event.starts_with(what))
+                    || event.contains(" reads: ") => {}
             Some((time, event)) => {
                 self.pass_until(self.at(time)).await;
                 self.tell(line);
@@ -139,10 +141,14 @@ impl Company {
         self.told
     }
 
-    /// Leaves a number, and then the website. Deskbell notices that by a timer which this clock does not move.
+    /// Leaves a number or an address, and then the website. Deskbell notices that by a timer which this clock does not move.
     async fn leave(&mut self, customer: &str, number: &str) {
         let (chat, database) = (&self.chats[customer], self.deskbell.database());
-        chat.give_number(number).await;
+        if number.contains('@') {
+            chat.give_address(number).await;
+        } else {
+            chat.give_number(number).await;
+        }
         let theirs = format!("WHERE conversation_id = x'{}'", chat.id.simple());
         let noted = format!("visitor_presence {theirs}");
         wait_until("their visit is noted", EVENTUALLY, async || database.count(&noted).await == 1).await;
@@ -192,6 +198,17 @@ impl Company {
             ["Desk", "answers", customer] => self.answer_at_the_desk(customer, words).await,
             ["Desk", "closes"] => self.close_strangers().await,
             [person, "answers", customer] => self.answer(person, customer, words).await,
+            [person, "wants", "mails"] => self.want_mails(person, words).await,
+            ["Twilio", "refuses", "one", "text"] => {
+                let refusal = FaultSpec {
+                    to: Some(phone(words).to_owned()),
+                    status: Some(400),
+                    code: Some(21_602),
+                    times: Some(1),
+                    ..FaultSpec::new(FaultKind::ApiError)
+                };
+                self.deskbell.twilio.script_fault(refusal);
+            }
             [person, "texts"] => self.text(person, words).await,
             _ => panic!("nobody can do this here: {event}"),
         }
@@ -217,6 +234,20 @@ impl Company {
             let chat = self.deskbell.website.begin(opening).await;
             self.strangers.push(chat.id);
         }
+    }
+
+    async fn want_mails(&self, person: &str, when: &str) {
+        let admin = self.deskbell.admin().await;
+        let listed = admin
+            .recipients()
+            .await
+            .into_iter()
+            .find(|listed| listed["name"] == person)
+            .expect("they are listed");
+        let path = format!("/api/v1/notifications/recipients/{}", listed["id"].as_str().expect("with an id"));
+        let change =
+            json!({ "email": format!("{person}@bright.example"), "email_when": when.replace(' ', "_") });
+        admin.send(Method::PATCH, &path, Some(&change)).await.succeeded();
     }
 
     async fn close_strangers(&mut self) {
@@ -296,7 +327,23 @@ impl Company {
             let line = format!("{}    SMS to {}: {words}", &now.to_string()[11..16], people.join(", "));
             self.told.extend([&*line, "\n"]);
         }
+        self.tell_of_mails();
         next
+    }
+
+    fn tell_of_mails(&mut self) {
+        let mut mails = self.deskbell.smtp.mails().split_off(self.mails);
+        self.mails += mails.len();
+        mails.sort_by_key(|mail| (mail.to.clone(), mail.subject.clone()));
+        for mail in mails {
+            let words = mail.body.split("\n\n").next().unwrap_or_default().replace('\n', " ");
+            self.told += &format!(
+                "{}    mail to {}: {} | {words}\n",
+                &self.clock.now().to_string()[11..16],
+                mail.to,
+                mail.subject
+            );
+        }
     }
 }
 

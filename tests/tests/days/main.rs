@@ -5,6 +5,7 @@
 mod company;
 
 use company::Company;
+use deskbell_e2e::Setup;
 use similar::TextDiff;
 
 /// In winter, when the company's clocks show UTC.
@@ -12,21 +13,26 @@ const FIRST_DAY: &str = "2026-02-03";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_days_of_a_company() {
-    lived_through(include_str!("three_days.txt")).await;
+    lived_through(include_str!("three_days.txt"), Setup::ordinary()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn answers_by_sms_reach_the_right_customer() {
-    lived_through(include_str!("answers_by_sms.txt")).await;
+    lived_through(include_str!("answers_by_sms.txt"), Setup::ordinary()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn answers_follow_customers_who_have_left() {
-    lived_through(include_str!("customers_who_left.txt")).await;
+    lived_through(include_str!("customers_who_left.txt"), Setup::ordinary()).await;
 }
 
-async fn lived_through(expected: &str) {
-    let mut company = Company::open(FIRST_DAY).await;
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn mails_go_where_texts_do_not() {
+    lived_through(include_str!("mail.txt"), Setup::ordinary().with_mail()).await;
+}
+
+async fn lived_through(expected: &str, setup: Setup) {
+    let mut company = Company::open(FIRST_DAY, setup).await;
     for line in expected.lines() {
         company.live_through(line).await;
     }

@@ -10,6 +10,7 @@ mod doctor;
 mod first_run;
 mod floods;
 mod link;
+mod mail;
 mod many_chats;
 mod missed_sms;
 mod owner;

@@ -26,7 +26,7 @@ fn without_an_account() -> Setup {
 }
 
 /// Gives what American carriers ask for, and waits until the chat window knows.
-async fn with_terms(deskbell: &Deployment, answers_by: Value) -> Admin {
+pub async fn with_terms(deskbell: &Deployment, answers_by: Value) -> Admin {
     let admin = deskbell.admin().await;
     let change = admin.change_settings(|settings| {
         settings["business_name"] = "Miller <Plumbing>".into();
@@ -42,7 +42,7 @@ async fn with_terms(deskbell: &Deployment, answers_by: Value) -> Admin {
     admin
 }
 
-async fn reach_in(admin: &Admin, id: Uuid, state: &str) -> Value {
+pub async fn reach_in(admin: &Admin, id: Uuid, state: &str) -> Value {
     eventually(&format!("the answer is {state}"), SOON, async || {
         Some(admin.get(&format!("/api/v1/conversations/{id}")).await["reach"].take())
             .filter(|reach| reach["state"] == state)
@@ -50,8 +50,8 @@ async fn reach_in(admin: &Admin, id: Uuid, state: &str) -> Value {
     .await
 }
 
-fn token_in(text: &str) -> &str {
-    text.split_whitespace().find_map(|word| word.split_once("/c/")).expect("it has a link").1
+pub fn token_in(text: &str) -> &str {
+    text.split([' ', '\n', '?']).find_map(|word| word.split_once("/c/")).expect("it has a link").1
 }
 
 async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Deployment) {

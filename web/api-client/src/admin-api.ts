@@ -88,22 +88,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/conversations/{id}/block": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        post: operations["block_conversation"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/conversations/{id}/claim": {
         parameters: {
             query?: never;
@@ -1176,38 +1160,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/silenced": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: operations["list_blocked_numbers"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/silenced/{number}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put: operations["block_number"];
-        post?: never;
-        delete: operations["unblock_number"];
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/site": {
         parameters: {
             query?: never;
@@ -1372,6 +1324,7 @@ export interface components {
         };
         /** @description A recipient to add. */
         AddRecipient: {
+            /** @description Where mails go. They hold the same links as texts. */
             email?: string | null;
             email_when?: components["schemas"]["MailWhen"];
             name: string;
@@ -1478,13 +1431,6 @@ export interface components {
             /** Format: password */
             password: string;
         };
-        BlockedNumber: {
-            blocked_at: components["schemas"]["Timestamp"];
-            phone: string;
-        };
-        BlockedNumbers: {
-            numbers: components["schemas"]["BlockedNumber"][];
-        };
         /**
          * Format: uuid
          * @description A challenge that a passkey is to answer.
@@ -1581,7 +1527,6 @@ export interface components {
         /** @description A conversation. */
         Conversation: {
             assignee?: components["schemas"]["Person"] | null;
-            blocked: boolean;
             closed_at?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
             /** @description As the customer wrote it; unchecked. */
@@ -1729,7 +1674,7 @@ export interface components {
         DeliveredTo: {
             id?: components["schemas"]["RecipientId"] | null;
             name: string;
-            /** @description E.164 for an admin, masked for an agent. */
+            /** @description E.164, or the address of a mail; masked for an agent. */
             phone: string;
             role: components["schemas"]["AddresseeRole"];
         };
@@ -1750,7 +1695,7 @@ export interface components {
             explanation?: components["schemas"]["Explanation"] | null;
             id: components["schemas"]["DeliveryId"];
             kind: components["schemas"]["NoticeKind"];
-            /** @description `twilio` or `dry_run`. */
+            /** @description `twilio`, `dry_run` or `mail`. */
             provider: string;
             reason?: components["schemas"]["DeliveryReason"] | null;
             recipient?: components["schemas"]["DeliveredTo"] | null;
@@ -1776,7 +1721,7 @@ export interface components {
          * @description Why a notice was not sent, is not sent yet, or did not arrive.
          * @enum {string}
          */
-        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit" | "blocked" | "chat_number_failed";
+        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit";
         /**
          * @description Where a delivery stands.
          * @enum {string}
@@ -1806,6 +1751,7 @@ export interface components {
         EditRecipient: {
             /** @description null switches the recipient on again; nothing else can be written. */
             disabled_reason?: string | null;
+            /** @description null removes it. Replacing or removing an address withdraws the links that were sent to this recipient. */
             email?: string | null;
             email_when?: components["schemas"]["MailWhen"] | null;
             name?: string | null;
@@ -2022,7 +1968,10 @@ export interface components {
             /** @description `AuthenticationResponseJSON` (WebAuthn, level 3): `credential.toJSON()`. */
             credential: Record<string, never>;
         };
-        /** @enum {string} */
+        /**
+         * @description When a recipient is told by mail.
+         * @enum {string}
+         */
         MailWhen: "never" | "at_once" | "if_text_fails";
         /** @description The user who is logged in. */
         Me: {
@@ -2092,7 +2041,7 @@ export interface components {
          * @description A type of notice, or a test.
          * @enum {string}
          */
-        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached" | "customer_receipt";
+        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached";
         /** @description What to word; what is left out is taken from the settings, or made up. */
         NoticeToPreview: {
             body?: string | null;
@@ -2108,7 +2057,6 @@ export interface components {
         NoticeType: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat";
         /** @description Who is told what, when, and for how much. */
         NotificationSettings: {
-            acknowledge_texts?: boolean;
             /** @description The company's name, as texts begin with it; 1 to 60 characters. */
             business_name: string;
             /**
@@ -2143,6 +2091,7 @@ export interface components {
              * @example America/New_York
              */
             local_time_zone?: string | null;
+            /** @description Whether customers whom no text reaches get the answer by mail. Absent: it stays as it is. */
             mail_customers?: boolean;
             /**
              * @description Whether no customer is texted until terms and privacy policy are given, as in the United States and Canada. What is written
@@ -2242,7 +2191,7 @@ export interface components {
          * @description A part of the system.
          * @enum {string}
          */
-        Part: "database" | "broker" | "sms" | "notices" | "dead_letters" | "settings" | "services" | "mail";
+        Part: "database" | "broker" | "sms" | "mail" | "notices" | "dead_letters" | "settings" | "services";
         /** @description A passkey, as its user sees it. */
         Passkey: {
             created_at: components["schemas"]["Timestamp"];
@@ -2380,11 +2329,11 @@ export interface components {
             /** @description Whether an answer that they do not see is texted to them. */
             can_text: boolean;
             state?: components["schemas"]["ReachState"] | null;
-            /** @description Why they were not reached, or cannot be texted, in a sentence. */
+            /** @description Why they were not reached, or cannot be, in a sentence. */
             why?: string | null;
         };
         /**
-         * @description `follows`: a text does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
+         * @description `follows`: a text or mail does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
          * @enum {string}
          */
         ReachState: "follows" | "night" | "sending" | "sent" | "delivered" | "simulated" | "not_reached";
@@ -2393,6 +2342,7 @@ export interface components {
             away_until?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
             disabled_reason?: components["schemas"]["DisabledReason"] | null;
+            /** @description Masked for an agent. */
             email?: string | null;
             email_when: components["schemas"]["MailWhen"];
             id: components["schemas"]["RecipientId"];
@@ -2430,8 +2380,11 @@ export interface components {
         RecipientRole: "owner" | "manager";
         /** @description All recipients. */
         Recipients: {
+            /** @description Whether a mail server is set up. This and what follows is absent after a change of order. */
             can_mail?: boolean;
+            /** @description Whether texts are sent, and not only shown. */
             can_text?: boolean;
+            /** @description The number that customers can text (E.164), if it is known. */
             company_number?: string | null;
             recipients: components["schemas"]["Recipient"][];
         };
@@ -2689,7 +2642,7 @@ export interface components {
         };
         /** @description How far a test has come. */
         TestStatus: {
-            /** @description One for each recipient; none while the notifier has not heard of the test yet. */
+            /** @description A text for each recipient, and their mails; none while the notifier has not heard of the test yet. */
             deliveries: components["schemas"]["Delivery"][];
             /** @description Whether nothing more is expected. Without delivery receipts a text stays `sent`, and this false. */
             done: boolean;
@@ -3009,27 +2962,6 @@ export interface operations {
                 };
                 content: {
                     "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
-    block_conversation: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Conversation"];
                 };
             };
         };
@@ -5026,63 +4958,6 @@ export interface operations {
                 content: {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
-            };
-        };
-    };
-    list_blocked_numbers: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["BlockedNumbers"];
-                };
-            };
-        };
-    };
-    block_number: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                number: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-        };
-    };
-    unblock_number: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                number: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
             };
         };
     };

@@ -91,7 +91,7 @@ export interface paths {
         put?: never;
         /** Opens the conversation of a link. */
         post: operations["open_link"];
-        /** Ends texts to the number that got a link. */
+        /** Ends texts to the number, or mails to the address, that got a link. */
         delete: operations["decline_link"];
         options?: never;
         head?: never;
@@ -174,7 +174,7 @@ export interface components {
              */
             answers_to: string | null;
             email: string | null;
-            /** @description The address to which unseen answers are mailed; null if they are not. */
+            /** @description The address to which they are mailed where no text arrives; null if they are not. */
             mails_to: string | null;
             name: string | null;
             phone: string | null;
@@ -1132,7 +1132,7 @@ export interface operations {
     decline_link: {
         parameters: {
             query: {
-                /** @description With `not_theirs` the number is also taken out of the conversation, and its links end. */
+                /** @description With `not_theirs` the number or address is also taken out of the conversation, and its links end. */
                 reason: "stopped" | "not_theirs";
             };
             header?: never;

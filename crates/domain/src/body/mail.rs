@@ -18,6 +18,28 @@ pub fn mailto_uri(text: &str) -> Option<String> {
     mail_address(text).map(|address| format!("mailto:{}", utf8_percent_encode(address, ESCAPED)))
 }
 
+/// The first address in a text as every mail server takes it: in ASCII and small letters, at a domain with a dot.
+pub fn mailable(text: &str) -> Option<String> {
+    let text = text.replace(crate::typed::is_invisible, "");
+    let (name, host) = mail_address(&text)?.split_once('@')?;
+    let url::Host::Domain(host) = url::Host::parse(host).ok()? else { return None };
+    let is_made_of = |dotted: &str, signs: &str| {
+        dotted.split('.').all(|part| {
+            !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric() || signs.contains(c))
+        })
+    };
+    // The lengths are those of RFC 5321. With `%` or `!` some servers pass a mail on to a further host.
+    let fits = name.len() <= 64 && name.len() + host.len() < 254;
+    (fits && host.contains('.') && is_made_of(name, "#$&'*+-=^_~") && is_made_of(&host, "-"))
+        .then(|| format!("{}@{host}", name.to_ascii_lowercase()))
+}
+
+/// `s•••@example.com`.
+pub fn masked_address(address: &str) -> String {
+    let (name, host) = address.split_once('@').unwrap_or_default();
+    format!("{}•••@{host}", name.get(..1).unwrap_or_default())
+}
+
 fn is_address(name: &str, host: &str) -> bool {
     !name.is_empty() && !host.is_empty() && !host.contains('@')
 }
@@ -25,6 +47,29 @@ fn is_address(name: &str, host: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn addresses_are_mailed_as_people_type_them() {
+        for (typed, address) in [
+            (" Ada@Example.COM. ", "ada@example.com"),
+            ("Ada <o'neil+home@example.com> (evenings)", "o'neil+home@example.com"),
+            ("mailto:\u{200e}ada@example.com, ben@example.com", "ada@example.com"),
+            ("ada@müller.example", "ada@xn--mller-kva.example"),
+        ] {
+            assert_eq!(mailable(typed).as_deref(), Some(address));
+        }
+        for typed in [
+            "ada",
+            "root@localhost",
+            "ada@10.0.0.1",
+            "ada@gmail,com",
+            "a..b@example.com",
+            "a%b@example.com",
+            "ü@example.com",
+        ] {
+            assert_eq!(mailable(typed), None, "{typed}");
+        }
+    }
 
     #[test]
     fn an_address_is_found_among_words() {

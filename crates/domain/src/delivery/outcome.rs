@@ -98,6 +98,8 @@ impl From<&SendOutcome> for AttemptOutcome {
 pub enum Rejection {
     /// The number cannot receive texts, now or later.
     Recipient,
+    /// There is no such mailbox.
+    Address,
     /// The recipient opted out; only they can opt in again.
     OptedOut,
     /// The account, its sender or its permissions are not right: nothing can be sent until that is mended.
@@ -182,6 +184,7 @@ fn refused(rejection: Rejection, progress: &Progress, policy: &DeliveryPolicy, n
         Rejection::OptedOut => {
             failed(DeliveryReason::OptedOut, Effect::DisableRecipient(DisabledReason::OptedOut))
         }
+        Rejection::Address => failed(DeliveryReason::BadAddress, Effect::None),
         Rejection::Request => failed(DeliveryReason::Refused, Effect::None),
         Rejection::NotAllowed => failed(DeliveryReason::NotAllowed, Effect::None),
         Rejection::Sender => held_up(progress, policy, now),

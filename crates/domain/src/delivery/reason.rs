@@ -88,6 +88,18 @@ pub enum DeliveryReason {
     CustomerCap,
     /// Suppressed: customers are not texted.
     CustomerTextsOff,
+    /// Suppressed: the mail was to go only if the text did not arrive.
+    TextArrived,
+    /// Suppressed: mails to this person were switched off, or the mail server was taken out of the settings.
+    MailOff,
+    /// Failed or suppressed: there is no such mailbox.
+    BadAddress,
+    /// Suppressed: the address has turned out not to be the customer's.
+    WrongAddress,
+    /// Suppressed: the customer has asked for no more mails.
+    Unsubscribed,
+    /// Suppressed: the day's limit of mails to customers, or to this one, is used up.
+    MailLimit,
 }
 
 crate::stable_names!(DeliveryReason {
@@ -130,6 +142,12 @@ crate::stable_names!(DeliveryReason {
     NewNumbersLimit = "new_numbers_limit",
     CustomerCap = "customer_cap",
     CustomerTextsOff = "customer_texts_off",
+    TextArrived = "text_arrived",
+    MailOff = "mail_off",
+    BadAddress = "bad_address",
+    WrongAddress = "wrong_address",
+    Unsubscribed = "unsubscribed",
+    MailLimit = "mail_limit",
 });
 
 impl DeliveryReason {
@@ -236,6 +254,15 @@ impl DeliveryReason {
             Self::CustomerCap => {
                 ("Today's limit of texts to customers is reached.", "Call, or raise it and answer again.")
             }
+            Self::TextArrived => ("The text has arrived, so no mail was needed.", NOTHING),
+            Self::MailOff => (
+                "Mails are off, or not set up.",
+                "Set MAIL_URL, and switch them on under Mobile Notifications.",
+            ),
+            Self::BadAddress => ("This address cannot receive mail.", "Correct the address."),
+            Self::WrongAddress => ("The address was missing or wrong.", "Answer again once it is right."),
+            Self::Unsubscribed => ("The customer wants no mails.", CALL),
+            Self::MailLimit => ("Today's limit of mails is reached.", "Write from your own mailbox."),
             Self::CustomerTextsOff => (
                 "Texts to customers are off, or not set up.",
                 "Call. They need a Twilio account, and the settings under Texts to customers.",

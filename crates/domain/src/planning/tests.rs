@@ -1,6 +1,7 @@
 use super::*;
 use crate::ids::RecipientId;
 use crate::phone::{Country, PhoneNumber};
+use crate::recipient::MailWhen;
 use crate::recipient::{DisabledReason, RecipientRole};
 use crate::time::{Clock, ManualClock};
 
@@ -18,6 +19,8 @@ fn recipient(phone: &str, role: RecipientRole) -> Recipient {
         position: 0,
         verified_at: Some(clock.now()),
         disabled_reason: None,
+        email: None,
+        email_when: MailWhen::Never,
         texts_fail: false,
         user_id: None,
         created_at: clock.now(),

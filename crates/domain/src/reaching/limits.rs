@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
+use crate::budget::MAILS_PER_DAY;
 use crate::delivery::DeliveryReason;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -18,7 +19,7 @@ const CONFIRMED_PER_DAY: usize = 30;
 /// A text to a customer that was sent, may have been, or is about to be.
 #[derive(Clone, Debug)]
 pub struct SentText {
-    /// E.164.
+    /// E.164, or the address of a mail.
     pub phone: String,
     /// Whether somebody had texted from that number by then, or opened a link that was sent there.
     pub is_confirmed: bool,
@@ -61,4 +62,19 @@ pub fn check_limits(
         return Err(DeliveryReason::NewNumbersLimit);
     }
     Ok(())
+}
+
+/// Whether there is room for a mail after those of that day.
+///
+/// # Errors
+/// That there is none.
+pub fn check_mail_limits(
+    mail: &SentText,
+    earlier: &[SentText],
+    settings: &NotificationSettings,
+) -> Result<(), DeliveryReason> {
+    let today = || earlier.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(mail.at));
+    let to_address = today().filter(|sent| sent.phone == mail.phone).count();
+    let has_room = to_address < CONFIRMED_PER_DAY && today().count() < MAILS_PER_DAY as usize;
+    if has_room { Ok(()) } else { Err(DeliveryReason::MailLimit) }
 }

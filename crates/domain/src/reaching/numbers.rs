@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use url::Url;
 
+use super::MailAudience;
 use crate::delivery::DeliveryReason;
 use crate::phone::{Country, PhoneNumber, dialled};
 use crate::recipient::Recipient;
@@ -90,7 +91,7 @@ pub enum SenderKind {
 
 crate::stable_names!(SenderKind { Simulated = "simulated", OneWay = "one_way", TwoWay = "two_way" });
 
-/// All that decides whether a number is texted, but for its owner's wish and the limits.
+/// All that decides whether a number is texted or an address mailed, but for its owner's wish and the limits.
 #[derive(Clone, Copy, Debug)]
 pub struct Texting<'a> {
     /// What the company has decided.
@@ -99,6 +100,8 @@ pub struct Texting<'a> {
     pub default_country: Country,
     /// None while no notifier can text customers.
     pub sender: Option<SenderKind>,
+    /// None while no notifier has a mail server.
+    pub mail: Option<MailAudience>,
     /// Their numbers are not texted as customers': what they answer is meant for a customer.
     pub recipients: &'a [Recipient],
 }

@@ -16,8 +16,13 @@ fn company_in(country: &str) -> NotificationSettings {
 }
 
 fn number(settings: &NotificationSettings, typed: &str) -> Result<String, DeliveryReason> {
-    let texting =
-        Texting { settings, default_country: Country::US, sender: Some(SenderKind::TwoWay), recipients: &[] };
+    let texting = Texting {
+        settings,
+        default_country: Country::US,
+        sender: Some(SenderKind::TwoWay),
+        mail: None,
+        recipients: &[],
+    };
     texting.number(Some(typed)).map(|number| number.as_e164().to_owned())
 }
 

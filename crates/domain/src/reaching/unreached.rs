@@ -91,9 +91,10 @@ pub const fn why_not(reason: DeliveryReason) -> &'static str {
         DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),
         DeliveryReason::WrongNumber => "The number was missing or wrong. Answer again once it is right.",
 
-        DeliveryReason::TooOld => "The text could not be sent in time.",
+        DeliveryReason::WrongAddress => "The address was missing or wrong. Answer again once it is right.",
+        DeliveryReason::TooOld => "The answer could not be sent in time.",
         DeliveryReason::CarrierRefused => "The text did not arrive.",
-        DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => "The text may not have arrived.",
+        DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => "The answer may not have arrived.",
         other => other.title(),
     }
 }

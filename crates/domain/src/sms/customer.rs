@@ -9,6 +9,10 @@ use super::{SmsText, gsm7};
 
 const SEGMENTS_MAX: u32 = 3;
 
+pub(super) fn language(locale: &str) -> String {
+    locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
+}
+
 /// Our words in one of the chat window's languages.
 struct Words {
     answer_here: &'static str,
@@ -20,8 +24,7 @@ struct Words {
 impl Words {
     /// Those in Latin letters keep to GSM-7.
     fn of(locale: &str) -> Self {
-        let language = locale.split('-').next().unwrap_or(locale).to_ascii_lowercase();
-        let [answer_here, answer_this, all_of_it, stop] = match &*language {
+        let [answer_here, answer_this, all_of_it, stop] = match &*language(locale) {
             "es" => {
                 ["Responde en:", "Responde a este SMS o en:", "Texto completo:", "STOP para darte de baja."]
             }

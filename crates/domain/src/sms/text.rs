@@ -102,7 +102,7 @@ impl Headline<'_> {
         }
     }
 
-    fn words(self) -> Cow<'static, str> {
+    pub(super) fn words(self) -> Cow<'static, str> {
         match self {
             Self::NewChat => "New chat".into(),
             Self::UrgentChat => "URGENT chat".into(),
@@ -139,7 +139,7 @@ impl Headline<'_> {
     }
 
     /// What stands between the headline and the customer's name.
-    const fn joint(self) -> &'static str {
+    pub(super) const fn joint(self) -> &'static str {
         match self {
             Self::NewChat | Self::UrgentChat | Self::OfflineHours | Self::CustomerReply => " from ",
             Self::UrgentUnanswered { .. }

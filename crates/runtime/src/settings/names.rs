@@ -20,6 +20,9 @@ pub const SHORT_NAMES: &[(&str, &str)] = &[
     ("TWILIO_API_KEY_SID", "twilio.api_key_sid"),
     ("TWILIO_API_KEY_SECRET", "twilio.api_key_secret"),
     ("TWILIO_API_BASE_URL", "twilio.api_base_url"),
+    ("MAIL_URL", "mail.url"),
+    ("MAIL_FROM", "mail.from"),
+    ("MAIL_REPLY_TO", "mail.reply_to"),
     ("ENABLE_SMS_NOTIFICATIONS", "notifications.enabled"),
     ("OWNER_PHONE_NUMBER", "notifications.owner_phone_number"),
     ("MANAGER_PHONE_NUMBERS", "notifications.manager_phone_numbers"),
@@ -60,6 +63,12 @@ pub(super) fn meant_by(variable: &str, keys: &[String]) -> Option<String> {
     if written.starts_with("DESKBELL_") {
         let single = |name: &str| name.replace("__", "_");
         return keys.iter().find(|key| single(&long_name(key)) == single(&written)).cloned();
+    }
+    match &*written {
+        // Login shells set it, to the user's mailbox.
+        "MAIL" => return None,
+        "SMTP_URL" | "SMTP_HOST" => return Some("mail.url".to_owned()),
+        _ => {}
     }
     // Other programs have variables that begin with RUST_LOG.
     let names = SHORT_NAMES.iter().filter(|(name, _)| *name != "RUST_LOG");

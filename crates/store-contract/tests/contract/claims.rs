@@ -37,6 +37,7 @@ pub struct Ask {
     pub providers: &'static [&'static str],
     pub limit: usize,
     pub urgent_only: bool,
+    pub sender: &'static str,
     pub segments: u32,
     pub segment_time: Duration,
     pub expire_after: Duration,
@@ -49,6 +50,7 @@ pub struct Ask {
 impl Default for Ask {
     fn default() -> Self {
         Self {
+            sender: SENDER,
             providers: TWILIO,
             limit: 1_000,
             urgent_only: false,
@@ -85,7 +87,7 @@ impl Ask {
             .collect()
         };
         let request = ClaimRequest {
-            sender: SENDER,
+            sender: self.sender,
             providers: self.providers,
             limit: self.limit,
             urgent_only: self.urgent_only,

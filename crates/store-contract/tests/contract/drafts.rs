@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use deskbell_domain::notice::{NoticeFacts, NoticeKind, NoticeType};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::user::UserRole;
 use deskbell_domain::{
@@ -138,6 +138,8 @@ pub fn recipient(db: &Db, role: RecipientRole, number: u32) -> Recipient {
         position: i32::try_from(number).unwrap(),
         verified_at: Some(db.now()),
         disabled_reason: None,
+        email: None,
+        email_when: MailWhen::Never,
         texts_fail: false,
         user_id: None,
         created_at: db.now(),

@@ -36,9 +36,9 @@ pub struct Delivery {
     pub recipient_name: String,
     /// Their role at that time; empty when there was nobody.
     pub recipient_role: String,
-    /// The number, E.164; empty when there was nobody.
+    /// The number (E.164) or mail address; empty when there was nobody.
     pub phone: String,
-    /// The provider: `twilio` or `dry_run`.
+    /// The provider: `twilio`, `dry_run` or `mail`.
     pub provider: String,
     /// What it is about.
     #[diesel(deserialize_as = SqlEnum)]
@@ -129,6 +129,11 @@ impl Delivery {
         self.kind == NoticeKind::CustomerAnswer
     }
 
+    /// Mails and texts are counted and compared apart.
+    pub fn is_mail(&self) -> bool {
+        self.provider == MAIL
+    }
+
     /// The number of the last answer that it brings to a customer, or of which it tells; 0 for other kinds.
     pub(crate) fn answer_seq(&self) -> i64 {
         self.facts.0.answer.as_ref().map_or(0, |answer| answer.seq)
@@ -169,7 +174,7 @@ pub struct NewDelivery {
     pub conversation_id: Option<ConversationId>,
     /// Who is told.
     pub recipient: Option<DeliveryRecipient>,
-    /// The provider: `twilio` or `dry_run`.
+    /// The provider: `twilio`, `dry_run` or `mail`.
     pub provider: &'static str,
     /// What it is about.
     pub kind: NoticeKind,
@@ -179,6 +184,16 @@ pub struct NewDelivery {
     pub suppressed: Option<DeliveryReason>,
     /// When it becomes due.
     pub due_at: Timestamp,
+}
+
+impl NewDelivery {
+    /// Makes of a text to somebody the mail that they want beside it, if they do.
+    pub fn into_mail(self, person: &Recipient) -> Option<Self> {
+        let delay =
+            person.mail_delay(self.kind, self.provider != DRY_RUN).filter(|_| self.suppressed.is_none())?;
+        let recipient = DeliveryRecipient { phone: person.mailed_at()?.to_owned(), ..person.into() };
+        Some(Self { provider: MAIL, recipient: Some(recipient), due_at: self.due_at.plus(delay), ..self })
+    }
 }
 
 /// The recipient of a delivery, as known when it was planned.
@@ -274,11 +289,15 @@ pub struct DeliveryFilter {
 pub const DRY_RUN: &str = "dry_run";
 /// The provider of texts that are sent.
 pub const TWILIO: &str = "twilio";
+/// The provider of mails, and their sender.
+pub const MAIL: &str = "mail";
 
 /// How the notices stand, at one glance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NoticeHealth {
-    /// When the oldest notice became due that is not settled yet.
+    /// When the oldest mail became due that is not settled yet.
+    pub oldest_mail_due_at: Option<Timestamp>,
+    /// When the oldest text became due that is not settled yet.
     pub oldest_due_at: Option<Timestamp>,
     /// How many are due and not settled.
     pub unsettled: i64,

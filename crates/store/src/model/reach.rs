@@ -1,9 +1,9 @@
 //! How answers follow customers, and how customers come back.
 
-use deskbell_domain::conversation::TextPrivacy;
+use deskbell_domain::conversation::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::{SenderKind, Texting};
+use deskbell_domain::reaching::{MailAudience, SenderKind, Texting};
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::TokenHash;
@@ -31,6 +31,7 @@ pub(crate) struct ReachRow {
 
     pub(crate) is_untold: bool,
     pub(crate) phone: Option<String>,
+    pub(crate) email: Option<String>,
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) texted_at: Option<Timestamp>,
     pub(crate) corrections: i32,
@@ -41,13 +42,14 @@ pub(crate) struct TextingSetup {
     pub(crate) settings: NotificationSettings,
     pub(crate) default_country: Country,
     pub(crate) sender: Option<SenderKind>,
+    pub(crate) mail: Option<MailAudience>,
     pub(crate) recipients: Vec<Recipient>,
 }
 
 impl TextingSetup {
     pub(crate) fn rules(&self) -> Texting<'_> {
-        let Self { settings, default_country, sender, recipients } = self;
-        Texting { settings, default_country: *default_country, sender: *sender, recipients }
+        let Self { settings, default_country, sender, mail, recipients } = self;
+        Texting { settings, default_country: *default_country, sender: *sender, mail: *mail, recipients }
     }
 
     pub(crate) const fn provider(&self) -> &'static str {
@@ -61,8 +63,8 @@ impl TextingSetup {
 /// Whether and how far answers follow a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reach {
-    /// Why an unseen answer would not be texted.
-    pub obstacle: Option<DeliveryReason>,
+    /// How an unseen answer would be sent, or why it would not.
+    pub way: Result<Via, DeliveryReason>,
     /// None if there is no answer that the customer has not seen.
     pub progress: Option<ReachProgress>,
 }
@@ -72,13 +74,13 @@ pub struct Reach {
 pub enum ReachProgress {
     /// They are looked at again then.
     Waiting(Timestamp),
-    /// Where their text stands, and since when.
-    Texted(DeliveryState, Timestamp),
+    /// Where their text or mail stands, and since when.
+    Sent(Via, DeliveryState, Timestamp),
     /// Somebody has to reach the customer in another way.
     Unreached(DeliveryReason),
 }
 
-/// Why a number gets no texts.
+/// Why a number gets no texts, or an address no mails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Silence {
     /// Its owner wants none.

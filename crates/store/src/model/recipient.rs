@@ -24,6 +24,8 @@ pub(crate) struct RecipientRow {
     #[diesel(deserialize_as = MaybeSqlUuid)]
     user_id: Option<UserId>,
     phone: String,
+    email: Option<String>,
+    email_when: String,
     #[diesel(deserialize_as = SqlEnum)]
     role: RecipientRole,
     #[diesel(deserialize_as = SqlJson)]
@@ -64,6 +66,8 @@ impl TryFrom<RecipientRow> for Recipient {
             name: row.name,
             user_id: row.user_id,
             phone: PhoneNumber::from_e164_stored(&row.phone)?,
+            email: row.email,
+            email_when: row.email_when.parse().unwrap_or_default(),
             role: row.role,
             types: row.types.0.map(|types| types.0),
             quiet_hours: row.quiet_hours.0,

@@ -124,6 +124,8 @@ pub(super) async fn edit_locked_recipient(
     if recipient.phone != before.phone || is_doubted {
         links::revoke_of_recipient(conn, id, now).await?;
         changes::release_all(conn, Assignee::Recipient(id), now).await?;
+    } else if before.email.is_some() && recipient.email != before.email {
+        links::revoke_of_recipient(conn, id, now).await?;
     }
     admin::write_audit(conn, &entry).await?;
     Ok(RecipientEditOutcome::Done(Box::new(recipient)))

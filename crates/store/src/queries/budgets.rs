@@ -1,5 +1,7 @@
 //! The sender's budget row, which everybody who sends takes a lock on first.
 
+use std::str::FromStr;
+
 use deskbell_domain::Timestamp;
 use deskbell_domain::budget::{CIRCUIT_MAX, SenderBudget};
 use deskbell_domain::reaching::SenderKind;
@@ -8,9 +10,10 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, Link};
+use crate::model::delivery::MAIL;
 use crate::prepared::Prepared;
 use crate::schema::sender_budgets::dsl;
-use crate::types::{MaybeSqlTimestamp, SqlEnum, SqlTimestamp};
+use crate::types::{MaybeSqlTimestamp, SqlTimestamp};
 
 type BudgetRow = (SqlTimestamp, i64, i32, i32, MaybeSqlTimestamp);
 
@@ -54,7 +57,7 @@ pub(crate) async fn save(conn: &mut impl Link, sender: &str, budget: &SenderBudg
 }
 
 pub(crate) async fn has_sender_besides(conn: &mut Conn, sender: &str) -> QueryResult<bool> {
-    let others = dsl::sender_budgets.filter(dsl::sender.ne(sender));
+    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL]));
     diesel::select(diesel::dsl::exists(others)).get_result(conn).await
 }
 
@@ -94,15 +97,19 @@ pub(crate) async fn announce(
         .execute(conn)
         .await?;
     if is_alone {
-        let others = dsl::sender_budgets.filter(dsl::sender.ne(sender));
+        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL]));
         diesel::update(others).set(dsl::kind.eq(None::<&str>)).execute(conn).await?;
     }
     Ok(())
 }
 
-/// Of several notifiers, that of the one which can do most.
-pub(crate) async fn sender_kind(conn: &mut impl Link) -> QueryResult<Option<SenderKind>> {
-    let in_use = dsl::sender_budgets.filter(dsl::kind.is_not_null());
-    let kinds: Vec<SqlEnum> = in_use.select(dsl::kind.assume_not_null()).load(conn).await?;
-    Ok(kinds.into_iter().flat_map(SqlEnum::read).max())
+/// What the sender of texts, or that of mails, has said it can do. Of several notifiers, the one that can do most counts.
+pub(crate) async fn announced<Kind: FromStr + Ord>(conn: &mut impl Link) -> QueryResult<Option<Kind>> {
+    let kinds: Vec<Option<String>> = dsl::sender_budgets.select(dsl::kind).load(conn).await?;
+    Ok(kinds.iter().flatten().flat_map(|kind| kind.parse()).max())
+}
+
+pub(crate) async fn two_way_sender(conn: &mut Conn) -> QueryResult<Option<String>> {
+    let in_use = dsl::sender_budgets.filter(dsl::kind.eq(SenderKind::TwoWay.as_str()));
+    in_use.select(dsl::sender).first(conn).await.optional()
 }

@@ -8,15 +8,16 @@ use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::planning::{ChatSince, look_again};
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{RecipientId, Timestamp};
+use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
-use super::Conn;
 use super::company::Company;
+use super::{Conn, mail};
 use crate::model::delivery::Delivery;
+use crate::notices::ClaimRequest;
 use crate::schema::{conversations, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
@@ -31,6 +32,7 @@ pub(super) struct Circumstances {
     pub(super) settings: NotificationSettings,
     pub(super) people: Vec<Recipient>,
     settled: HashSet<Uuid>,
+    told_by_text: Vec<DeliveryId>,
     /// The answers that have reached nobody, and that nobody has seen to.
     unreached: Vec<(SqlUuid, i64)>,
     /// The latest notice to somebody about a chat: the urgent ones by themselves, since only they ring at night.
@@ -43,8 +45,9 @@ impl Circumstances {
         company: Company,
         due: &[Delivery],
         planned: &[Delivery],
-        now: Timestamp,
+        request: &ClaimRequest<'_>,
     ) -> QueryResult<Self> {
+        let now = request.now;
         let Company { settings, people } = company;
         if due.iter().all(|delivery| is_fresh(delivery, now)) {
             return Ok(Self { settings, people, ..Self::default() });
@@ -58,11 +61,12 @@ impl Circumstances {
             people,
             settled: settled(conn, &chats).await?,
             unreached: unreached(conn, due).await?,
-            latest: latest(conn, &chats, planned, now).await?,
+            latest: latest(conn, &chats, planned, request).await?,
+            told_by_text: mail::told_by_text(conn, due).await?,
         })
     }
 
-    /// Gives the notice the number that its recipient has now. Tells when it may go out.
+    /// Gives the notice the number or address that its recipient has now. Tells when it may go out.
     pub(super) fn look_again(
         &self,
         delivery: &mut Delivery,
@@ -90,9 +94,18 @@ impl Circumstances {
             },
         );
         let person = self.people.iter().find(|person| person.id == recipient);
+        let for_mail = person.filter(|_| delivery.is_mail()).map(Recipient::for_mail);
         let notice = (delivery.kind, &delivery.facts.0);
-        let (to, not_before) = look_again(notice, &self.settings, person, chat, now)?;
-        to.phone.as_e164().clone_into(&mut delivery.phone);
+        let (to, not_before) = look_again(notice, &self.settings, for_mail.as_ref().or(person), chat, now)?;
+        if self.told_by_text.contains(&delivery.id) && to.is_mailed_only_without_text(delivery.kind) {
+            return Err(DeliveryReason::TextArrived);
+        }
+        let address = if delivery.is_mail() {
+            to.mailed_at().ok_or(DeliveryReason::MailOff)?
+        } else {
+            to.phone.as_e164()
+        };
+        address.clone_into(&mut delivery.phone);
         Ok(not_before)
     }
 
@@ -152,8 +165,9 @@ async fn latest(
     conn: &mut Conn,
     chats: &[SqlUuid],
     planned: &[Delivery],
-    now: Timestamp,
+    request: &ClaimRequest<'_>,
 ) -> QueryResult<HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>> {
+    let now = request.now;
     // Whatever was sent has its turn behind it, even if the provider is still to be asked about it.
     let does_not_wait = deliveries::state
         .ne("ready")
@@ -169,7 +183,7 @@ async fn latest(
         .await?;
     let planned = planned.iter().filter(|planned| planned.next_at.is_some_and(|at| at <= now));
     let mut latest = HashMap::new();
-    for row in rows.iter().chain(planned) {
+    for row in rows.iter().chain(planned).filter(|row| row.is_mail() == request.is_mail()) {
         let (NoticeKind::Chat(_), Some(chat), Some(recipient)) =
             (row.kind, row.conversation_id, row.recipient_id)
         else {

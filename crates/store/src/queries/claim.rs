@@ -124,15 +124,15 @@ async fn grant(
     }
     let (to_customers, mut due): (Vec<_>, Vec<_>) = due.into_iter().partition(Delivery::is_to_customer);
     add_companions(conn, &mut due, request).await?;
-    let circumstances = Circumstances::read(conn, company, &due, &planned, request.now).await?;
-    let recent = RecentTexts::read(conn, request.flood, &due, request.now).await?;
+    let circumstances = Circumstances::read(conn, company, &due, &planned, request).await?;
+    let recent = RecentTexts::read(conn, &due, request).await?;
     let rules = request.rules(&circumstances.settings);
     let texts = texts_of(due, new, &circumstances, &recent, request);
     let mut decisions = admit(texts, recent, &circumstances.settings, &mut budget, &rules, request);
     if !to_customers.is_empty() {
         admit_to_customers(conn, to_customers, &mut decisions, &mut budget, request).await?;
     }
-    let news = budget.news(decisions.is_cap_reached, &rules);
+    let news = budget.news(decisions.is_cap_reached, &rules).filter(|_| !request.is_mail());
     write(conn, &decisions, &later, request, &budget).await?;
     if let Some(news) = news {
         let planned = (request.plan_news)(news, &circumstances.settings, &circumstances.people);

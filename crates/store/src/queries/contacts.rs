@@ -1,6 +1,7 @@
 //! A customer's name, number and address, given or corrected after the chat began.
 
 use deskbell_domain::ConversationId;
+use deskbell_domain::body::mailable;
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::phone::dialled;
@@ -27,9 +28,8 @@ pub(crate) async fn change_by_visitor(
 ) -> QueryResult<ContactChanged> {
     in_transaction!(conn, async |conn| {
         let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(ContactChanged::NotFound) };
-        let replaces_email =
-            chat.email.is_some() && change.email.as_ref().is_some_and(|email| *email != chat.email);
-        let corrections = row.corrections + i32::from(replaces_email || replaces_phone(&chat, change));
+        let corrections =
+            row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
         if corrections > CORRECTIONS_MAX {
             return Ok(ContactChanged::TooOften);
         }
@@ -70,7 +70,14 @@ fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
         && change.phone.as_ref().is_some_and(|phone| phone.is_none() || number(phone) != number(&chat.phone))
 }
 
-/// Changes a chat that is locked. Whoever has a number that is replaced can no longer open the chat, nor text into it.
+fn replaces_email(chat: &Conversation, change: &ContactChange) -> bool {
+    let address = |typed: &Option<String>| {
+        typed.as_deref().map(|typed| mailable(typed).unwrap_or_else(|| typed.to_owned()))
+    };
+    chat.email.is_some() && change.email.as_ref().is_some_and(|email| address(email) != address(&chat.email))
+}
+
+/// Changes a chat that is locked. Whoever has a number or address that is replaced can no longer open the chat, nor text into it.
 pub(super) async fn write(
     conn: &mut Conn,
     chat: &Conversation,
@@ -80,14 +87,23 @@ pub(super) async fn write(
 ) -> QueryResult<Conversation> {
     let replaces = replaces_phone(chat, change);
     let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
-    let ends_with_a_text = row.delivery_id.is_some() && row.phone.is_some() && row.told_seq == chat.last_seq;
-    let went_astray =
-        ends_with_a_text && chat.seen_by_visitor < row.told_seq && chat.status != ConversationStatus::Closed;
-    if (replaces || is_first_number) && (went_astray || chat.is_unreached()) {
+    let is_first_address = chat.email.is_none() && matches!(change.email, Some(Some(_)));
+    let is_unseen = row.delivery_id.is_some()
+        && row.told_seq == chat.last_seq
+        && chat.seen_by_visitor < row.told_seq
+        && chat.status != ConversationStatus::Closed;
+    let went_astray = |bound: &Option<String>| chat.is_unreached() || (is_unseen && bound.is_some());
+    if (replaces || is_first_number) && went_astray(&row.phone) {
         unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
+    } else if (replaces_email(chat, change) || is_first_address) && went_astray(&row.email) {
+        unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress).await?;
+    }
+    if replaces_email(chat, change) {
+        visitor_keys::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
+        diesel::update(reach::row(chat.id)).set(customer_reach::email.eq(None::<&str>)).execute(conn).await?;
     }
     if replaces {
-        visitor_keys::revoke(conn, chat.id, kept_key).await?;
+        visitor_keys::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
         let unbound = (
             customer_reach::phone.eq(None::<&str>),
             customer_reach::confirmed_at.eq(None::<SqlTimestamp>),

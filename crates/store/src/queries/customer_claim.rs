@@ -1,4 +1,4 @@
-//! What is asked once more of a text to a customer in the transaction that claims it, under the sender's lock.
+//! What is asked once more of a text or mail to a customer in the transaction that claims it, under the sender's lock.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -6,7 +6,7 @@ use std::time::Duration;
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason};
 use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::reaching::{LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits};
+use deskbell_domain::reaching::{LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits, check_mail_limits};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -24,8 +24,8 @@ const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
 pub(super) struct CustomerChecks {
     pub(super) setup: TextingSetup,
     seen: HashMap<SqlUuid, i64>,
-    phones: HashMap<SqlUuid, Option<String>>,
-    silenced: Vec<String>,
+    addresses: HashMap<SqlUuid, Option<String>>,
+    silenced: Vec<(String, DeliveryReason)>,
     sent: Vec<SentText>,
     now: Timestamp,
 }
@@ -38,23 +38,26 @@ impl CustomerChecks {
     ) -> QueryResult<Self> {
         let chats: Vec<SqlUuid> =
             texts.iter().filter_map(|text| text.conversation_id).map(SqlUuid::from).collect();
-        let numbers: Vec<&str> = texts.iter().map(|text| &*text.phone).collect();
+        let numbers: Vec<String> = texts.iter().map(|text| text.phone.clone()).collect();
         let seen: Vec<(SqlUuid, i64)> = conversations::table
             .filter(conversations::id.eq_any(chats.clone()))
             .select((conversations::id, conversations::seen_by_visitor))
             .load(conn)
             .await?;
-        let phones: Vec<(SqlUuid, Option<String>)> = customer_reach::table
+        let bound: Vec<(SqlUuid, Option<String>, Option<String>)> = customer_reach::table
             .filter(customer_reach::conversation_id.eq_any(chats))
-            .select((customer_reach::conversation_id, customer_reach::phone))
+            .select((customer_reach::conversation_id, customer_reach::phone, customer_reach::email))
             .load(conn)
             .await?;
         Ok(Self {
             setup: reach::setup(conn, request.default_country).await?,
             seen: seen.into_iter().collect(),
-            phones: phones.into_iter().collect(),
+            addresses: bound
+                .into_iter()
+                .map(|(id, phone, email)| (id, if request.is_mail() { email } else { phone }))
+                .collect(),
             silenced: silenced::among(conn, numbers.clone()).await?,
-            sent: sent_lately(conn, numbers, request.now).await?,
+            sent: sent_lately(conn, numbers, request).await?,
             now: request.now,
         })
     }
@@ -67,17 +70,26 @@ impl CustomerChecks {
         if !answers_a_text && self.seen.get(&chat).is_some_and(|seen| *seen >= text.answer_seq()) {
             return Err(DeliveryReason::Seen);
         }
-        if self.phones.get(&chat).and_then(Option::as_ref) != Some(&text.phone) {
-            return Err(DeliveryReason::WrongNumber);
+        if self.addresses.get(&chat).and_then(Option::as_ref) != Some(&text.phone) {
+            return Err(if text.is_mail() {
+                DeliveryReason::WrongAddress
+            } else {
+                DeliveryReason::WrongNumber
+            });
         }
-        if self.silenced.contains(&text.phone) {
-            return Err(DeliveryReason::Silenced);
+        if let Some((_, reason)) = self.silenced.iter().find(|(address, _)| *address == text.phone) {
+            return Err(*reason);
         }
         if self.now.since(text.created_at) >= TRIED_FOR {
             return Err(DeliveryReason::TooOld);
         }
+        let this = as_sent(text, segments, self.now);
+        if text.is_mail() {
+            self.setup.rules().mailbox(Some(&text.phone))?;
+            return check_mail_limits(&this, &self.sent, &self.setup.settings);
+        }
         self.setup.rules().number(Some(&text.phone))?;
-        check_limits(&as_sent(text, segments, self.now), &self.sent, &self.setup.settings)
+        check_limits(&this, &self.sent, &self.setup.settings)
     }
 
     /// From now on it counts for those that follow.
@@ -92,13 +104,18 @@ fn as_sent(text: &Delivery, segments: u32, at: Timestamp) -> SentText {
 }
 
 /// Today's texts to customers, and the earlier ones to these numbers.
-async fn sent_lately(conn: &mut Conn, numbers: Vec<&str>, now: Timestamp) -> QueryResult<Vec<SentText>> {
+async fn sent_lately(
+    conn: &mut Conn,
+    numbers: Vec<String>,
+    request: &ClaimRequest<'_>,
+) -> QueryResult<Vec<SentText>> {
     let free =
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
-    let within = |time| attempts::started_at.gt(SqlTimestamp(now.minus(time)));
+    let within = |time| attempts::started_at.gt(SqlTimestamp(request.now.minus(time)));
     let sent: Vec<(Delivery, i32, SqlTimestamp)> = attempts::table
         .inner_join(deliveries::table)
         .filter(within(LIMITS_LOOK_BACK))
+        .filter(deliveries::provider.eq_any(request.providers))
         .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
         .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))

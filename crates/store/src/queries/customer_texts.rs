@@ -43,8 +43,9 @@ pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Inbo
 
 pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<Option<TextedChat>> {
     // A link is made when a text goes out. One that was only planned takes no answers from another chat.
-    let was_sent =
-        customer_reach::conversation_id.eq_any(visitor_keys::table.select(visitor_keys::conversation_id));
+    let was_sent = customer_reach::conversation_id.eq_any(
+        visitor_keys::table.filter(visitor_keys::phone.eq(&text.phone)).select(visitor_keys::conversation_id),
+    );
     let is_later = customer_reach::texted_at.gt(SqlTimestamp(text.received_at.plus(CLOCK_SKEW_MAX)));
     let latest: Option<ReachRow> = customer_reach::table
         .filter(customer_reach::phone.eq(&text.phone))

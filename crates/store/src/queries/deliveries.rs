@@ -12,7 +12,7 @@ use diesel_async::RunQueryDsl;
 
 use super::{Conn, admin, budgets, recipients};
 use crate::model::delivery::URGENT_BELOW;
-use crate::model::delivery::{Attempt, DRY_RUN, Delivery, DeliveryFilter, NoticeHealth};
+use crate::model::delivery::{Attempt, DRY_RUN, Delivery, DeliveryFilter, MAIL, NoticeHealth};
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
@@ -140,11 +140,20 @@ pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryR
 const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
 
 pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
-    let due = deliveries::table
-        .filter(deliveries::state.eq_any(UNSETTLED))
-        .filter(deliveries::due_at.le(SqlTimestamp(now)));
-    let (oldest_due_at, unsettled): (Option<SqlTimestamp>, i64) =
-        due.select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star())).first(conn).await?;
+    let is_text = deliveries::provider.ne(MAIL);
+    let due = || {
+        deliveries::table
+            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::due_at.le(SqlTimestamp(now)))
+    };
+    let (oldest_due_at, unsettled): (Option<SqlTimestamp>, i64) = due()
+        .filter(is_text)
+        .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
+        .first(conn)
+        .await?;
+    let oldest_mail =
+        due().filter(deliveries::provider.eq(MAIL)).select(diesel::dsl::min(deliveries::due_at));
+    let oldest_mail_due_at: Option<SqlTimestamp> = oldest_mail.first(conn).await?;
     let over_cap = deliveries::table
         .filter(deliveries::state.eq("ready").and(deliveries::reason.eq(DeliveryReason::DailyCap.as_str())))
         .count()
@@ -162,11 +171,12 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
     let circuit = budgets::open_circuit(conn, now).await?;
     let people = recipients::list(conn).await?;
     let is_enabled = admin::settings(conn).await?.settings.enabled;
-    let latest = deliveries::table.order(deliveries::id.desc()).select(deliveries::provider);
+    let latest = deliveries::table.filter(is_text).order(deliveries::id.desc()).select(deliveries::provider);
     let provider: Option<String> = latest.first(conn).await.optional()?;
     let failure_code: Option<Option<i32>> = attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::ended_at.is_not_null())
+        .filter(is_text)
         .filter(deliveries::recipient_id.is_not_null())
         .order(attempts::started_at.desc())
         .select(attempts::code)
@@ -174,6 +184,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .await
         .optional()?;
     Ok(NoticeHealth {
+        oldest_mail_due_at: oldest_mail_due_at.map(Into::into),
         oldest_due_at: oldest_due_at.map(Into::into),
         unsettled,
         over_cap,

@@ -13,6 +13,7 @@ use diesel_async::RunQueryDsl;
 
 use super::{Conn, inbox, recipients};
 use crate::model::conversation::Assignee;
+use crate::model::delivery::MAIL;
 use crate::schema::{attempts, deliveries, link_chats, links, messages};
 use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
@@ -86,6 +87,7 @@ async fn told_chats(
         .filter(links::revoked_at.is_null())
         .filter(links::expires_at.gt(SqlTimestamp(at)))
         .filter(attempts::started_at.le(SqlTimestamp(at)))
+        .filter(deliveries::provider.ne(MAIL))
         .filter(deliveries::kind.ne(NoticeKind::AnswerReceipt.as_str()))
         .filter(deliveries::state.ne_all(NOT_RUNG))
         .order(attempts::started_at.desc())

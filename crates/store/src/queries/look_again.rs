@@ -1,7 +1,10 @@
 //! Notices that were put off for a reason that holds no more: by a clock that was ahead, and has been set back since, or by what
 //! the company has changed since. They are due at once: whoever claims them decides anew.
 
+use std::time::Duration;
+
 use deskbell_domain::Timestamp;
+use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -12,12 +15,14 @@ use super::deliveries::UNSETTLED;
 use super::due::lock_deliveries;
 use super::texts::HELD_BACK;
 use super::{Conn, admin};
-use crate::model::delivery::Delivery;
+use crate::model::delivery::{Delivery, MAIL};
 use crate::schema::{attempts, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Most notices that are looked at in one transaction.
 const LOOK_MAX: i64 = 1_000;
+/// A mail leaves a text time to arrive, and "not reached" leaves a desk time to call: so long at most, whatever the settings.
+const GRACE_MAX: Duration = Duration::from_secs(15 * 60);
 
 pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
@@ -32,7 +37,14 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         let changed_at = admin::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
         let is_outdated = deliveries::updated_at.lt(SqlTimestamp(changed_at.plus(CLOCK_SKEW_MAX)));
         let waits_for_company = deliveries::reason.is_null().or(deliveries::reason.eq_any(HELD_BACK));
-        let is_to_be_decided_anew = deliveries::state.eq("ready").and(waits_for_company).and(is_outdated);
+        let has_grace =
+            deliveries::provider.eq(MAIL).or(deliveries::kind.eq(NoticeKind::CustomerUnreached.as_str()));
+        let is_in_grace = has_grace.and(deliveries::due_at.le(SqlTimestamp(now.plus(GRACE_MAX))));
+        let is_to_be_decided_anew = deliveries::state
+            .eq("ready")
+            .and(waits_for_company)
+            .and(is_outdated)
+            .and(diesel::dsl::not(is_in_grace));
         let put_off: Vec<SqlUuid> = deliveries::table
             .filter(deliveries::state.eq_any(UNSETTLED))
             .filter(deliveries::next_at.gt(ahead))

@@ -48,6 +48,7 @@ mod known_chats;
 pub(crate) mod links;
 pub(crate) mod live;
 pub(crate) mod look_again;
+pub(crate) mod mail;
 pub(crate) mod networks;
 pub(crate) mod notes;
 pub(crate) mod people;

@@ -1,15 +1,18 @@
 //! What is known of how a customer is reached.
 
+use deskbell_domain::conversation::Via;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::notice::{NoticeFacts, NoticeKind};
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::Destination;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, budgets, recipients, silenced};
+use super::{Conn, admin, budgets, events, recipients, silenced};
 use crate::model::conversation::Conversation;
-use crate::model::delivery::Delivery;
+use crate::model::delivery::{CUSTOMER_ROLE, Delivery, MAIL, NewDelivery};
 use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
 use crate::schema::{conversations, customer_reach, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
@@ -81,9 +84,65 @@ pub(super) async fn confirm(
 }
 
 pub(super) async fn setup(conn: &mut Conn, default_country: Country) -> QueryResult<TextingSetup> {
-    let (stored, sender, recipients) =
-        run_all!(conn, admin::settings(conn), budgets::sender_kind(conn), recipients::list(conn))?;
-    Ok(TextingSetup { settings: stored.settings, default_country, sender, recipients })
+    let (stored, sender, mail, recipients) = run_all!(
+        conn,
+        admin::settings(conn),
+        budgets::announced(conn),
+        budgets::announced(conn),
+        recipients::list(conn)
+    )?;
+    Ok(TextingSetup { settings: stored.settings, default_country, sender, mail, recipients })
+}
+
+/// Where answers go for a number and an address as they were typed, or why they go nowhere.
+pub(super) async fn destination(
+    conn: &mut Conn,
+    setup: &TextingSetup,
+    phone: Option<&str>,
+    email: Option<&str>,
+) -> QueryResult<Result<Destination, DeliveryReason>> {
+    let silenced = silenced::among(conn, setup.rules().addresses(phone, email)).await?;
+    Ok(setup.rules().destination(phone, email, &silenced))
+}
+
+/// Writes a delivery to a chat's customer. What can go nowhere is written too, with its reason: it stands in the log, and is
+/// followed up like a text that failed.
+pub(super) async fn deliver(
+    conn: &mut Conn,
+    chat: &Conversation,
+    (kind, facts): (NoticeKind, NoticeFacts),
+    to: Result<Destination, DeliveryReason>,
+    setup: &TextingSetup,
+    clock: &dyn Clock,
+) -> QueryResult<SqlUuid> {
+    let (now, mut provider) = (clock.now(), setup.provider());
+    match &to {
+        Ok(Destination { via: Via::Text, address }) => bind(conn, chat.id, address, now).await?,
+        Ok(Destination { via: Via::Mail, address }) => {
+            diesel::update(row(chat.id)).set(customer_reach::email.eq(address)).execute(conn).await?;
+            provider = MAIL;
+        }
+        Err(_) => {}
+    }
+    let planned = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id: EventId::mint(clock),
+        conversation_id: Some(chat.id),
+        recipient: None,
+        provider,
+        kind,
+        facts: NoticeFacts { business_name: setup.settings.business_name.clone(), ..facts },
+        suppressed: to.as_ref().err().copied(),
+        due_at: now,
+    };
+    let delivery = Delivery {
+        recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),
+        recipient_role: CUSTOMER_ROLE.to_owned(),
+        phone: to.map(|to| to.address).unwrap_or_default(),
+        ..Delivery::planned(planned, now)
+    };
+    events::insert_deliveries(conn, [&delivery]).await?;
+    Ok(delivery.id.into())
 }
 
 /// In the order of the chats.
@@ -93,9 +152,10 @@ pub(crate) async fn of(
     default_country: Country,
 ) -> QueryResult<Vec<Reach>> {
     let setup = setup(conn, default_country).await?;
-    let numbers: Vec<_> = chats.iter().map(|chat| setup.rules().number(chat.phone.as_deref())).collect();
-    let silenced =
-        silenced::among(conn, numbers.iter().flatten().map(PhoneNumber::as_e164).collect()).await?;
+    let rules = setup.rules();
+    let addresses =
+        chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
+    let silenced = silenced::among(conn, addresses).await?;
     let ids: Vec<SqlUuid> = chats.iter().map(|chat| chat.id.into()).collect();
     let rows = customer_reach::table.filter(customer_reach::conversation_id.eq_any(ids));
     let rows: Vec<ReachRow> = rows.select(ReachRow::as_select()).load(conn).await?;
@@ -103,13 +163,8 @@ pub(crate) async fn of(
     let texts: Vec<Delivery> =
         deliveries::table.filter(deliveries::id.eq_any(ids)).select(Delivery::as_select()).load(conn).await?;
 
-    let reach = chats.iter().zip(numbers).map(|(chat, number)| Reach {
-        obstacle: match number {
-            Ok(number) => {
-                silenced.iter().any(|phone| phone == number.as_e164()).then_some(DeliveryReason::Silenced)
-            }
-            Err(reason) => Some(reason),
-        },
+    let reach = chats.iter().map(|chat| Reach {
+        way: rules.destination(chat.phone.as_deref(), chat.email.as_deref(), &silenced).map(|to| to.via),
         progress: rows
             .iter()
             .find(|row| row.conversation_id == chat.id)
@@ -126,5 +181,10 @@ fn progress(chat: &Conversation, row: &ReachRow, texts: &[Delivery]) -> Option<R
         return (chat.seen_by_visitor < chat.last_seq).then_some(ReachProgress::Waiting(at));
     }
     let text = texts.iter().find(|text| Some(text.id) == row.delivery_id)?;
-    (chat.seen_by_visitor < text.answer_seq()).then_some(ReachProgress::Texted(text.state, text.updated_at))
+    let via = if text.is_mail() { Via::Mail } else { Via::Text };
+    (chat.seen_by_visitor < text.answer_seq()).then_some(ReachProgress::Sent(
+        via,
+        text.state,
+        text.updated_at,
+    ))
 }

@@ -15,6 +15,7 @@ use diesel_async::RunQueryDsl;
 use super::texts::{DueText, shares};
 use super::{Conn, Link};
 use crate::model::delivery::Delivery;
+use crate::notices::ClaimRequest;
 use crate::schema::{attempts, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
@@ -43,10 +44,10 @@ type Told = HashMap<(RecipientId, ConversationId, bool), Timestamp>;
 impl RecentTexts {
     pub(super) async fn read(
         conn: &mut Conn,
-        rules: FloodRules,
         due: &[Delivery],
-        now: Timestamp,
+        request: &ClaimRequest<'_>,
     ) -> QueryResult<Self> {
+        let ClaimRequest { flood: rules, providers, now, .. } = *request;
         let mut recent =
             Self { rules, came: HashMap::new(), shared_at: HashMap::new(), told: HashMap::new() };
         let bounded = due.iter().filter(|delivery| FloodLane::of(delivery.kind).is_some());
@@ -57,7 +58,8 @@ impl RecentTexts {
         if rules.texts_max == 0 || people.is_empty() {
             return Ok(recent);
         }
-        let (came, texts) = run_all!(conn, came(conn, &people, now), texts(conn, &people, now))?;
+        let (came, texts) =
+            run_all!(conn, came(conn, &people, providers, now), texts(conn, &people, providers, now))?;
         for delivery in &came {
             recent.count(delivery);
         }
@@ -129,11 +131,17 @@ impl RecentTexts {
 }
 
 /// The latest notices to these people that can come in floods, without those whose turn is still to come.
-async fn came(conn: &mut impl Link, people: &[SqlUuid], now: Timestamp) -> QueryResult<Vec<Delivery>> {
+async fn came(
+    conn: &mut impl Link,
+    people: &[SqlUuid],
+    providers: &[&str],
+    now: Timestamp,
+) -> QueryResult<Vec<Delivery>> {
     let in_floods = NoticeKind::ALL.into_iter().filter(|kind| FloodLane::of(*kind).is_some());
     let most = i64::try_from(people.len() * LOOK_BACK_MAX).unwrap_or(i64::MAX);
     deliveries::table
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
+        .filter(deliveries::provider.eq_any(providers))
         .filter(deliveries::id.gt(SqlUuid::from(DeliveryId::lowest_at(now.minus(WINDOW)))))
         .filter(deliveries::kind.eq_any(in_floods.map(NoticeKind::as_str)))
         .filter(deliveries::state.ne("ready").or(deliveries::reason.is_not_null()))
@@ -148,6 +156,7 @@ async fn came(conn: &mut impl Link, people: &[SqlUuid], now: Timestamp) -> Query
 async fn texts(
     conn: &mut impl Link,
     people: &[SqlUuid],
+    providers: &[&str],
     now: Timestamp,
 ) -> QueryResult<Vec<(Delivery, SqlTimestamp)>> {
     let unsent =
@@ -157,6 +166,7 @@ async fn texts(
         .filter(attempts::started_at.gt(SqlTimestamp(now.minus(WINDOW))))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
+        .filter(deliveries::provider.eq_any(providers))
         .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
         .order(attempts::started_at)
         .select((Delivery::as_select(), attempts::started_at))

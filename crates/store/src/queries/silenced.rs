@@ -1,6 +1,7 @@
-//! Numbers that want no texts. That outlasts their chats.
+//! Numbers that want no texts, and addresses that want no mails. That outlasts their chats.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::delivery::DeliveryReason;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -27,11 +28,18 @@ pub(super) async fn set(
     diesel::update(earlier).set(wish).execute(conn).await.map(drop)
 }
 
-pub(super) async fn among(conn: &mut Conn, phones: Vec<&str>) -> QueryResult<Vec<String>> {
-    let wanted = silenced::table.filter(silenced::address.eq_any(phones));
-    wanted.filter(silenced::reason.is_not_null()).select(silenced::address).load(conn).await
-}
-
-pub(super) async fn has(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
-    Ok(!among(conn, vec![phone]).await?.is_empty())
+/// Those of them that get nothing, each with the reason.
+pub(super) async fn among(
+    conn: &mut Conn,
+    addresses: Vec<String>,
+) -> QueryResult<Vec<(String, DeliveryReason)>> {
+    let wanted = silenced::table.filter(silenced::address.eq_any(addresses));
+    let found: Vec<String> =
+        wanted.filter(silenced::reason.is_not_null()).select(silenced::address).load(conn).await?;
+    let with_reason = found.into_iter().map(|address| {
+        let reason =
+            if address.contains('@') { DeliveryReason::Unsubscribed } else { DeliveryReason::Silenced };
+        (address, reason)
+    });
+    Ok(with_reason.collect())
 }

@@ -17,6 +17,7 @@ use diesel_async::RunQueryDsl;
 use super::super::QUARTER_HOUR_OF_ATTEMPT;
 use super::{Conn, admin, events};
 use crate::model::admin::VersionedSettings;
+use crate::model::delivery::MAIL;
 use crate::model::document::read_settings;
 use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
 use crate::schema::{attempts, deliveries, installations, settings as table};
@@ -143,6 +144,7 @@ pub(crate) async fn segments_by_day(
     let other_kinds = NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| only != *kind));
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
         .inner_join(deliveries::table)
+        .filter(deliveries::provider.ne(MAIL))
         .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
         .filter(attempts::started_at.ge(SqlTimestamp(from)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))

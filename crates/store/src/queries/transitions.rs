@@ -93,7 +93,8 @@ pub(super) fn apply_transition(delivery: &mut Delivery, transition: &Transition,
     delivery.reason = transition.reason;
     delivery.resend = transition.resend.or(delivery.resend);
     delivery.code = transition.code.and_then(|code| i32::try_from(code).ok());
-    delivery.next_at = transition.next_at;
+    // A mail server cannot be asked what became of a mail.
+    delivery.next_at = transition.next_at.filter(|_| !delivery.is_mail() || transition.state.is_unsettled());
     if delivery.is_to_customer() && transition.state == DeliveryState::Ready {
         // Whatever the pause, it is given up in time for somebody to call.
         delivery.next_at = delivery.next_at.min(Some(delivery.created_at.plus(TRIED_FOR)));
@@ -140,7 +141,7 @@ impl Consequences {
             (DeliveryState::Failed | DeliveryState::Undelivered, _) => Fate::Failed(None),
             _ => return,
         };
-        if let Some(recipient) = delivery.recipient_id {
+        if let Some(recipient) = delivery.recipient_id.filter(|_| !delivery.is_mail()) {
             self.phones.insert((recipient.as_uuid(), delivery.phone.clone()), fate);
         }
     }

@@ -1,11 +1,13 @@
-//! Texts to customers that came to nothing: the chat needs an answer again, and somebody is told to call.
+//! Answers that did not reach their customers. After a text a mail is tried; then the chat needs an answer again, and somebody is
+//! told to call.
 
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::courtesy::needs_no_answer;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notice::{NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::Unreached;
+use deskbell_domain::reaching::{Texting, Unreached};
+use deskbell_domain::recipient::Recipient;
 use deskbell_domain::{Clock, DeliveryId, EventId};
 use diesel::QueryResult;
 use diesel::dsl::sql;
@@ -55,10 +57,34 @@ pub(crate) async fn follow_up(
         if is_over || chat.seen_by_visitor >= seq || chat.is_unreached() {
             return Ok(());
         }
+        if mail_instead(conn, &chat, text, clock, default_country).await? {
+            return Ok(());
+        }
         mark(conn, &chat, seq, reason).await?;
         tell(conn, &chat, seq, clock, default_country).await
     })
     .await
+}
+
+/// Tells whether the same words go as a mail. For a delivery without a number a mail was ruled out when it was planned.
+async fn mail_instead(
+    conn: &mut Conn,
+    chat: &Conversation,
+    text: &Delivery,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<bool> {
+    if text.is_mail() || text.phone.is_empty() {
+        return Ok(false);
+    }
+    let setup = reach::setup(conn, default_country).await?;
+    let to @ Ok(_) = reach::destination(conn, &setup, None, chat.email.as_deref()).await? else {
+        return Ok(false);
+    };
+    let mail = reach::deliver(conn, chat, (text.kind, text.facts.0.clone()), to, &setup, clock).await?;
+    let unless_overtaken = reach::row(chat.id).filter(customer_reach::delivery_id.eq(SqlUuid::from(text.id)));
+    diesel::update(unless_overtaken).set(customer_reach::delivery_id.eq(mail)).execute(conn).await?;
+    Ok(true)
 }
 
 /// Puts a chat that is locked among those that need an answer. Unless the caller does, admin-api will [`tell`] of it.
@@ -106,21 +132,27 @@ pub(super) async fn tell(
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
     };
+    let notice = |facts: &NoticeFacts, person: &Recipient, due_at| NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id,
+        conversation_id: Some(chat.id),
+        recipient: Some(person.into()),
+        provider: setup.provider(),
+        kind: NoticeKind::CustomerUnreached,
+        facts: facts.clone(),
+        suppressed: None,
+        due_at,
+    };
     let (facts, told) = unreached.notices(&setup.rules(), now);
-    let mut notices = Vec::with_capacity(told.len());
-    for (person, due_at) in told {
-        let notice = NewDelivery {
-            id: DeliveryId::mint(clock),
-            event_id,
-            conversation_id: Some(chat.id),
-            recipient: Some(person.into()),
-            provider: setup.provider(),
-            kind: NoticeKind::CustomerUnreached,
-            facts: facts.clone(),
-            suppressed: None,
-            due_at,
-        };
-        notices.push(Delivery::planned(notice, now));
+    let mut notices: Vec<_> =
+        told.into_iter().map(|(person, due_at)| notice(&facts, person, due_at)).collect();
+    if setup.mail.is_some() {
+        let recipients: &[_] = &setup.recipients.iter().map(Recipient::for_mail).collect::<Vec<_>>();
+        let (facts, told) = unreached.notices(&Texting { recipients, ..setup.rules() }, now);
+        notices.extend(
+            told.into_iter().filter_map(|(person, due_at)| notice(&facts, person, due_at).into_mail(person)),
+        );
     }
+    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
     events::insert_deliveries(conn, &notices).await
 }

@@ -1,27 +1,26 @@
 //! Answers that a customer has not seen become one delivery. `told_seq` moves in the same transaction, so none goes twice.
 
-use deskbell_domain::conversation::{Author, VISIT_HOLDS};
+use deskbell_domain::conversation::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
-use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::reaching::{TRIED_FOR, UnseenAnswers, Whereabouts};
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::{Destination, TRIED_FOR, UnseenAnswers, Whereabouts};
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, events, presence, reach, silenced, unreached};
+use super::{Conn, admin, presence, reach, unreached};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
-use crate::model::delivery::{CUSTOMER_ROLE, Delivery, NewDelivery};
 use crate::model::reach::TextingSetup;
 use crate::schema::{customer_reach, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// More answers, and more characters, than the longest text holds: it is cut, and says so.
+/// Most answers and characters in one mail; a text is cut much sooner. The link leads to all of it.
 const ANSWERS_MAX: i64 = 300;
-const KEPT_CHARS: usize = 1_000;
+const KEPT_CHARS: usize = 20_000;
 
 pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
     let of_a_wrong_clock = customer_reach::looked_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
@@ -60,12 +59,8 @@ pub(crate) async fn look(
             let setup = reach::setup(conn, default_country).await?;
             let is_stale = send_now.is_none() && row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
 
-            let number = match setup.rules().number(chat.phone.as_deref()) {
-                Ok(number) if silenced::has(conn, number.as_e164()).await? => Err(DeliveryReason::Silenced),
-                Ok(_) if is_stale => Err(DeliveryReason::TooOld),
-
-                number => number,
-            };
+            let to = reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?;
+            let to = to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
 
             let unseen = UnseenAnswers {
                 first_at: first.created_at,
@@ -73,7 +68,7 @@ pub(crate) async fn look(
                 whereabouts,
                 asked_at,
                 is_urgent: chat.is_urgent(now),
-                can_be_texted: number.is_ok(),
+                can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
             };
             match send_now {
                 Some(entry) => admin::write_audit(conn, entry).await?,
@@ -84,10 +79,10 @@ pub(crate) async fn look(
                     seq: last.seq,
                     locale: chat.locale.clone(),
                     is_confirmed: false,
-                    is_first: row.delivery_id.is_none(),
+                    is_first: row.delivery_id.is_none() || row.phone.is_none(),
                     answers_a_text,
                 };
-                plan(conn, &chat, &answers, facts, number, &setup, clock).await?;
+                plan(conn, &chat, &answers, facts, to, &setup, clock).await?;
             }
         }
         reach::look_at(conn, id, again_at, now).await?;
@@ -132,51 +127,28 @@ async fn whereabouts(
     Ok((whereabouts, seq, asked_at.0))
 }
 
-/// What cannot be texted is written too, with its reason: it stands in the log, and is followed up like a text that failed.
 async fn plan(
     conn: &mut Conn,
     chat: &Conversation,
     answers: &[Message],
     facts: AnswerFacts,
-    number: Result<PhoneNumber, DeliveryReason>,
+    to: Result<Destination, DeliveryReason>,
     setup: &TextingSetup,
     clock: &dyn Clock,
 ) -> QueryResult<()> {
-    let now = clock.now();
-    let phone = number.as_ref().map_or("", PhoneNumber::as_e164);
+    let phone = to.as_ref().map_or("", |to| &to.address);
     let confirmed = customer_reach::table
         .filter(customer_reach::phone.eq(phone))
         .filter(customer_reach::confirmed_at.is_not_null());
     let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
     let words: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
     let seq = facts.seq;
-    let text = NewDelivery {
-        id: DeliveryId::mint(clock),
-        event_id: EventId::mint(clock),
-        conversation_id: Some(chat.id),
-        recipient: None,
-        provider: setup.provider(),
-        kind: NoticeKind::CustomerAnswer,
-        facts: NoticeFacts {
-            business_name: setup.settings.business_name.clone(),
-            preview: words.join("\n").chars().take(KEPT_CHARS).collect(),
-            answer: Some(AnswerFacts { is_confirmed, ..facts }),
-            ..NoticeFacts::default()
-        },
-        suppressed: number.as_ref().err().copied(),
-        due_at: now,
+    let facts = NoticeFacts {
+        preview: words.join("\n").chars().take(KEPT_CHARS).collect(),
+        answer: Some(AnswerFacts { is_confirmed, ..facts }),
+        ..NoticeFacts::default()
     };
-    let text = Delivery {
-        recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),
-        recipient_role: CUSTOMER_ROLE.to_owned(),
-        phone: phone.to_owned(),
-        ..Delivery::planned(text, now)
-    };
-    events::insert_deliveries(conn, [&text]).await?;
-    if number.is_ok() {
-        reach::bind(conn, chat.id, phone, now).await?;
-    }
-    let told =
-        (customer_reach::told_seq.eq(seq), customer_reach::delivery_id.eq(Some(SqlUuid::from(text.id))));
+    let delivery = reach::deliver(conn, chat, (NoticeKind::CustomerAnswer, facts), to, setup, clock).await?;
+    let told = (customer_reach::told_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
     diesel::update(reach::row(chat.id)).set(told).execute(conn).await.map(drop)
 }

@@ -1,4 +1,4 @@
-//! The link in a text to a customer, and the keys that browsers get for it.
+//! The link in a text or mail to a customer, and the keys that browsers get for it.
 
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::token::TokenHash;
@@ -59,7 +59,7 @@ pub(crate) async fn first_token(
     if opens(conn, id, key).await? { chats::token_hash(conn, id).await } else { Ok(None) }
 }
 
-/// Locks the chat of a link that is good: not too old, and sent to the number that the chat still has, which is told too.
+/// Locks the chat of a link that is good: not too old, and sent to a number or address that the chat still has, which is told too.
 async fn lock_by_link(
     conn: &mut Conn,
     link: TokenHash,
@@ -69,7 +69,9 @@ async fn lock_by_link(
     let found: Option<(SqlUuid, String)> =
         good.select((keys::conversation_id, keys::phone)).first(conn).await.optional()?;
     let Some((id, phone)) = found else { return Ok(None) };
-    let locked = reach::lock(conn, id.into()).await?.filter(|(_, row)| row.phone.as_ref() == Some(&phone));
+    let locked = reach::lock(conn, id.into())
+        .await?
+        .filter(|(_, row)| row.phone.iter().chain(&row.email).any(|bound| *bound == phone));
     Ok(locked.map(|(chat, row)| (chat, row, phone)))
 }
 
@@ -107,25 +109,39 @@ pub(crate) async fn decline_link(
         let Some((chat, row, phone)) = lock_by_link(conn, link, now).await? else { return Ok(None) };
         silenced::set(conn, &phone, Some(silence), now).await?;
         if silence == Silence::NotTheirs {
-            let no_number = ContactChange { phone: Some(None), ..ContactChange::default() };
-            contacts::write(conn, &chat, &row, &no_number, None).await?;
+            let (removal, reason) = if row.email == Some(phone) {
+                (
+                    ContactChange { email: Some(None), ..ContactChange::default() },
+                    DeliveryReason::WrongAddress,
+                )
+            } else {
+                (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
+            };
+            contacts::write(conn, &chat, &row, &removal, None).await?;
             // It may be the stranger who has read the answer.
             let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
             diesel::update(conversations::table.find(SqlUuid::from(chat.id)))
                 .set(unseen)
                 .execute(conn)
                 .await?;
-            unreached::mark(conn, &chat, row.told_seq, DeliveryReason::WrongNumber).await?;
+            unreached::mark(conn, &chat, row.told_seq, reason).await?;
         }
         Ok(Some(chat.id))
     })
     .await
 }
 
-/// Ends all links and keys of a chat, but for one.
-pub(super) async fn revoke(conn: &mut Conn, id: ConversationId, kept: Option<TokenHash>) -> QueryResult<()> {
-    let mut revoked =
-        diesel::delete(keys::table).filter(keys::conversation_id.eq(SqlUuid::from(id))).into_boxed();
+/// Ends the links and keys of a chat, but for one key and for those of the number or address that stays.
+pub(super) async fn revoke(
+    conn: &mut Conn,
+    id: ConversationId,
+    stays: Option<&str>,
+    kept: Option<TokenHash>,
+) -> QueryResult<()> {
+    let mut revoked = diesel::delete(keys::table)
+        .filter(keys::conversation_id.eq(SqlUuid::from(id)))
+        .filter(keys::phone.ne(stays.unwrap_or_default()))
+        .into_boxed();
     if let Some(kept) = kept {
         revoked = revoked.filter(keys::token_hash.ne(kept.as_bytes().to_vec()));
     }

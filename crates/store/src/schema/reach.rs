@@ -19,6 +19,7 @@ diesel::table! {
         consent_phone -> Nullable<Text>,
         consent_sentence -> Nullable<Text>,
         consent_at -> Nullable<Instant>,
+        email -> Nullable<Text>,
     }
 }
 

@@ -7,7 +7,7 @@ use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
 use deskbell_domain::body::mailto_uri;
 use deskbell_domain::company_clock::CompanyClock;
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversation::{Author, ConversationStatus, Via};
 use deskbell_domain::phone::dialled;
 use deskbell_domain::quick_reply::QuickReply;
 use deskbell_http::Problem;
@@ -167,23 +167,23 @@ impl Chat {
 
     /// An answer into a window that nobody looks at must not look delivered.
     fn away(&self) -> Markup {
-        let ReachView { state, at, why, can_text } = self.reach;
+        let ReachView { state, at, why, by, .. } = self.reach;
         let at = at.map(|at| self.clock.show(at)).unwrap_or_default();
         let is_moving = match state {
             Some(state) => matches!(state, ReachState::Follows | ReachState::Sending | ReachState::Sent),
-            None => !can_text && self.conversation.waiting_since.is_none(),
+            None => by.is_none() && self.conversation.waiting_since.is_none(),
         };
         html! {
             div id="away" role="status" data-live data-moving[is_moving] {
                 @match state {
                     None => (self.left()),
                     Some(ReachState::Follows) if self.presence.online => {},
-                    Some(ReachState::Follows) => "A text follows.",
+                    Some(ReachState::Follows) => { "A " (self.way()) " follows." },
                     Some(ReachState::Night) => {
                         "It is night there: the text goes " (at) ". " (self.action("send-now", "Send now"))
                     },
-                    Some(ReachState::Sending) => "Sending by text…",
-                    Some(ReachState::Sent) => { "Sent by text " (at) },
+                    Some(ReachState::Sending) => { "Sending by " (self.way()) "…" },
+                    Some(ReachState::Sent) => { "Sent by " (self.way()) " " (at) },
                     Some(ReachState::Delivered) => { "Delivered by text " (at) },
                     Some(ReachState::Simulated) => "The text was only shown in the log: there is no Twilio account.",
                     Some(ReachState::NotReached) => {
@@ -202,12 +202,16 @@ impl Chat {
         }
     }
 
+    fn way(&self) -> &str {
+        if self.reach.by == Some(Via::Mail) { "mail" } else { "text" }
+    }
+
     fn left(&self) -> Markup {
         html! {
             @if let Some(left_at) = self.presence.left_at {
                 bdi { (self.customer()) } " left the website, " (self.clock.show(left_at)) ". "
-                @if self.reach.can_text {
-                    "Your answer follows by text."
+                @if self.reach.by.is_some() {
+                    "Your answer follows by " (self.way()) "."
                 } @else if let Some(number) = self.number() {
                     a href=(format_args!("sms:{number}")) { "Send a text" } " from this phone instead."
                 } @else {

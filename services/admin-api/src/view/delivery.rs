@@ -5,13 +5,14 @@ mod step;
 
 use std::collections::HashMap;
 
+use deskbell_domain::body::masked_address;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::Store;
-use deskbell_store::model::delivery::{Attempt, Delivery};
+use deskbell_store::model::delivery::{Attempt, Delivery, MAIL};
 use deskbell_twilio::{LOOK_UP_CODE, known};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -44,7 +45,7 @@ pub(crate) struct DeliveryView {
     conversation_id: Option<ConversationId>,
     /// Null when there was nobody to tell.
     recipient: Option<DeliveredTo>,
-    /// `twilio` or `dry_run`.
+    /// `twilio`, `dry_run` or `mail`.
     provider: String,
     kind: NoticeKind,
     state: DeliveryState,
@@ -73,7 +74,7 @@ pub(crate) struct DeliveredTo {
     id: Option<RecipientId>,
     name: String,
     role: AddresseeRole,
-    /// E.164 for an admin, masked for an agent.
+    /// E.164, or the address of a mail; masked for an agent.
     phone: String,
 }
 
@@ -171,8 +172,9 @@ impl DeliveryView {
         (self.created_at, !is_owner, recipient.map_or("", |recipient| &recipient.name))
     }
 
-    pub(crate) fn step(&self) -> Step {
-        self.step
+    /// Whether nothing more is expected.
+    pub(crate) fn is_done(&self) -> bool {
+        self.step.is_last() || (self.provider == MAIL && self.step == Step::Sent)
     }
 }
 
@@ -195,7 +197,7 @@ impl DeliveredTo {
         let phone = match (detail, PhoneNumber::from_e164_stored(&delivery.phone)) {
             (Detail::Full, _) => delivery.phone.clone(),
             (Detail::Masked, Ok(phone)) => phone.masked(),
-            (Detail::Masked, Err(_)) => String::new(),
+            (Detail::Masked, Err(_)) => masked_address(&delivery.phone),
         };
         Some(Self {
             id: delivery.recipient_id,

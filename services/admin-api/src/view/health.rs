@@ -27,6 +27,7 @@ enum Part {
     Database,
     Broker,
     Sms,
+    Mail,
     Notices,
     DeadLetters,
     Settings,
@@ -237,13 +238,23 @@ impl HealthFacts<'_> {
     }
 }
 
+impl HealthItem {
+    pub(crate) fn of_mail(check: &Check) -> Self {
+        of_check(Part::Mail, check)
+    }
+}
+
 fn of_check(part: Part, Check { status, title, remedy, .. }: &Check) -> HealthItem {
     let mut characters = title.chars();
     let title =
         characters.next().map_or_else(String::new, |first| first.to_uppercase().chain(characters).collect());
     HealthItem {
         part,
-        status: if *status == Status::Failed { HealthStatus::Alarm } else { HealthStatus::Warning },
+        status: match status {
+            Status::Ok => HealthStatus::Ok,
+            Status::Warning => HealthStatus::Warning,
+            Status::Failed => HealthStatus::Alarm,
+        },
         title: format!("{title}."),
         remedy: remedy.clone(),
     }

@@ -1,6 +1,7 @@
 //! How far an answer has followed a customer who has not seen it.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversation::Via;
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::reaching::{GRACE_MAX, why_not};
 use deskbell_store::model::reach::{Reach, ReachProgress};
@@ -13,15 +14,17 @@ use utoipa::ToSchema;
 pub(crate) struct ReachView {
     /// Whether an answer that they do not see is texted to them.
     pub(crate) can_text: bool,
+    /// The way that the latest answers took, or else that an unseen one would take.
+    pub(crate) by: Option<Via>,
     /// Of the latest answers, while the customer has not seen them in the chat.
     pub(crate) state: Option<ReachState>,
     /// Since when it is so; with `night`, when the text goes.
     pub(crate) at: Option<Timestamp>,
-    /// Why they were not reached, or cannot be texted, in a sentence.
+    /// Why they were not reached, or cannot be, in a sentence.
     pub(crate) why: Option<&'static str>,
 }
 
-/// `follows`: a text does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
+/// `follows`: a text or mail does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum ReachState {
@@ -35,19 +38,21 @@ pub(crate) enum ReachState {
 }
 
 impl ReachView {
-    pub(crate) fn new(Reach { obstacle, progress }: Reach, now: Timestamp) -> Self {
-        let view = Self { can_text: obstacle.is_none(), state: None, at: None, why: obstacle.map(why_not) };
+    pub(crate) fn new(Reach { way, progress }: Reach, now: Timestamp) -> Self {
+        let by = if let Some(ReachProgress::Sent(via, ..)) = progress { Some(via) } else { way.ok() };
+        let view =
+            Self { can_text: way == Ok(Via::Text), by, state: None, at: None, why: way.err().map(why_not) };
         let (state, at) = match progress {
             None => return view,
             Some(ReachProgress::Unreached(reason)) => {
                 return Self { state: Some(ReachState::NotReached), why: Some(why_not(reason)), ..view };
             }
-            Some(ReachProgress::Waiting(_)) if !view.can_text => return view,
+            Some(ReachProgress::Waiting(_)) if way.is_err() => return view,
             Some(ReachProgress::Waiting(until)) if until.since(now) > GRACE_MAX => {
                 (ReachState::Night, Some(until))
             }
             Some(ReachProgress::Waiting(_)) => (ReachState::Follows, None),
-            Some(ReachProgress::Texted(state, since)) => match state {
+            Some(ReachProgress::Sent(_, state, since)) => match state {
                 DeliveryState::Accepted | DeliveryState::Sent => (ReachState::Sent, Some(since)),
                 DeliveryState::Delivered => (ReachState::Delivered, Some(since)),
                 DeliveryState::Simulated => (ReachState::Simulated, Some(since)),

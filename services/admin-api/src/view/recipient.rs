@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use deskbell_domain::body::masked_address;
 use deskbell_domain::notice::NoticeType;
 use deskbell_domain::opening_hours::QuietHours;
-use deskbell_domain::recipient::{DisabledReason, Recipient, RecipientRole};
+use deskbell_domain::recipient::{DisabledReason, MailWhen, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -22,6 +23,9 @@ pub(crate) struct RecipientView {
     /// E.164 for an admin, masked for an agent.
     #[schema(example = "+14155552671")]
     phone: String,
+    /// Masked for an agent.
+    email: Option<String>,
+    email_when: MailWhen,
     role: RecipientRole,
     /// The types they want; null is all that are switched on.
     types: Option<BTreeSet<NoticeType>>,
@@ -51,7 +55,8 @@ impl RecipientView {
     /// As agents see them: without the whole number.
     pub(crate) fn masked(recipient: Recipient) -> Self {
         let phone = recipient.phone.masked();
-        Self { phone, ..Self::from(recipient) }
+        let email = recipient.email.as_deref().map(masked_address);
+        Self { phone, email, ..Self::from(recipient) }
     }
 }
 
@@ -62,6 +67,8 @@ impl From<Recipient> for RecipientView {
             name: recipient.name,
             user_id: recipient.user_id,
             phone: recipient.phone.as_e164().to_owned(),
+            email: recipient.email,
+            email_when: recipient.email_when,
             role: recipient.role,
             types: recipient.types,
             quiet_hours: recipient.quiet_hours,

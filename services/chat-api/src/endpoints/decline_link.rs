@@ -18,7 +18,7 @@ use crate::state::AppState;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct DeclineLinkQuery {
-    /// With `not_theirs` the number is also taken out of the conversation, and its links end.
+    /// With `not_theirs` the number or address is also taken out of the conversation, and its links end.
     #[param(inline)]
     reason: Reason,
 }
@@ -30,7 +30,7 @@ enum Reason {
     NotTheirs,
 }
 
-/// Ends texts to the number that got a link.
+/// Ends texts to the number, or mails to the address, that got a link.
 #[utoipa::path(
     delete,
     path = "/api/v1/links/{token}",

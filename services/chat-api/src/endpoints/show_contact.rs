@@ -24,6 +24,9 @@ pub(crate) struct Contact {
     /// The number to which unseen answers are texted; null if they are not.
     #[schema(required = true, example = "(415) 555-2671")]
     answers_to: Option<String>,
+    /// The address to which they are mailed where no text arrives; null if they are not.
+    #[schema(required = true)]
+    mails_to: Option<String>,
 }
 
 impl Contact {
@@ -32,7 +35,8 @@ impl Contact {
         let texting = state.texting(&settings);
         let answers_to =
             texting.number(phone.as_deref()).ok().map(|number| number.written_in(texting.country()));
-        Self { name, phone, email, answers_to }
+        let mails_to = texting.mailbox(email.as_deref()).ok();
+        Self { name, phone, email, answers_to, mails_to }
     }
 }
 

@@ -107,7 +107,12 @@ pub(crate) async fn handle(
         phone_digits_min: fewest_digits(country),
         greeting: site.widget.greeting.clone(),
         emergency_phone,
-        answers_by: texting.is_on().then_some(Via::Text).into_iter().collect(),
+        answers_by: texting
+            .is_on()
+            .then_some(Via::Text)
+            .into_iter()
+            .chain(texting.mails().then_some(Via::Mail))
+            .collect(),
         text_terms: texting.terms_to_show().map(|(terms, privacy)| TextTerms {
             terms_url: terms.to_owned(),
             privacy_url: privacy.to_owned(),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use deskbell_domain::AttemptId;
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::sms::{Budget, ComposeInput, Headline, SmsText};
+use deskbell_domain::sms::{Budget, ComposeInput, Headline, MailText, SmsText};
 use deskbell_domain::summary::Summary;
 use deskbell_domain::token::LinkToken;
 use deskbell_store::Claim;
@@ -33,6 +33,24 @@ macro_rules! claim_request {
     };
 }
 pub(super) use claim_request;
+
+/// What is sent, and what it takes of the day's limit.
+pub(super) struct Worded {
+    body: String,
+    segments: u32,
+}
+
+impl From<SmsText> for Worded {
+    fn from(text: SmsText) -> Self {
+        Self { segments: text.segments(), body: text.into_body() }
+    }
+}
+
+impl From<MailText> for Worded {
+    fn from(mail: MailText) -> Self {
+        Self { segments: 1, body: mail.to_string() }
+    }
+}
 
 impl Engine {
     /// Commits attempts for at most `limit` due notices, the urgent ones and the owner's first.
@@ -97,15 +115,22 @@ impl Engine {
             },
             other_scripts: settings.other_scripts,
         };
+        let worded = |input: &ComposeInput<'_>| {
+            if self.sends_mail() {
+                Worded::from(MailText::notice(input, opens_chat))
+            } else {
+                SmsText::compose(input).into()
+            }
+        };
         let text = match summary {
-            None => SmsText::compose(&about_one),
+            None => worded(&about_one),
             Some(Summary { customers, names, longest_since, latest }) => {
                 let (is_urgent, names) = (delivery.kind.is_urgent(), names.join(", "));
                 // Of emergencies the latest is said: the others may be there to hide it.
                 let (customer_name, preview) =
                     if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
                 let headline = Headline::SeveralWaiting { is_urgent, customers: *customers, longest_since };
-                SmsText::compose(&ComposeInput { headline, customer_name, preview, ..about_one })
+                worded(&ComposeInput { headline, customer_name, preview, ..about_one })
             }
         };
         self.attempt(text, &token, opens_chat, self.options.link_ttl)
@@ -113,13 +138,11 @@ impl Engine {
 
     pub(super) fn attempt(
         &self,
-        text: SmsText,
+        Worded { body, segments }: Worded,
         token: &LinkToken,
         opens_chat: bool,
         link_ttl: Duration,
     ) -> NewAttempt {
-        let segments = text.segments();
-        let body = text.into_body();
         NewAttempt {
             id: AttemptId::mint(self.clock()),
             segments,

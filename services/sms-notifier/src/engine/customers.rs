@@ -1,8 +1,8 @@
-//! Texts to customers. admin-api plans them; here they are worded, and it is made known whether they can be sent.
+//! Texts and mails to customers. admin-api plans them; here they are worded, and it is made known whether they can be sent.
 
 use deskbell_domain::notice::NoticeFacts;
-use deskbell_domain::reaching::SenderKind;
-use deskbell_domain::sms::CustomerText;
+use deskbell_domain::reaching::{MailAudience, SenderKind};
+use deskbell_domain::sms::{CustomerText, MailText};
 use deskbell_domain::token::LinkToken;
 use deskbell_store::model::delivery::NewAttempt;
 
@@ -14,12 +14,15 @@ impl Engine {
     /// # Errors
     /// When the database did not answer.
     pub async fn announce(&self) -> Result<(), StepError> {
-        let EngineOptions { is_chat_public, is_panel_public, .. } = *self.options;
+        let EngineOptions { is_chat_public, is_panel_public, has_mail, .. } = *self.options;
+        let links_lead_nowhere = is_panel_public && !is_chat_public;
+        let audience = if links_lead_nowhere { MailAudience::Recipients } else { MailAudience::Everybody };
+        self.store.announce_mail(has_mail.then_some(audience), self.clock().now()).await?;
         let kind = match self.provider.kind() {
             SenderKind::Simulated if is_chat_public => None,
-            _ if is_panel_public && !is_chat_public => {
+            _ if links_lead_nowhere => {
                 tracing::warn!(
-                    "customers are not texted, as their links would lead nowhere: set PUBLIC_CHAT_URL"
+                    "customers get no texts or mails, as their links would lead nowhere: set PUBLIC_CHAT_URL"
                 );
                 None
             }
@@ -41,6 +44,7 @@ impl Engine {
             can_be_answered: self.provider.kind() != SenderKind::OneWay,
             is_confirmed: answer.is_some_and(|answer| answer.is_confirmed && !answer.is_first),
         };
-        self.attempt(text.compose(), token, true, self.options.customer_link_ttl)
+        let worded = if self.sends_mail() { MailText::answer(&text).into() } else { text.compose().into() };
+        self.attempt(worded, token, true, self.options.customer_link_ttl)
     }
 }

@@ -24,14 +24,14 @@ impl Engine {
                 reason = lost.disabled_reason.map(DisabledReason::as_str),
                 "texts do not reach a recipient any more: see the delivery log"
             );
-            let planned = self.plan_unreachable(lost, settings, people);
-            planned.into_iter().map(|notice| NewDelivery { provider, ..notice }).collect()
+            self.plan_unreachable(provider, lost, settings, people)
         };
         Ok(self.store.tell_of_unreachable(now, &plan).await?)
     }
 
     fn plan_unreachable(
         &self,
+        provider: &'static str,
         lost: &Recipient,
         settings: &NotificationSettings,
         recipients: &[Recipient],
@@ -44,7 +44,7 @@ impl Engine {
         };
         let mut told = texted(recipients);
         told.retain(|person| person.id != lost.id);
-        self.plan_news(NoticeKind::RecipientUnreachable, Some(&lost.name), preview, settings, &told)
+        self.plan_news(provider, NoticeKind::RecipientUnreachable, Some(&lost.name), preview, settings, &told)
     }
 
     /// Plans a text to the owner about the daily limit, or to everybody if the owner cannot be texted.
@@ -64,11 +64,12 @@ impl Engine {
         if told.iter().any(is_reached) {
             told.retain(is_reached);
         }
-        self.plan_news(NoticeKind::DailyLimit, None, preview, settings, &told)
+        self.plan_news(self.provider.name(), NoticeKind::DailyLimit, None, preview, settings, &told)
     }
 
     fn plan_news(
         &self,
+        provider: &'static str,
         kind: NoticeKind,
         name: Option<&str>,
         preview: &str,
@@ -88,7 +89,7 @@ impl Engine {
             },
         };
         let now = self.clock().now();
-        self.plan(EventId::mint(self.clock()), &notification, settings, told, (now, now))
+        self.plan((EventId::mint(self.clock()), provider), &notification, settings, told, (now, now))
     }
 }
 

@@ -108,8 +108,7 @@ impl Engine {
         let provider = self.planned_for().await?;
         let plan: &PlanEvent<'_> = &|event_id, settings, recipients| {
             notifications.get(&event_id).map_or_else(Vec::new, |(notification, occurred_at)| {
-                let planned = self.plan(event_id, notification, settings, recipients, (*occurred_at, now));
-                planned.into_iter().map(|notice| NewDelivery { provider, ..notice }).collect()
+                self.plan((event_id, provider), notification, settings, recipients, (*occurred_at, now))
             })
         };
         let (recorded, claim) = if slots == 0 || notifications.is_empty() {
@@ -150,9 +149,10 @@ impl Engine {
         }
     }
 
+    /// The texts, for that provider, and the mails.
     pub(super) fn plan(
         &self,
-        event_id: EventId,
+        (event_id, provider): (EventId, &'static str),
         notification: &Notification,
         settings: &NotificationSettings,
         recipients: &[Recipient],
@@ -164,8 +164,18 @@ impl Engine {
                 "nobody is texted about this chat: add a phone number in the panel, under Mobile Notifications"
             );
         }
-        let delivery = |planned| self.delivery(event_id, notification, settings, planned, (occurred_at, now));
-        planned.iter().map(delivery).collect()
+        let text = |planned: &Planned<'_>| NewDelivery {
+            provider,
+            ..self.delivery(event_id, notification, settings, planned, (occurred_at, now))
+        };
+        let mut deliveries: Vec<_> = planned.iter().map(text).collect();
+        if self.options.has_mail {
+            let recipients: Vec<_> = recipients.iter().map(Recipient::for_mail).collect();
+            let planned = plan(&notification.notice, settings, &recipients, now);
+            deliveries
+                .extend(planned.iter().filter_map(|planned| text(planned).into_mail(planned.recipient?)));
+        }
+        deliveries
     }
 
     fn delivery(

@@ -34,6 +34,7 @@ impl Engine {
         }
         let text = Outgoing {
             attempt_id: claimed.attempt_id,
+            delivery: &claimed.delivery,
             to: &claimed.delivery.phone,
             body: &claimed.body,
             validity: claimed.delivery.is_to_customer().then_some(TEXT_VALIDITY),
@@ -59,8 +60,10 @@ impl Engine {
         let changes: Vec<DeliveryChange> = ended.iter().map(|ended| self.change(ended)).collect();
         let applied = self.store.apply(self.provider.sender(), &changes).await?;
         self.send_hints(of_applied(&applied));
+        let counter = if self.sends_mail() { "mail_attempts_total" } else { "sms_attempts_total" };
         for ended in ended {
-            metrics::counter!("sms_attempts_total", "outcome" => AttemptOutcome::from(&ended.sent.outcome).as_str()).increment(1);
+            metrics::counter!(counter, "outcome" => AttemptOutcome::from(&ended.sent.outcome).as_str())
+                .increment(1);
         }
         Ok(())
     }

@@ -1,22 +1,22 @@
 //! Shows each text instead of sending it, so that everything can be tried without an account.
 
 use async_trait::async_trait;
-use deskbell_domain::delivery::{Lookup, SendOutcome};
+use deskbell_domain::delivery::SendOutcome;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::reaching::SenderKind;
 use deskbell_store::model::delivery::DRY_RUN;
 
-use super::{LookupQuery, LookupResult, Outgoing, Sent, SmsProvider};
+use super::{Outgoing, Provider, Sent};
 
 /// The provider of installations that have no account, or have switched SMS off.
 #[derive(Clone, Copy, Debug)]
 pub struct DryRun {
-    /// See [`SmsProvider::leaves_to`].
+    /// See [`Provider::leaves_to`].
     pub leaves_to: Option<&'static str>,
 }
 
 #[async_trait]
-impl SmsProvider for DryRun {
+impl Provider for DryRun {
     fn name(&self) -> &'static str {
         DRY_RUN
     }
@@ -44,13 +44,5 @@ impl SmsProvider for DryRun {
 
     fn leaves_to(&self) -> Option<&'static str> {
         self.leaves_to
-    }
-
-    async fn ask(&self, _sid: &str) -> Option<LookupResult> {
-        None
-    }
-
-    async fn look_up(&self, _to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
-        vec![LookupResult::nothing(Lookup::Missing); attempts.len()]
     }
 }

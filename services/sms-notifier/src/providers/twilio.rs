@@ -18,7 +18,7 @@ use deskbell_twilio::{
 };
 use url::Url;
 
-use super::{LookupQuery, LookupResult, Outgoing, ReceivedSms, Sent, SmsProvider};
+use super::{LookupQuery, LookupResult, Outgoing, Provider, ReceivedSms, Sent};
 pub(crate) use inbound::received_by_webhook;
 
 /// Twilio's own allowance for 24 hours is used up (error 63038).
@@ -76,7 +76,7 @@ impl Twilio {
 }
 
 #[async_trait]
-impl SmsProvider for Twilio {
+impl Provider for Twilio {
     fn name(&self) -> &'static str {
         TWILIO
     }

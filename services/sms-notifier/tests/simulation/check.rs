@@ -16,7 +16,7 @@ use crate::provider::Taken;
 use crate::world::{Chat, LEFT_ALONE, World};
 
 /// More than any seed plans for one conversation.
-const PAGE: i64 = 100;
+const PAGE: i64 = 200;
 
 /// The highest that each delivery has stood.
 #[derive(Default)]
@@ -79,6 +79,7 @@ pub async fn ended_well(world: &mut World) -> Result<(), String> {
                 waits::sleeps_well(world, delivery, attempt.started_at)?;
             }
             known.insert(delivery.id, (delivery.state, delivery.told_with));
+            world.totals.mailed += usize::from(delivery.is_mail() && !sent.is_empty());
             world.totals.flagged += usize::from(delivery.resend.is_some());
         }
         world.totals.notices += deliveries.len();
@@ -112,7 +113,7 @@ fn one_for_each(deliveries: &[Delivery], event_id: EventId, world: &World) -> Re
             .iter()
             .filter(|delivery| delivery.event_id == event_id && delivery.recipient_id == Some(recipient.id))
             .count();
-        if own != 1 {
+        if own != 1 + usize::from(world.days_pass && recipient.mailed_at().is_some()) {
             return Err(format!("event {event_id} has {own} deliveries to one recipient"));
         }
     }
@@ -123,9 +124,16 @@ fn one_for_each(deliveries: &[Delivery], event_id: EventId, world: &World) -> Re
 fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Result<usize, String> {
     let texts = || deliveries.iter().filter(|delivery| delivery.is_to_customer());
     let written = messages.iter().filter(|message| message.author == Author::Agent).count();
-    let following = texts().flat_map(|text| text.facts.0.preview.lines()).count();
+    let following =
+        texts().filter(|text| !text.is_mail()).flat_map(|text| text.facts.0.preview.lines()).count();
     if following != written {
         return Err(format!("{following} answers follow a customer who got {written}"));
+    }
+    for mail in texts().filter(|mail| mail.is_mail()) {
+        let same: Vec<_> = texts().filter(|other| other.id != mail.id && other.facts == mail.facts).collect();
+        if !matches!(same[..], [text] if !text.is_mail() && text.acknowledged_at.is_some()) {
+            return Err(format!("{mail:?} does not follow one text that failed"));
+        }
     }
     if let Some(missed) = texts().find(|text| text.reason.is_some() && text.acknowledged_at.is_none()) {
         return Err(format!("nobody has followed up {missed:?}"));

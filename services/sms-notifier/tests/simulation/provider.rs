@@ -10,7 +10,7 @@ use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, 
 use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, ManualClock, Timestamp};
 use deskbell_sms_notifier::engine::Report;
-use deskbell_sms_notifier::providers::{LookupQuery, LookupResult, Outgoing, Sent, SmsProvider};
+use deskbell_sms_notifier::providers::{self, LookupQuery, LookupResult, Outgoing, Sent};
 use rand::RngExt as _;
 use rand::rngs::StdRng;
 
@@ -118,7 +118,7 @@ fn ended(outcome: SendOutcome) -> Sent {
 }
 
 #[async_trait]
-impl SmsProvider for Provider {
+impl providers::Provider for Provider {
     fn name(&self) -> &'static str {
         "twilio"
     }
@@ -219,5 +219,42 @@ impl Provider {
                 ended(SendOutcome::Accepted { sid, report: ProviderStatus::Accepted.into() })
             }
         }
+    }
+}
+
+/// A mail server that fails in the same ways, and has neither receipts nor a list.
+#[derive(Debug)]
+pub struct MailServer(pub Arc<Provider>);
+
+#[async_trait]
+impl providers::Provider for MailServer {
+    fn name(&self) -> &'static str {
+        "mail"
+    }
+
+    fn sender(&self) -> &'static str {
+        "mail"
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::OneWay
+    }
+
+    fn providers(&self) -> &'static [&'static str] {
+        &["mail"]
+    }
+
+    async fn send(&self, mail: &Outgoing<'_>) -> Sent {
+        let mut sent = self.0.decide(mail);
+        self.0.records.lock().unwrap().receipts.retain(|receipt| receipt.attempt_id != mail.attempt_id);
+        match &mut sent.outcome {
+            SendOutcome::Accepted { report, .. } => *report = ProviderStatus::Sent.into(),
+            SendOutcome::Rejected { rejection: rejection @ Rejection::Configuration, .. } => {
+                *rejection = Rejection::Sender;
+            }
+            _ => {}
+        }
+        tokio::task::yield_now().await;
+        sent
     }
 }

@@ -23,6 +23,7 @@ pub struct Totals {
     pub days_waited: usize,
     /// Texts to customers.
     pub followed: usize,
+    pub mailed: usize,
 }
 
 impl Totals {
@@ -39,6 +40,7 @@ impl Totals {
             self.flagged,
             self.days_waited,
             self.followed,
+            self.mailed,
         ];
         counts.iter().chain(&self.crashes).all(|count| *count > 0)
     }
@@ -58,6 +60,7 @@ impl AddAssign for Totals {
         self.told_together += other.told_together;
         self.flagged += other.flagged;
         self.days_waited += other.days_waited;
+        self.mailed += other.mailed;
         self.followed += other.followed;
         for (sum, more) in self.crashes.iter_mut().zip(other.crashes) {
             *sum += more;

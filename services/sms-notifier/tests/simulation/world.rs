@@ -9,7 +9,7 @@ use std::time::Duration;
 use deskbell_domain::delivery::{DeliveryPolicy, DeliveryState};
 use deskbell_domain::flood::FloodRules;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock as _, ConversationId, EventId, ManualClock, RecipientId, Timestamp};
 use deskbell_events::v1::{Envelope, Event, SettingsChanged};
@@ -25,7 +25,7 @@ use rand::{RngExt as _, SeedableRng as _};
 
 use crate::broker::Broker;
 use crate::check;
-use crate::provider::Provider;
+use crate::provider::{MailServer, Provider};
 use crate::totals::Totals;
 
 pub use company::{LEFT_ALONE, Talk, Talks};
@@ -76,6 +76,7 @@ pub struct World {
     pub highest: check::Highest,
     rng: Arc<Mutex<StdRng>>,
     engine: Engine,
+    mail_engine: Engine,
     broker: Broker,
     sweeper: Sweeper,
     crashes: Arc<Mutex<[usize; FaultPoint::ALL.len()]>>,
@@ -110,6 +111,7 @@ impl World {
             customer_link_ttl: Duration::from_secs(172_800),
             is_chat_public: true,
             is_panel_public: true,
+            has_mail: days_pass,
             default_country: "US".parse().unwrap(),
             flood: FloodRules { texts_max: rng.lock().unwrap().random_range(0..3) },
         };
@@ -123,6 +125,7 @@ impl World {
             rng.lock().unwrap().random(),
         );
         Self {
+            mail_engine: engine.for_mail(Arc::new(MailServer(Arc::clone(&provider)))),
             store,
             clock,
             provider,
@@ -161,7 +164,10 @@ impl World {
         for round in 0.. {
             self.quiet_round().await?;
             let health = self.store.notice_health(self.clock.now()).await.unwrap();
-            let quiet = health.unsettled == 0 && health.unpublished == 0 && self.nothing_on_its_way();
+            let quiet = health.unsettled == 0
+                && health.oldest_mail_due_at.is_none()
+                && health.unpublished == 0
+                && self.nothing_on_its_way();
             let all_planned = self.every_event_is_planned().await;
             if quiet && all_planned && (self.days_pass || self.every_end_is_known().await) {
                 match self.store.next_due_at(self.clock.now(), false).await.unwrap() {
@@ -344,6 +350,8 @@ async fn replace_recipients(store: &Store, clock: &ManualClock, rng: &Mutex<StdR
             position: number,
             verified_at: Some(clock.now()),
             disabled_reason: None,
+            email: Some(format!("person{number}@acme.example")),
+            email_when: [MailWhen::IfTextFails, MailWhen::AtOnce, MailWhen::Never][recipients.len()],
             texts_fail: false,
             user_id: None,
             created_at: clock.now(),

@@ -29,6 +29,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
     checks.push(broker(&doctor, settings).await);
     checks.extend(doctor.settings());
     checks.extend(doctor.sms().await);
+    checks.extend(doctor.mail().await);
     if let Ok(store) = &store {
         checks.extend(doctor.content(store, SystemClock.now()).await);
     }

@@ -3,7 +3,7 @@
 use deskbell_domain::conversation::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::{CustomerTexts, SenderKind};
+use deskbell_domain::reaching::{CustomerTexts, MailAudience, SenderKind};
 use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::TokenHash;
@@ -30,6 +30,7 @@ on_both_databases![
     a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about,
     a_number_that_changes_under_an_unseen_answer_is_told_once,
     an_answer_from_before_an_outage_is_not_texted,
+    an_address_gets_mails_until_its_owner_or_the_operator_ends_them,
 ];
 
 const BORIS: &str = "+447400123456";
@@ -286,4 +287,38 @@ async fn an_answer_from_before_an_outage_is_not_texted(db: Db) {
     at.db.advance_s(2 * 86_400);
     assert_eq!(at.unreached(chat.conversation_id).await, Some(DeliveryReason::TooOld));
     assert_eq!(at.sent().await, []);
+}
+
+async fn an_address_gets_mails_until_its_owner_or_the_operator_ends_them(db: Db) {
+    let at = Services::of(db).await;
+    at.notifier.announce_mail(Some(MailAudience::Everybody), at.db.now()).await.unwrap();
+    assert_eq!(at.chat.mail_audience().await.unwrap(), Some(MailAudience::Everybody));
+    let answered = async |address: &str| {
+        let chat = started(&at.db, "Hello").await;
+        let change = ContactChange { email: Some(Some(address.to_owned())), ..ContactChange::default() };
+        at.admin
+            .edit_contact(chat.conversation_id, &change, &at.db.entry("conversation.edit_contact"))
+            .await
+            .unwrap();
+        at.answer(&chat, "At ten").await;
+        chat.conversation_id
+    };
+    let mailed = async || {
+        Ask { sender: "mail", providers: &["mail"], ..Ask::default() }.of(&at.db, &at.notifier).await.attempts
+    };
+
+    let mistyped = answered("Boris@example.com").await;
+    assert_eq!(at.sent().await, [], "it is not for the sender of texts");
+    let sent = mailed().await;
+    assert_eq!(told(&sent), [("boris@example.com", "At ten")]);
+    let again = answered("boris@example.com").await;
+    let link = TokenHash::from_bytes(link_hash(&sent[0].delivery));
+    at.chat.decline_customer_link(link, Silence::NotTheirs, at.db.now()).await.unwrap();
+    assert_eq!(mailed().await, []);
+    assert_eq!(at.unreached(mistyped).await, Some(DeliveryReason::WrongAddress));
+    assert_eq!(at.unreached(again).await, Some(DeliveryReason::Unsubscribed));
+
+    let left_over = answered("anna@example.com").await;
+    at.notifier.announce_mail(None, at.db.now()).await.unwrap();
+    assert_eq!(at.unreached(left_over).await, Some(DeliveryReason::MailOff));
 }

@@ -7,10 +7,11 @@ use std::collections::BTreeSet;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
+use deskbell_domain::body::mailable;
 use deskbell_domain::notice::NoticeType;
 use deskbell_domain::opening_hours::QuietHours;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
 use serde::Deserialize;
@@ -38,6 +39,10 @@ pub(crate) struct AddRecipient {
     /// As people write it; without + it is a number of the default country.
     #[schema(example = "+1 415 555 2671")]
     phone: String,
+    /// Where mails go. They hold the same links as texts.
+    email: Option<String>,
+    #[serde(default)]
+    email_when: MailWhen,
     role: RecipientRole,
     /// The types they want; null is all that are switched on.
     #[serde(default)]
@@ -74,6 +79,8 @@ pub(crate) async fn handle(
         name: body.name.trim().to_owned(),
         user_id: known_user(&state, body.user_id).await?,
         phone,
+        email: parse_email(body.email.as_deref(), body.email_when)?,
+        email_when: body.email_when,
         role: body.role,
         types: body.types,
         quiet_hours: body.quiet_hours,
@@ -105,6 +112,18 @@ pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumb
     let country = chosen.unwrap_or(state.site.default_country);
     PhoneNumber::parse(raw, country)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/phone", error.to_string()))
+}
+
+/// A blank address is none, which will do for whoever wants no mails.
+pub(super) fn parse_email(raw: Option<&str>, when: MailWhen) -> Result<Option<String>, Problem> {
+    let raw = raw.unwrap_or_default().trim();
+    if raw.is_empty() && when == MailWhen::Never {
+        return Ok(None);
+    }
+    let address = mailable(raw).filter(|_| raw.matches('@').count() == 1);
+    address
+        .map(Some)
+        .ok_or_else(|| Problem::invalid_field("/email", "must be one address, such as sam@example.com"))
 }
 
 /// One line of 1 to 60 characters.

@@ -9,7 +9,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::notice::NoticeType;
 use deskbell_domain::opening_hours::QuietHours;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::RecipientEditOutcome;
@@ -17,7 +17,7 @@ use serde::{Deserialize, Deserializer};
 use utoipa::ToSchema;
 use validator::{Validate, ValidationError};
 
-use super::add_recipient::{known_user, one_line, parse_phone};
+use super::add_recipient::{known_user, one_line, parse_email, parse_phone};
 use crate::access::AdminUser;
 use crate::audit;
 use crate::problems::{no_such_recipient, number_taken, store_problem};
@@ -34,6 +34,10 @@ pub(crate) struct EditRecipient {
     #[serde(default, deserialize_with = "given")]
     user_id: Option<Option<UserId>>,
     phone: Option<String>,
+    /// null removes it. Replacing or removing an address withdraws the links that were sent to this recipient.
+    #[serde(default, deserialize_with = "given")]
+    email: Option<Option<String>>,
+    email_when: Option<MailWhen>,
     role: Option<RecipientRole>,
     /// null is all that are switched on.
     #[serde(default, deserialize_with = "given")]
@@ -61,7 +65,7 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     AdminUser(admin): AdminUser,
     id: Path<RecipientId>,
-    JsonBody(body): JsonBody<EditRecipient>,
+    JsonBody(mut body): JsonBody<EditRecipient>,
 ) -> Result<Json<RecipientView>, Problem> {
     let phone = match &body.phone {
         Some(raw) => Some(parse_phone(&state, raw).await?),
@@ -70,9 +74,12 @@ pub(crate) async fn handle(
     known_user(&state, body.user_id.flatten()).await?;
     let now = state.now();
     let listed = state.store.recipients().await.map_err(store_problem)?;
+    body.check_email(listed.iter().find(|known| known.id == *id).ok_or_else(no_such_recipient)?)?;
     let gives_access = |known: &Recipient| {
         let is_renumbered = phone.as_ref().is_some_and(|phone| *phone != known.phone);
-        is_renumbered || (body.verified == Some(true) && known.verified_at.is_none())
+        let has_new_address =
+            body.email.as_ref().is_some_and(|email| email.is_some() && *email != known.email);
+        is_renumbered || has_new_address || (body.verified == Some(true) && known.verified_at.is_none())
     };
     let user_id = |known: &Recipient| body.user_id.unwrap_or(known.user_id);
     if let Some(user_id) = listed.iter().find(|known| known.id == *id).and_then(user_id)
@@ -107,6 +114,19 @@ pub(crate) async fn handle(
 }
 
 impl EditRecipient {
+    /// Leaves the address in the form in which it is stored.
+    fn check_email(&mut self, known: &Recipient) -> Result<(), Problem> {
+        let address = parse_email(
+            self.email.as_ref().unwrap_or(&known.email).as_deref(),
+            self.email_when.unwrap_or_default(),
+        )?;
+        if address.is_none() {
+            self.email_when = Some(MailWhen::Never);
+        }
+        self.email = self.email.is_some().then_some(address);
+        Ok(())
+    }
+
     fn apply(&self, recipient: &mut Recipient, phone: Option<&PhoneNumber>, now: Timestamp) {
         if let Some(name) = &self.name {
             recipient.name = name.trim().to_owned();
@@ -118,6 +138,10 @@ impl EditRecipient {
             recipient.disabled_reason = None;
             recipient.texts_fail = false;
         }
+        if let Some(email) = &self.email {
+            recipient.email.clone_from(email);
+        }
+        recipient.email_when = self.email_when.unwrap_or(recipient.email_when);
         recipient.role = self.role.unwrap_or(recipient.role);
         recipient.position = self.position.unwrap_or(recipient.position);
         if let Some(types) = &self.types {

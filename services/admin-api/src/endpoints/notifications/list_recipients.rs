@@ -1,9 +1,11 @@
 //! `GET /api/v1/notifications/recipients`: everybody who may be texted. Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
+use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::user::UserRole;
 use deskbell_http::Problem;
+use deskbell_store::StoreResult;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -14,9 +16,20 @@ use crate::view::recipient::RecipientView;
 use crate::view::user::Names;
 
 /// All recipients.
-#[derive(Serialize, ToSchema)]
+#[derive(Default, Serialize, ToSchema)]
 pub(crate) struct Recipients {
     recipients: Vec<RecipientView>,
+    /// Whether a mail server is set up. This and what follows is absent after a change of order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    can_mail: Option<bool>,
+    /// Whether texts are sent, and not only shown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    can_text: Option<bool>,
+    /// The number that customers can text (E.164), if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    company_number: Option<String>,
 }
 
 /// List recipients
@@ -30,11 +43,26 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
         UserRole::Admin => RecipientView::from(recipient).with_absence(&names),
         UserRole::Agent => RecipientView::masked(recipient).with_absence(&names),
     });
-    Ok(Json(Recipients { recipients: recipients.collect() }))
+    Ok(Json(Recipients {
+        recipients: recipients.collect(),
+        can_mail: Some(state.store.mail_audience().await.map_err(store_problem)?.is_some()),
+        can_text: Some(can_text(&state).await.map_err(store_problem)?),
+        company_number: state.store.company_number().await.map_err(store_problem)?,
+    }))
+}
+
+async fn can_text(state: &AppState) -> StoreResult<bool> {
+    Ok(match state.store.sender_kind().await? {
+        Some(kind) => kind != SenderKind::Simulated,
+        // It texts no customers, which says nothing of recipients.
+        None => {
+            !state.site.doctor.only_shows_texts() && !state.store.notice_health(state.now()).await?.is_dry_run
+        }
+    })
 }
 
 impl From<Vec<Recipient>> for Recipients {
     fn from(recipients: Vec<Recipient>) -> Self {
-        Self { recipients: recipients.into_iter().map(RecipientView::from).collect() }
+        Self { recipients: recipients.into_iter().map(RecipientView::from).collect(), ..Self::default() }
     }
 }

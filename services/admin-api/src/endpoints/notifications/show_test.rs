@@ -20,7 +20,7 @@ pub(crate) struct TestStatus {
     event_id: EventId,
     /// Whether nothing more is expected. Without delivery receipts a text stays `sent`, and this false.
     done: bool,
-    /// One for each recipient; none while the notifier has not heard of the test yet.
+    /// A text for each recipient, and their mails; none while the notifier has not heard of the test yet.
     deliveries: Vec<DeliveryView>,
 }
 
@@ -43,6 +43,6 @@ pub(crate) async fn handle(
         }
     }
     let deliveries = with_attempts(&state.store, planned, Detail::Full).await?;
-    let done = !deliveries.is_empty() && deliveries.iter().all(|delivery| delivery.step().is_last());
+    let done = !deliveries.is_empty() && deliveries.iter().all(DeliveryView::is_done);
     Ok(Json(TestStatus { event_id: *event_id, done, deliveries }))
 }

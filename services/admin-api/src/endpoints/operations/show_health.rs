@@ -62,7 +62,10 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let takes_writes = state.store.check_writes().is_ok();
     let services = state.site.doctor.services(&state.store, now).await;
     let is_missing = services.as_ref().is_some_and(|services| services.status == Status::Failed);
-    let is_late = late.is_some() || unrecorded.is_some();
+    let mails = deskbell_doctor::mails(&state.store, &notices, now).await.map_err(store_problem)?;
+    let is_late = late.is_some()
+        || unrecorded.is_some()
+        || mails.as_ref().is_some_and(|mails| mails.status == Status::Failed);
     let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing;
     let trouble = state.site.doctor.trouble_with_settings();
     Ok(Json(Health {
@@ -85,6 +88,9 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
             takes_writes,
             missing: services.as_ref().filter(|_| takes_writes && is_missing),
         }
-        .in_words(),
+        .in_words()
+        .into_iter()
+        .chain(mails.as_ref().map(HealthItem::of_mail))
+        .collect(),
     }))
 }

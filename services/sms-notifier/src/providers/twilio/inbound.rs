@@ -10,7 +10,7 @@ use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_word};
 use deskbell_twilio::{ListFilter, Message, MessageStatus, Sender};
 
 use super::Twilio;
-use crate::providers::{ReceivedSms, SmsProvider as _};
+use crate::providers::{Provider as _, ReceivedSms};
 
 /// Messages that are read of the list: 10 pages of 1,000. A Messaging Service has those that it sent among them.
 const PAGES_MAX: usize = 10;

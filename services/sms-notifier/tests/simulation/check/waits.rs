@@ -25,7 +25,9 @@ pub fn looked_after(
     texts: &Texts,
 ) -> Result<(), String> {
     for recipient in &world.recipients {
-        let own = deliveries.iter().filter(|delivery| delivery.recipient_id == Some(recipient.id));
+        let own = deliveries
+            .iter()
+            .filter(|delivery| delivery.recipient_id == Some(recipient.id) && !delivery.is_mail());
         let told: Vec<Timestamp> = own
             .filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)))
             .flat_map(|delivery| {

@@ -134,11 +134,13 @@ impl World {
 
     /// Claims whatever is due, as fast as the sender may send.
     pub(super) async fn claim_all(&mut self) {
-        loop {
-            let claim = self.engine.claim(100, false).await.unwrap();
-            self.claimed.extend(claim.attempts);
-            let Some(until) = claim.wait_until else { return };
-            self.clock.set(until);
+        for engine in [&self.engine, &self.mail_engine] {
+            loop {
+                let claim = engine.claim(100, false).await.unwrap();
+                self.claimed.extend(claim.attempts);
+                let Some(until) = claim.wait_until else { break };
+                self.clock.set(until);
+            }
         }
     }
 

@@ -33,6 +33,7 @@ impl World {
             body: "Water is leaking".to_owned(),
             visitor: Visitor {
                 phone: Some(format!("+44740012345{}", self.started.len())),
+                email: Some(format!("customer{}@example.com", self.started.len())),
                 ..Visitor::default()
             },
             now: clock.now(),
@@ -136,6 +137,9 @@ impl World {
         let limit = 1 + usize::try_from(self.draw(6)).unwrap();
         let claim = self.engine.claim(limit, urgent_only).await.unwrap();
         self.claimed.extend(claim.attempts);
+        if self.days_pass {
+            self.claimed.extend(self.mail_engine.claim(limit, urgent_only).await.unwrap().attempts);
+        }
     }
 
     pub(super) async fn send(&mut self) {
@@ -144,7 +148,9 @@ impl World {
         }
         let claimed =
             self.claimed.swap_remove(usize::try_from(self.draw(1_000)).unwrap() % self.claimed.len());
-        match self.engine.send(&claimed).await {
+        let engine = if claimed.delivery.is_mail() { &self.mail_engine } else { &self.engine };
+        match engine.send(&claimed).await {
+            Ok(ended) if claimed.delivery.is_mail() => engine.settle(&[ended]).await.unwrap(),
             Ok(ended) => self.ended.push(ended),
             Err(_crash) => self.die(),
         }
@@ -179,6 +185,7 @@ impl World {
         self.engine.look_again().await.unwrap();
         self.engine.expire().await.unwrap();
         self.engine.reconcile().await.unwrap();
+        self.mail_engine.reconcile().await.unwrap();
         self.engine.ask().await.unwrap();
     }
 

@@ -1,0 +1,62 @@
+//! The mail server, and whether mails get out.
+
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_mail::{Account, Failure, Mailer};
+use deskbell_store::model::delivery::NoticeHealth;
+use deskbell_store::{Store, StoreResult};
+
+use crate::Check;
+
+const SERVER: &str = "Mail server";
+const MAILS: &str = "Mails";
+const TIMEOUT: Duration = Duration::from_secs(10);
+const LATE: Duration = Duration::from_secs(60);
+
+pub(crate) async fn server(account: &Account) -> Check {
+    let Account { server, from, .. } = account;
+    let Err(error) = async { Mailer::new(account.clone(), TIMEOUT)?.check().await }.await else {
+        return Check::ok(SERVER, format!("{server} takes mails from {}", from.email));
+    };
+    let title = format!("{server}: {}", error.detail.trim_end_matches('.'));
+    let remedy = match error.failure {
+        Failure::Deferred => return Check::warning(SERVER, title).with_remedy("Try again in a few minutes."),
+        Failure::Address => {
+            return Check::warning(SERVER, title)
+                .with_remedy("Replies would be lost: set MAIL_REPLY_TO to a mailbox that somebody reads.");
+        }
+        _ if error.detail.contains("certificate") => {
+            "Use the host that its certificate names. For an authority of your own, add ?ca=FILE to MAIL_URL."
+        }
+        _ if error.detail.contains("STARTTLS") => {
+            "Use the server's port 465 or 587. For a relay without TLS, add ?tls=none to MAIL_URL."
+        }
+        Failure::Account => {
+            "Mend user and password in MAIL_URL (many mailboxes want an app password), and see that this user may send as MAIL_FROM."
+        }
+        _ => {
+            "Look at host and port in MAIL_URL: smtps:// is for TLS, smtp:// for STARTTLS. Some hosters block ports 25 and 465."
+        }
+    };
+    Check::failed(SERVER, title).with_remedy(remedy)
+}
+
+/// How mails stand; none if there is no mail server.
+///
+/// # Errors
+/// When the database does not answer.
+pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> StoreResult<Option<Check>> {
+    if store.mail_audience().await?.is_none() {
+        return Ok(None);
+    }
+    let missing = store.recipients_missing_mails().await?;
+    let title = match health.oldest_mail_due_at.map(|due_at| now.since(due_at)) {
+        Some(age) if age >= LATE => format!("a mail has waited for {} min", age.as_secs() / 60),
+        _ if !missing.is_empty() => format!("the latest mail to {} did not get out", missing.join(", ")),
+        _ => return Ok(Some(Check::ok(MAILS, "no mail is overdue"))),
+    };
+    // Without texts, mails are all that rings.
+    let check = if health.is_dry_run { Check::failed(MAILS, title) } else { Check::warning(MAILS, title) };
+    Ok(Some(check.with_remedy("The log of Mobile Notifications has the mail server's words. Mend the address or MAIL_URL, then send a test.")))
+}

@@ -1,0 +1,76 @@
+//! Which way an answer takes: a text if the customer's number may get one, or else a mail.
+
+use super::Texting;
+use crate::body::mailable;
+use crate::conversation::Via;
+use crate::delivery::DeliveryReason;
+
+/// Whom a notifier with a mail server can write to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum MailAudience {
+    /// No customers: their links would lead nowhere.
+    Recipients,
+    /// Customers too.
+    Everybody,
+}
+
+crate::stable_names!(MailAudience { Recipients = "mail_to_recipients", Everybody = "mail_to_everybody" });
+
+/// Where an answer is sent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Destination {
+    /// As a text or as a mail.
+    pub via: Via,
+    /// E.164, or a mail address.
+    pub address: String,
+}
+
+impl Texting<'_> {
+    /// Whether any customer is mailed.
+    pub fn mails(&self) -> bool {
+        self.mail == Some(MailAudience::Everybody) && self.settings.enabled && self.settings.mail_customers
+    }
+
+    /// Where answers are mailed to a customer who typed this.
+    ///
+    /// # Errors
+    /// Why they are not.
+    pub fn mailbox(&self, typed: Option<&str>) -> Result<String, DeliveryReason> {
+        mailable(typed.filter(|_| self.mails()).ok_or(DeliveryReason::MailOff)?)
+            .ok_or(DeliveryReason::BadAddress)
+    }
+
+    /// Those of a customer's number and address of which it matters whether they are silenced.
+    pub fn addresses(&self, phone: Option<&str>, email: Option<&str>) -> Vec<String> {
+        self.number(phone)
+            .map(|number| number.as_e164().to_owned())
+            .into_iter()
+            .chain(self.mailbox(email))
+            .collect()
+    }
+
+    /// `silenced` has the numbers and addresses that get nothing, each with its reason.
+    ///
+    /// # Errors
+    /// What is wrong with the number, or with the address of somebody who left none.
+    pub fn destination(
+        &self,
+        phone: Option<&str>,
+        email: Option<&str>,
+        silenced: &[(String, DeliveryReason)],
+    ) -> Result<Destination, DeliveryReason> {
+        let unless_silenced =
+            |via, address: String| match silenced.iter().find(|(known, _)| *known == address) {
+                Some((_, reason)) => Err(*reason),
+                None => Ok(Destination { via, address }),
+            };
+        let text =
+            self.number(phone).and_then(|number| unless_silenced(Via::Text, number.as_e164().to_owned()));
+        let mail = self.mailbox(email).and_then(|address| unless_silenced(Via::Mail, address));
+        match (&text, &mail) {
+            (_, Err(DeliveryReason::MailOff)) => text,
+            (Err(_), Ok(_)) | (Err(DeliveryReason::NoNumber), _) => mail,
+            _ => text,
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! The mail server.
+
+use deskbell_mail::{Account, Mailbox, Server};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+
+use super::check::{Check, Section};
+
+/// `[mail]`: without a `url` no mail is sent.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MailSettings {
+    #[serde(default, deserialize_with = "server")]
+    url: Option<Server>,
+    // Other programs have variables of these names too, so they are judged only beside a `url`.
+    from: Option<String>,
+    reply_to: Option<String>,
+}
+
+impl MailSettings {
+    /// None if mail is not set up.
+    pub fn account(&self) -> Option<Account> {
+        let reply_to = self.reply_to.as_deref().and_then(mailbox);
+        Some(Account { server: self.url.clone()?, from: mailbox(self.from.as_deref()?)?, reply_to })
+    }
+}
+
+impl Section for MailSettings {
+    fn check(&self, check: &mut Check<'_>) {
+        const EXPECTED: &str = "expected an address such as office@example.com, since MAIL_URL is set";
+        if self.url.is_some() {
+            check.expect("from", self.account().is_some(), EXPECTED);
+            check.expect(
+                "reply_to",
+                self.reply_to.as_deref().is_none_or(|text| mailbox(text).is_some()),
+                EXPECTED,
+            );
+        }
+    }
+}
+
+/// `office@example.com`, or `Miller & Sons, Inc. <office@example.com>`, which the standard would want in quotes.
+fn mailbox(text: &str) -> Option<Mailbox> {
+    let (name, address) = text.rsplit_once('<').unwrap_or(("", text));
+    let name =
+        Some(name.trim().trim_matches('"').replace(char::is_control, " ")).filter(|name| !name.is_empty());
+    Some(Mailbox::new(name, deskbell_domain::body::mailable(address)?.parse().ok()?))
+}
+
+fn server<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Server>, D::Error> {
+    String::deserialize(deserializer)?.parse().map(Some).map_err(D::Error::custom)
+}

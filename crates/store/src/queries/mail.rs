@@ -1,0 +1,91 @@
+//! What mails need beyond other deliveries.
+
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, no_longer_due};
+use deskbell_domain::reaching::MailAudience;
+use deskbell_domain::{DeliveryId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::super::write_deliveries;
+use super::deliveries::UNSETTLED;
+use super::transitions::apply_transition;
+use super::{Conn, budgets, recipients};
+use crate::model::delivery::{Delivery, MAIL};
+use crate::schema::{deliveries, sender_budgets};
+use crate::types::SqlUuid;
+
+pub(crate) async fn announce(
+    conn: &mut Conn,
+    audience: Option<MailAudience>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    if audience.is_some() {
+        budgets::lock(conn, MAIL).await?;
+    }
+    let kind = sender_budgets::kind.eq(audience.map(MailAudience::as_str));
+    diesel::update(sender_budgets::table.find(MAIL)).set(kind).execute(conn).await?;
+    in_transaction!(conn, async |conn| {
+        let waiting = deliveries::table
+            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::provider.eq(MAIL))
+            .order(deliveries::id)
+            .select(Delivery::as_select());
+        let mut waiting: Vec<Delivery> = locked!(waiting).load(conn).await?;
+        for mail in &mut waiting {
+            if audience.is_none() {
+                let mut end = no_longer_due(&mail.progress(), DeliveryReason::MailOff);
+                if mail.state != DeliveryState::Ready {
+                    end.state = DeliveryState::Unknown;
+                }
+                apply_transition(mail, &end, now);
+            } else if mail.reason == Some(DeliveryReason::Configuration) {
+                mail.next_at = Some(now);
+            }
+        }
+        write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await.map(drop)
+    })
+    .await
+}
+
+/// Those of the mails whose text has arrived, be it one that told of several chats.
+pub(super) async fn told_by_text(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<DeliveryId>> {
+    let events: Vec<SqlUuid> =
+        due.iter().filter(|mail| mail.is_mail()).map(|mail| mail.event_id.into()).collect();
+    if events.is_empty() {
+        return Ok(Vec::new());
+    }
+    let texts =
+        deliveries::table.filter(deliveries::event_id.eq_any(events)).filter(deliveries::provider.ne(MAIL));
+    let mut texts: Vec<Delivery> = texts.select(Delivery::as_select()).load(conn).await?;
+    let carrier = |text: &Delivery| SqlUuid::from(text.told_with.unwrap_or(text.id));
+    let carriers: Vec<SqlUuid> = texts.iter().map(carrier).collect();
+    let arrived =
+        deliveries::table.filter(deliveries::id.eq_any(carriers)).filter(deliveries::state.eq("delivered"));
+    let arrived: Vec<SqlUuid> = arrived.select(deliveries::id).load(conn).await?;
+    texts.retain(|text| arrived.contains(&carrier(text)));
+    let is_told = |mail: &&Delivery| {
+        texts.iter().any(|text| (text.event_id, text.recipient_id) == (mail.event_id, mail.recipient_id))
+    };
+    Ok(due.iter().filter(is_told).map(|mail| mail.id).collect())
+}
+
+pub(crate) async fn failing_recipients(conn: &mut Conn) -> QueryResult<Vec<String>> {
+    let mut failing = Vec::new();
+    for person in recipients::list(conn).await? {
+        let Some(address) = person.mailed_at() else { continue };
+        let latest: Option<String> = deliveries::table
+            .filter(deliveries::recipient_id.eq(SqlUuid::from(person.id)))
+            .filter(deliveries::phone.eq(address))
+            .filter(deliveries::attempts.gt(0).and(deliveries::state.ne_all(UNSETTLED)))
+            .order(deliveries::id.desc())
+            .select(deliveries::state)
+            .first(conn)
+            .await
+            .optional()?;
+        if latest.is_some_and(|state| state != DeliveryState::Sent.as_str()) {
+            failing.push(person.name);
+        }
+    }
+    Ok(failing)
+}

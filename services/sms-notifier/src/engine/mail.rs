@@ -1,0 +1,38 @@
+//! Mails are planned with the texts and sent by a second engine over the same tables, so that neither waits for the other.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::delivery::DeliveryPolicy;
+use deskbell_store::model::delivery::MAIL;
+
+use super::{Engine, EngineOptions};
+use crate::providers::Provider;
+
+/// Five mails a second at least, however slow the sender of texts is.
+const MAIL_TIME_MAX: Duration = Duration::from_millis(200);
+
+impl Engine {
+    /// How long a mail may take: a part of its lease, so that its end is written down in time.
+    pub fn mail_timeout(&self) -> Duration {
+        self.policy().lease * 2 / 3
+    }
+
+    /// The engine that sends the mails which this one plans.
+    #[must_use]
+    pub fn for_mail(&self, provider: Arc<dyn Provider>) -> Self {
+        let policy = DeliveryPolicy {
+            request_timeout: self.mail_timeout(),
+            reconcile_window: Duration::ZERO,
+            resend_when_unresolved: true,
+            ..*self.policy()
+        };
+        let segment_time = self.options.segment_time.min(MAIL_TIME_MAX);
+        let options = EngineOptions { policy, segment_time, ..EngineOptions::clone(&self.options) };
+        Self { provider, options: Arc::new(options), ..self.clone() }
+    }
+
+    pub(super) fn sends_mail(&self) -> bool {
+        self.provider.name() == MAIL
+    }
+}

@@ -1,0 +1,60 @@
+//! Mails through an SMTP server. It has no list to look things up in: a mail in doubt is sent once more, with the same id.
+
+use async_trait::async_trait;
+use deskbell_domain::delivery::{ProviderStatus, Rejection, SendOutcome};
+use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::sms::MailText;
+use deskbell_mail::{Failure, Mail, Mailer};
+use deskbell_store::model::delivery::MAIL;
+
+use super::{Outgoing, Provider, Sent};
+
+/// The provider of installations with `MAIL_URL`.
+#[derive(Debug)]
+pub struct Smtp(pub Mailer);
+
+#[async_trait]
+impl Provider for Smtp {
+    fn name(&self) -> &'static str {
+        MAIL
+    }
+
+    fn sender(&self) -> &'static str {
+        MAIL
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::OneWay
+    }
+
+    fn providers(&self) -> &'static [&'static str] {
+        &[MAIL]
+    }
+
+    async fn send(&self, text: &Outgoing<'_>) -> Sent {
+        let (id, thread) =
+            (text.delivery.id.to_string(), text.delivery.conversation_id.map(|id| id.to_string()));
+        let (subject, body) = MailText::parts(text.body);
+        let sender_name = &text.delivery.facts.0.business_name;
+        let mail = Mail { id: &id, thread: thread.as_deref(), sender_name, to: text.to, subject, body };
+        let Err(error) = self.0.send(&mail).await else {
+            return Sent {
+                outcome: SendOutcome::Accepted { sid: id, report: ProviderStatus::Sent.into() },
+                status: None,
+                code: None,
+            };
+        };
+        tracing::warn!(error = %error, "a mail was not accepted: `deskbell doctor` tries the mail server");
+        let rejected = |rejection| SendOutcome::Rejected { code: None, rejection };
+        let outcome = match error.failure {
+            Failure::Unreachable => SendOutcome::NotSent,
+            Failure::Deferred => SendOutcome::RateLimited { retry_after: None },
+            // With growing pauses: servers lock out whoever keeps trying a wrong password.
+            Failure::Account => rejected(Rejection::Sender),
+            Failure::Address => rejected(Rejection::Address),
+            Failure::Content => rejected(Rejection::Request),
+            Failure::Unconfirmed => SendOutcome::Ambiguous,
+        };
+        Sent { outcome, status: Some(error.detail), code: None }
+    }
+}
