@@ -55,11 +55,12 @@ GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
 GRANT SELECT (kind) ON sender_budgets TO chat_api;
 GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
     delivery_id, unreached_reason, is_untold, phone, email, texted_at, confirmed_at, corrections,
-    consent_phone, consent_sentence, consent_at
+    consent_phone, consent_sentence, consent_at, has_new_text
 ) ON customer_reach TO chat_api;
 GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
 GRANT SELECT, DELETE ON customer_texts TO chat_api;
 GRANT SELECT, INSERT, UPDATE (reason, since) ON silenced TO chat_api, admin_api, sms_notifier;
+GRANT SELECT ON blocked_numbers TO chat_api, sms_notifier;
 
 -- sms-notifier: what is to be sent, and to whom. Of the outbox it sees only how much waits there, of the links only that
 -- it has written them, and of what recipients answer nothing that came before.
@@ -86,12 +87,13 @@ GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 GRANT DELETE, SELECT (
     id, status, name, email, phone, page_url, locale, created_at, last_seq, last_message_at, waiting_since, urgent_since,
     assignee_id, taker_id, first_reply_at, closed_at, unassigned_repeat, seen_by_visitor, seen_by_agent, known_email,
-    known_phone, unreached_seq
+    known_phone, unreached_seq, is_blocked
 ), UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, assignee_id, taker_id, first_reply_at, closed_at,
     unassigned_due_at, unassigned_repeat, seen_by_agent, known_email, known_phone, added_due_at, unreached_seq,
-    name, email, phone
+    name, email, phone, is_blocked
 ) ON conversations TO admin_api;
+GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO admin_api;
 GRANT SELECT, INSERT, DELETE ON inbox TO admin_api;

@@ -81,6 +81,7 @@ impl Database {
                + (SELECT count(*) FROM sms_answers WHERE state = 'new') \
              + (SELECT count(*) FROM recipients WHERE disabled_reason IS NOT NULL AND NOT unreachable_told) \
              + (SELECT count(*) FROM customer_texts) \
+             + (SELECT count(*) FROM customer_reach WHERE has_new_text) \
              + (SELECT count(*) FROM {UNSEEN} AND look_at <= {now}) \
              + (SELECT count(*) FROM deliveries WHERE kind = 'customer_answer' AND state = 'suppressed' \
                 AND acknowledged_at IS NULL) \

@@ -66,11 +66,13 @@ pub enum NoticeKind {
     CustomerAnswer,
     /// An answer has not reached its customer.
     CustomerUnreached,
+    /// "We have it", to somebody who has texted the company.
+    CustomerReceipt,
 }
 
 impl NoticeKind {
     /// Every kind.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Chat(NoticeType::NewChat),
         Self::Chat(NoticeType::UrgentChat),
         Self::Chat(NoticeType::OfflineHours),
@@ -84,7 +86,11 @@ impl NoticeKind {
         Self::AnswerReceipt,
         Self::CustomerAnswer,
         Self::CustomerUnreached,
+        Self::CustomerReceipt,
     ];
+
+    /// Those that go to customers.
+    pub const TO_CUSTOMERS: [Self; 2] = [Self::CustomerAnswer, Self::CustomerReceipt];
 
     /// Whether it ignores quiet hours and is sent before all other notices.
     pub const fn is_urgent(self) -> bool {
@@ -120,6 +126,7 @@ impl NoticeKind {
             Self::AnswerReceipt => "answer_receipt",
             Self::CustomerAnswer => "customer_answer",
             Self::CustomerUnreached => "customer_unreached",
+            Self::CustomerReceipt => "customer_receipt",
         }
     }
 }

@@ -11,7 +11,7 @@ mod unreached;
 mod way;
 
 pub use inbound::{message_of_text, name_of_texter};
-pub use limits::{LIMITS_LOOK_BACK, SentText, check_limits, check_mail_limits};
+pub use limits::{LIMITS_LOOK_BACK, SentText, check_limits, check_mail_limits, check_receipt_limit};
 pub use numbers::{CustomerTexts, SenderKind, Texting};
 pub use timing::{GRACE_MAX, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts};
 pub use unreached::{Unreached, why_not};

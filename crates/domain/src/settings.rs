@@ -73,6 +73,9 @@ pub struct NotificationSettings {
     /// Whether those whom no text reaches get the answer by mail.
     #[serde(default = "on")]
     pub mail_customers: bool,
+    /// Whether somebody who texts the company is told "We have it".
+    #[serde(default = "on")]
+    pub acknowledge_texts: bool,
     /// What a segment costs; none: costs are not shown.
     #[serde(default = "list_price")]
     pub price_per_segment: Option<Amount>,
@@ -115,6 +118,7 @@ impl Default for NotificationSettings {
             daily_cap_segments: 500,
             customer_texts: CustomerTexts::default(),
             mail_customers: true,
+            acknowledge_texts: true,
             price_per_segment: list_price(),
             currency: list_currency(),
         }

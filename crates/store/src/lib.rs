@@ -9,6 +9,7 @@
 
 mod audited;
 mod backend;
+mod blocking;
 pub mod chats;
 mod error;
 mod heartbeat;

@@ -142,6 +142,11 @@ impl Store {
         read!(self, |conn, queries| queries::customer_texts::chat_of(conn, text))
     }
 
+    /// Forgets a text that is to stand in no chat.
+    pub async fn discard_text(&self, text: &InboundText) -> StoreResult<()> {
+        change!(self, |conn, queries| queries::customer_texts::discard(conn, text))
+    }
+
     /// Notes that a text stands in a chat.
     pub async fn settle_text(
         &self,

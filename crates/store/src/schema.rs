@@ -7,7 +7,7 @@ pub use accounts::*;
 pub use reach::*;
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::types::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
     conversations (id) {
         id -> Id,
         start_client_message_id -> Id,
@@ -36,6 +36,7 @@ diesel::table! {
         told_seq -> BigInt,
         added_due_at -> Nullable<Instant>,
         unreached_seq -> BigInt,
+        is_blocked -> Bool,
     }
 }
 
@@ -316,7 +317,7 @@ diesel::joinable!(sessions -> users (user_id));
 diesel::allow_tables_to_appear_in_same_query! {
     conversations, messages, notes, visitor_presence, outbox, inbox, dead_letters, settings, recipients,
     deliveries, attempts, links, sender_budgets, users, sessions, opened_chats, link_chats, audit,
-    installations, setup_codes, invitations, totp, recovery_codes, passkeys, passkey_challenges,
+    installations, setup_codes, invitations, totp, recovery_codes, passkeys, passkey_challenges, customer_reach,
 }
 
 // Diesel's own.

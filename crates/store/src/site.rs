@@ -41,7 +41,7 @@ impl Store {
     pub async fn segments_by_day(
         &self,
         first: i64,
-        only: Option<NoticeKind>,
+        only: Option<&[NoticeKind]>,
         settings: &NotificationSettings,
     ) -> StoreResult<BTreeMap<i64, u64>> {
         read!(self, |conn, queries| queries::site::segments_by_day(conn, first, only, settings))

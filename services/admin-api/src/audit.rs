@@ -67,6 +67,7 @@ pub(crate) fn conversation_entry(
         ConversationChange::EndWait { .. } => "conversation.end_wait",
         ConversationChange::Close { .. } => "conversation.close",
         ConversationChange::Reopen => "conversation.reopen",
+        ConversationChange::Block => "conversation.block",
     };
     entry(clock, actor, action, of_conversation(id), detail)
 }

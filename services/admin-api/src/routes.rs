@@ -9,8 +9,8 @@ use deskbell_http::{DocumentedRoute, get_or_head};
 
 use crate::access::{Access, gate};
 use crate::endpoints::{
-    conversations, follow, invitations, me, notifications, operations, people, quick_replies, session, setup,
-    site,
+    blocked_numbers, conversations, follow, invitations, me, notifications, operations, people,
+    quick_replies, session, setup, site,
 };
 use crate::{pages, panel};
 
@@ -115,10 +115,14 @@ api! {
     User:   conversations::end_wait,
     User:   conversations::close,
     User:   conversations::reopen,
+    User:   conversations::block,
     User:   conversations::show_timeline,
     User:   conversations::list_notes,
     User:   conversations::add_note,
     User:   conversations::revoke_links,
+    User:   blocked_numbers::list,
+    User:   blocked_numbers::block,
+    User:   blocked_numbers::unblock,
     User:   quick_replies::show,
     Admin:  quick_replies::save,
     User:   follow,
@@ -150,6 +154,8 @@ fn pages() -> Vec<Endpoint> {
         line(Method::POST,   "/r/chat/{id}/send-now",                     Link,   || web::to(pages::change::send_now)),
         line(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(pages::change::end_wait)),
         line(Method::POST,   "/r/chat/{id}/close",                        Link,   || web::to(pages::change::close)),
+        line(Method::POST,   "/r/chat/{id}/block",                        Link,   || web::to(pages::change::block)),
+        line(Method::POST,   "/r/chat/{id}/reopen",                       Link,   || web::to(pages::change::reopen)),
         line(Method::GET,    "/r/{token}",                                Anyone, || web::to(pages::show_link::handle)),
         line(Method::POST,   "/r/{token}",                                Anyone, || web::to(pages::open_link::handle)),
         line(Method::POST,   "/r/{token}/renew",                          Anyone, || web::to(pages::renew_link::handle)),

@@ -48,6 +48,7 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
     let body = MessageBody::parse(&text.body).map_err(Problem::internal)?;
     let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
     let (client_message_id, trace) = (text.id, RequestTrace::fresh());
+    let is_blocked = read(state.store.is_number_blocked(&text.phone)).await?;
     let stored = if let Some(chat) = read(state.store.chat_of_text(text)).await? {
         let after = if chat.texted_at.is_ahead_of(text.received_at) {
             Duration::MAX
@@ -61,9 +62,11 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
             body,
             urgent: false,
             by_text: Some(chat.privacy),
-            is_automatic: is_automatic(&text.body, &state.settings.current(), after),
+            is_quiet: is_blocked || is_automatic(&text.body, &state.settings.current(), after),
         };
         append(state, source, trace, message).await?
+    } else if is_blocked {
+        return read(state.store.discard_text(text)).await;
     } else {
         let visitor = Visitor {
             name: Some(name_of_texter(&text.phone)),

@@ -55,7 +55,7 @@ pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> 
         body,
         urgent,
         by_text: None,
-        is_automatic: false,
+        is_quiet: false,
     };
     let stored = append(state, Source::Network(network), trace, message).await;
     if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
@@ -72,8 +72,8 @@ pub(crate) struct FurtherMessage {
     pub(crate) body: MessageBody,
     pub(crate) urgent: bool,
     pub(crate) by_text: Option<TextPrivacy>,
-    /// Whether a phone has written it by itself: then it rings nobody.
-    pub(crate) is_automatic: bool,
+    /// Whether it rings nobody: a phone has written it by itself, or is blocked.
+    pub(crate) is_quiet: bool,
 }
 
 pub(crate) async fn append(
@@ -84,8 +84,7 @@ pub(crate) async fn append(
 ) -> Result<Stored, Problem> {
     let (clock, now) = (&*state.clock, state.clock.now());
     let (message_id, words) = (MessageId::mint(clock), message.body.as_str());
-    let urgency =
-        urgency_of(words, message.urgent, &state.settings.current()).filter(|_| !message.is_automatic);
+    let urgency = urgency_of(words, message.urgent, &state.settings.current()).filter(|_| !message.is_quiet);
     let context = EventContext { clock, now, trace };
     let raise_urgent = match urgency {
         Some(urgency) => urgent(state, context, urgency, source, message_id, &message).await?,
@@ -98,8 +97,8 @@ pub(crate) async fn append(
         token_hash: message.token_hash,
         now,
         by_text: message.by_text,
-        needs_answer: raise_urgent.is_some() || !(message.is_automatic || needs_no_answer(words)),
-        is_over: raise_urgent.is_none() && !message.is_automatic && is_over(words),
+        needs_answer: raise_urgent.is_some() || !(message.is_quiet || needs_no_answer(words)),
+        is_over: raise_urgent.is_none() && !message.is_quiet && is_over(words),
         body: message.body.into_string(),
         raise_urgent,
     };
@@ -133,6 +132,9 @@ async fn urgent(
 ) -> Result<Option<PendingEvent>, Problem> {
     let conversation = read(state.store.conversation(message.conversation_id)).await?;
     let conversation = conversation.ok_or_else(conversation_not_found)?;
+    if conversation.is_blocked {
+        return Ok(None);
+    }
     let is_closed = conversation.status == ConversationStatus::Closed;
     let share = if is_closed || rings_as_urgent(conversation.urgent_since, context.now) {
         let networks = state.networks.of(source, &state.settings.current(), context.now).await?;

@@ -24,18 +24,26 @@ async fn no_text_to_or_from_a_customer_is_lost_or_doubled() {
             deskbell.twilio.receive(thanks).await.expect("the stand-in takes it");
             phones.push(phone);
         }
+        let (from, to) = (format!("+4474001235{:02}", phones.len()), Some(SENDER.to_owned()));
+        let stranger = NewInbound { from, to, body: "My tap drips".to_owned(), ..NewInbound::default() };
+        deskbell.twilio.receive(stranger).await.expect("the stand-in takes it");
         deskbell.kill9(service);
         deskbell.start_all().await;
     }
 
     wait_until("all texts stand in chats", EVENTUALLY, async || database.count("customer_texts").await == 0)
         .await;
+    let receipts =
+        async || database.count("deliveries WHERE kind = 'customer_receipt' AND state = 'delivered'").await;
+    wait_until("each stranger has a receipt", EVENTUALLY, async || receipts().await == 3).await;
     deskbell.settled().await;
     deskbell.check().await;
     assert!(phones.iter().all(|phone| !deskbell.phone(phone).is_empty()));
-    for once_each in
-        ["conversations", "deliveries WHERE kind = 'customer_answer'", "messages WHERE body = 'Thanks'"]
-    {
+    for once_each in [
+        "conversations WHERE name IS NULL",
+        "deliveries WHERE kind = 'customer_answer'",
+        "messages WHERE body = 'Thanks'",
+    ] {
         assert_eq!(database.count(once_each).await, 15, "{once_each}");
     }
 }

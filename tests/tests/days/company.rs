@@ -1,6 +1,8 @@
 //! A company with an owner and two managers, open from 8 to 18 and quiet from 21 to 7. Deskbell runs in the test's own process:
 //! its clock stands still while there is something to do, and then leaps to the next thing.
 
+mod actions;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::thread;
@@ -9,12 +11,12 @@ use std::time::Duration;
 use deskbell::{open_own_store, run_services};
 use deskbell_domain::{Clock, ManualClock, Timestamp};
 use deskbell_e2e::{
-    BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, Mode, OWNER, Opening, SENDER, Service, Setup,
-    eventually, is_ready,
+    BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, Mode, OWNER, Service, Setup, eventually,
+    is_ready,
 };
 use deskbell_runtime::Settings;
 use deskbell_testkit::wait_until;
-use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
+
 use reqwest::Method;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
@@ -23,8 +25,6 @@ use uuid::Uuid;
 /// Who is told, in the order of the list.
 const PEOPLE: [(&str, &str); 3] = [("Sam", OWNER), ("Mia", MANAGER), ("Leo", "+14155552673")];
 const DAY: Duration = Duration::from_secs(86_400);
-/// Between two strangers of a flood.
-const STRANGERS_GAP: Duration = Duration::from_secs(10);
 
 pub struct Company {
     deskbell: Deployment,
@@ -98,6 +98,9 @@ impl Company {
                 settings["quiet_hours"] = every_day("21:00", "07:00");
             })
             .await;
+        let mut site = admin.get("/api/v1/site").await;
+        site["emergency_phone"] = json!("020 7946 0000");
+        admin.send(Method::PUT, "/api/v1/site", Some(&site)).await.succeeded();
     }
 
     /// Lives through what a line tells, if it does not come by itself, as text messages and what customers read do.
@@ -185,107 +188,6 @@ impl Company {
 
     fn tell(&mut self, line: &str) {
         self.told.extend([&*std::mem::take(&mut self.caption), line, "\n"]);
-    }
-
-    async fn happen(&mut self, event: &str) {
-        let (who, words) = event.split_once(": ").expect("who does what, and in which words");
-        match who.split(' ').collect::<Vec<_>>()[..] {
-            [customer, "writes"] => self.write(customer, words).await,
-            [customer, "leaves"] => self.leave(customer, words).await,
-            [customer, "has"] => drop(self.gone.insert(customer.to_owned(), words.replace(' ', ""))),
-            [count, "strangers", "write"] => self.flood(count, words, false).await,
-            [count, "strangers", "write,", "urgent"] => self.flood(count, words, true).await,
-            ["Desk", "answers", customer] => self.answer_at_the_desk(customer, words).await,
-            ["Desk", "closes"] => self.close_strangers().await,
-            [person, "answers", customer] => self.answer(person, customer, words).await,
-            [person, "wants", "mails"] => self.want_mails(person, words).await,
-            ["Twilio", "refuses", "one", "text"] => {
-                let refusal = FaultSpec {
-                    to: Some(phone(words).to_owned()),
-                    status: Some(400),
-                    code: Some(21_602),
-                    times: Some(1),
-                    ..FaultSpec::new(FaultKind::ApiError)
-                };
-                self.deskbell.twilio.script_fault(refusal);
-            }
-            [person, "texts"] => self.text(person, words).await,
-            _ => panic!("nobody can do this here: {event}"),
-        }
-    }
-
-    async fn write(&mut self, customer: &str, words: &str) {
-        if let Some(chat) = self.chats.get(customer) {
-            chat.write(words).await;
-        } else {
-            // Two of a name are told apart by a number here, and by nothing else.
-            let name = customer.trim_end_matches(char::is_numeric);
-            let chat = self.deskbell.website.begin(Opening::saying(words).by(name)).await;
-            self.chats.insert(customer.to_owned(), chat);
-        }
-    }
-
-    async fn flood(&mut self, strangers: &str, words: &str, urgent: bool) {
-        let begins = self.clock.now();
-        for number in 0..strangers.parse().expect("a number") {
-            self.pass_until(begins.plus(STRANGERS_GAP * number)).await;
-            let opening = Opening::saying(words);
-            let opening = if urgent { opening.urgent() } else { opening };
-            let chat = self.deskbell.website.begin(opening).await;
-            self.strangers.push(chat.id);
-        }
-    }
-
-    async fn want_mails(&self, person: &str, when: &str) {
-        let admin = self.deskbell.admin().await;
-        let listed = admin
-            .recipients()
-            .await
-            .into_iter()
-            .find(|listed| listed["name"] == person)
-            .expect("they are listed");
-        let path = format!("/api/v1/notifications/recipients/{}", listed["id"].as_str().expect("with an id"));
-        let change =
-            json!({ "email": format!("{person}@bright.example"), "email_when": when.replace(' ', "_") });
-        admin.send(Method::PATCH, &path, Some(&change)).await.succeeded();
-    }
-
-    async fn close_strangers(&mut self) {
-        let admin = self.deskbell.admin().await;
-        for id in self.strangers.drain(..) {
-            admin.post(&format!("/api/v1/conversations/{id}/close"), &json!({})).await;
-        }
-    }
-
-    /// Answers behind the link in the last text message that names the customer.
-    async fn answer(&mut self, person: &str, customer: &str, words: &str) {
-        let chat = &self.chats[customer];
-        let told = self.deskbell.phone(phone(person));
-        let text = told.iter().rev().find(|text| text.body.contains(customer));
-        let link = ChatLink::find(&text.expect("they were told of the customer").body);
-        let opened = match self.browsers.get(person) {
-            Some(browser) => browser.open_another(&link).await,
-            None => ChatLink::open(&link).await,
-        };
-        let browser = opened.unwrap_or_else(|answer| panic!("{person} cannot open {link}: {answer:?}"));
-        let answer = browser.reply(chat.id, words).await;
-        assert!(answer.status.is_redirection(), "{answer:?}");
-        self.browsers.insert(person.to_owned(), browser);
-    }
-
-    async fn answer_at_the_desk(&self, customer: &str, words: &str) {
-        let path = format!("/api/v1/conversations/{}/messages", self.chats[customer].id);
-        let answer = json!({ "client_message_id": Uuid::new_v4(), "body": words });
-        self.deskbell.admin().await.post(&path, &answer).await;
-    }
-
-    async fn text(&self, person: &str, words: &str) {
-        let (from, to) = (
-            self.gone.get(person).map_or_else(|| phone(person), String::as_str).to_owned(),
-            Some(SENDER.to_owned()),
-        );
-        let text = NewInbound { from, to, body: words.to_owned(), ..NewInbound::default() };
-        self.deskbell.twilio.receive(text).await.expect("the stand-in takes it");
     }
 
     /// Does whatever is due until then, each thing at its time.

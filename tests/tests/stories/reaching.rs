@@ -87,6 +87,7 @@ async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Depl
 
 async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployment) {
     let admin = with_terms(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["acknowledge_texts"] = false.into()).await;
     deskbell.kill9(Service::ChatApi);
     let first = NewInbound { times: Some(2), ..sms(BORIS, "My tap drips") };
     deskbell.twilio.receive(first).await.expect("the stand-in takes it");

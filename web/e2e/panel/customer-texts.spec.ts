@@ -31,13 +31,15 @@ test("countries, the limit and the switches are saved", async ({ page, server, d
   await card.getByLabel("Daily limit for customers").clear();
   await expect(card).toContainText("A whole number");
   await card.getByLabel("Daily limit for customers").fill("40");
-  for (const name of ["Text answers", "Mail answers"]) await card.getByRole("switch", { name }).click();
+  for (const name of ["Text answers", "Mail answers", "Confirm texts"])
+    await card.getByRole("switch", { name }).click();
   await card.getByRole("button", { name: "Save" }).click();
   await expect
     .poll(() => officeOf(desk).settings)
     .toMatchObject({
       daily_cap_segments: 200,
       mail_customers: false,
+      acknowledge_texts: false,
       customer_texts: { enabled: false, countries: ["MX"], daily_cap_segments: 40 },
     });
 });
@@ -46,7 +48,7 @@ test("an agent only sees how it is", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   await page.goto(`${server.url}/notifications`);
   const card = cardOf(page);
-  await expect(card.getByRole("switch", { disabled: true })).toHaveCount(2);
+  await expect(card.getByRole("switch", { disabled: true })).toHaveCount(3);
   await expect(card.getByLabel("Other countries")).toBeDisabled();
   await expect(card.getByLabel("your terms")).not.toBeEditable();
 });

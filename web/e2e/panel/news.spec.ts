@@ -217,8 +217,13 @@ test("a browser that blocks notifications: the profile says what to do", async (
   await expect(page.getByText("Click the icon beside the address")).toBeVisible();
 });
 
-test("an answer that reached nobody is told once", async ({ page, server, desk }) => {
+test("an answer that reached nobody is told once, a blocked chat never", async ({ page, server, desk }) => {
   await listen(page.context(), "granted");
+  const { id: pest } = desk.begins("Pest", "Buy this", {
+    blocked: true,
+    status: "closed",
+    waiting_since: null,
+  });
   const { id } = desk.begins("Boris", "The tap drips");
   desk.agentSays(id, "At four", desk.me);
   await page.goto(`${server.url}/inbox/${id}`);
@@ -226,6 +231,7 @@ test("an answer that reached nobody is told once", async ({ page, server, desk }
   await page.getByRole("link", { name: "Team" }).click();
   await expect(page).toHaveTitle(/^Team/);
   desk.agentSees(id, 2);
+  desk.visitorSays(pest, "Buy that");
   desk.change(id, { waiting_since: ago(0), reach: { can_text: false, state: "not_reached" } });
   const first = ["Boris: Not reached", "sound"];
   await expect.poll(() => told(page)).toEqual(first);

@@ -100,6 +100,10 @@ pub enum DeliveryReason {
     Unsubscribed,
     /// Suppressed: the day's limit of mails to customers, or to this one, is used up.
     MailLimit,
+    /// Suppressed: the company has blocked the customer's number.
+    Blocked,
+    /// Suppressed: half of the day's limit of texts to customers is used up, so no receipt is sent.
+    KeptForAnswers,
 }
 
 crate::stable_names!(DeliveryReason {
@@ -148,6 +152,8 @@ crate::stable_names!(DeliveryReason {
     WrongAddress = "wrong_address",
     Unsubscribed = "unsubscribed",
     MailLimit = "mail_limit",
+    Blocked = "blocked",
+    KeptForAnswers = "kept_for_answers",
 });
 
 impl DeliveryReason {
@@ -262,6 +268,8 @@ impl DeliveryReason {
             Self::BadAddress => ("This address cannot receive mail.", "Correct the address."),
             Self::WrongAddress => ("The address was missing or wrong.", "Answer again once it is right."),
             Self::Unsubscribed => ("The customer wants no mails.", CALL),
+            Self::Blocked => ("This number is blocked.", "Unblock it under Mobile Notifications."),
+            Self::KeptForAnswers => ("The rest of today's limit is kept for answers.", NOTHING),
             Self::MailLimit => ("Today's limit of mails is reached.", "Write from your own mailbox."),
             Self::CustomerTextsOff => (
                 "Texts to customers are off, or not set up.",

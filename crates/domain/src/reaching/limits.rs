@@ -64,6 +64,24 @@ pub fn check_limits(
     Ok(())
 }
 
+/// Anybody can make a receipt go out, so receipts leave half of the day's limit to answers.
+///
+/// # Errors
+/// That the other half is used up.
+pub fn check_receipt_limit(
+    receipt: &SentText,
+    earlier: &[SentText],
+    settings: &NotificationSettings,
+) -> Result<(), DeliveryReason> {
+    let today = earlier.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(receipt.at));
+    let segments: u32 = today.chain([receipt]).map(|sent| sent.segments).sum();
+    if segments * 2 <= settings.customer_texts.daily_cap_segments {
+        Ok(())
+    } else {
+        Err(DeliveryReason::KeptForAnswers)
+    }
+}
+
 /// Whether there is room for a mail after those of that day.
 ///
 /// # Errors

@@ -134,6 +134,24 @@ fn each_limit_ends_where_it_says() {
 }
 
 #[test]
+fn mails_and_receipts_have_limits_of_their_own() {
+    let settings = company_in("GB");
+    let sent =
+        |to: usize, day| SentText { phone: to.to_string(), is_confirmed: true, segments: 1, at: march(day) };
+    let (yesterday, today) = ("01T12:00:00", "02T12:00:00");
+    let room = |check: fn(&SentText, &[SentText], &NotificationSettings) -> Result<(), DeliveryReason>,
+                addresses: usize| {
+        let all: Vec<_> =
+            (0..600).map(|n| sent(n % addresses, if n < 300 { yesterday } else { today })).collect();
+        (300..600).take_while(|n| check(&all[*n], &all[..*n], &settings).is_ok()).count()
+    };
+    assert_eq!(
+        [room(check_mail_limits, 1), room(check_mail_limits, 100), room(check_receipt_limit, 100)],
+        [30, 200, 50]
+    );
+}
+
+#[test]
 fn neither_an_emergency_nor_an_objection_is_taken_for_a_phones_own_words() {
     for (words, is_the_phones) in [
         ("I'm driving right now", true),

@@ -93,6 +93,23 @@ impl CustomerText<'_> {
     }
 }
 
+/// "We have it": the only text to a customer that no person has written.
+pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
+    let [received, call] = match &*language(locale) {
+        "es" => ["Recibido, te respondemos por SMS.", "¿Es urgente? Llama al"],
+        "fr" => ["Message bien arrivé, nous répondons ici.", "Une urgence ? Appelez le"],
+        "de" => ["Ist angekommen, wir antworten hier.", "Notfall? Rufen Sie an:"],
+        "pt" => ["Recebemos e vamos responder aqui.", "É urgente? Ligue para"],
+        "ar" => ["وصلت رسالتك وسنرد هنا.", "للطوارئ اتصل على"],
+        _ => ["We have it and answer here.", "Emergency? Call"],
+    };
+    // Among Arabic words the groups of a number would stand in reverse.
+    let mark = if gsm7::is_gsm7(call) { String::new() } else { super::LEFT_TO_RIGHT.to_string() };
+    let emergency =
+        emergency_phone.map(|phone| format!("{call} {mark}{}. ", faithful(phone))).unwrap_or_default();
+    format!("{}: {received} {emergency}{}", faithful(business_name), Words::of(locale).stop)
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
@@ -128,6 +145,11 @@ mod tests {
         for locale in ["en", "es-MX", "fr", "DE", "pt-BR", "fi", ""] {
             let Words { answer_here, answer_this, all_of_it, stop } = Words::of(locale);
             assert!(gsm7::is_gsm7(&[answer_here, answer_this, all_of_it, stop].concat()), "{locale}");
+            assert_eq!(
+                SmsText::new(receipt("Miller Plumbing", locale, Some("(415) 555-0100"))).segments(),
+                1,
+                "{locale}"
+            );
         }
         let text = CustomerText { answers: "I’m there – mañana, sí", ..FIRST }.compose();
         assert!(text.body().contains("I'm there - mañana, si"), "{}", text.body());

@@ -90,7 +90,9 @@ impl Headline<'_> {
             NoticeKind::ChatTaken => Self::ChatTaken,
             NoticeKind::DailyLimit => Self::DailyLimit,
             NoticeKind::RecipientUnreachable => Self::RecipientUnreachable,
-            NoticeKind::AnswerReceipt | NoticeKind::CustomerAnswer => Self::AnswerReceipt,
+            NoticeKind::AnswerReceipt | NoticeKind::CustomerAnswer | NoticeKind::CustomerReceipt => {
+                Self::AnswerReceipt
+            }
             NoticeKind::CustomerUnreached => Self::CustomerUnreached,
             NoticeKind::Chat(NoticeType::UrgentChat) if waiting_s > 0 => {
                 Self::UrgentUnanswered { waiting_min }
@@ -213,7 +215,8 @@ pub struct SmsText {
 }
 
 impl SmsText {
-    pub(super) fn new(body: String) -> Self {
+    /// Takes the words as they are.
+    pub fn new(body: String) -> Self {
         Self { segments: count(&body).segments, body }
     }
 

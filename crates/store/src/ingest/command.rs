@@ -166,6 +166,7 @@ pub(crate) struct ConversationState {
     pub(crate) unassigned_due_at: Option<Timestamp>,
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) added_due_at: Option<Timestamp>,
+    pub(crate) is_blocked: bool,
 }
 
 /// An append with its place in the batch.
@@ -241,11 +242,13 @@ fn decide_append(
     let is_over = command.is_over && state.status == ConversationStatus::Open;
     state.urgent_since = state.urgent_since.filter(|_| !is_over);
     let added_before = state.added_due_at;
-    if command.needs_answer {
+    if command.needs_answer && !state.is_blocked {
         wait(state, command.now);
     }
     plan.created_at = plan.created_at.max(command.now);
-    if let Some(raise) = command.raise_urgent.filter(|_| rings_as_urgent(state.urgent_since, command.now)) {
+    if let Some(raise) =
+        command.raise_urgent.filter(|_| !state.is_blocked && rings_as_urgent(state.urgent_since, command.now))
+    {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
         // Everybody is told of this message by itself.

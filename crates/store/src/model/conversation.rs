@@ -63,6 +63,8 @@ pub struct Conversation {
     pub seen_by_agent: i64,
     /// Number of an answer that could not be sent after the customer, until somebody sees to it; 0 for none.
     pub unreached_seq: i64,
+    /// Whether it stays closed and rings nobody, whatever the visitor writes.
+    pub is_blocked: bool,
 }
 
 impl Conversation {
@@ -277,6 +279,8 @@ pub enum ConversationChange {
     },
     /// Reopened it: its state is as before.
     Reopen,
+    /// Closed it as spam, until somebody reopens, takes or answers it.
+    Block,
 }
 
 /// What became of a change.

@@ -126,7 +126,7 @@ impl Delivery {
 
     /// Whether it goes to a customer, and not to somebody of the company.
     pub fn is_to_customer(&self) -> bool {
-        self.kind == NoticeKind::CustomerAnswer
+        NoticeKind::TO_CUSTOMERS.contains(&self.kind)
     }
 
     /// Mails and texts are counted and compared apart.

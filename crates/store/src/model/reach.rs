@@ -30,6 +30,7 @@ pub(crate) struct ReachRow {
     pub(crate) unreached_reason: Option<DeliveryReason>,
 
     pub(crate) is_untold: bool,
+    pub(crate) has_new_text: bool,
     pub(crate) phone: Option<String>,
     pub(crate) email: Option<String>,
     #[diesel(deserialize_as = MaybeSqlTimestamp)]

@@ -7,7 +7,7 @@ use diesel::dsl::{Eq, Filter};
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, chats, recipients, users};
+use super::{Conn, admin, blocking, chats, recipients, users};
 use crate::model::conversation::{Assignee, Changed, ConversationChange};
 use crate::schema::conversations::{self as table, dsl};
 use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
@@ -41,7 +41,12 @@ pub(crate) async fn change(
         ConversationChange::EndWait { .. } => end_wait(conn, id, &held).await?,
         ConversationChange::Close { .. } => close(conn, id, now).await?,
         ConversationChange::Reopen => reopen(conn, id, &held, now).await?,
+        ConversationChange::Block => blocking::block_chat(conn, id, now).await?,
     };
+    if taker(change).is_some() || matches!(change, ConversationChange::Assign(_) | ConversationChange::Reopen)
+    {
+        blocking::unblock_chat(conn, id).await?;
+    }
     let changed = chats::find(conn, id).await?;
     Ok(changed.map_or(Changed::NotFound, |conversation| Changed::Done(Box::new(conversation))))
 }
@@ -238,7 +243,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation
 }
 
 /// Since when the customer waits, and whether it is urgent, stays: whoever reopens it finds it as it was.
-async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
+pub(super) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     diesel::update(row(id))
         .set((
             dsl::status.eq("closed"),

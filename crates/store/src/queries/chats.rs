@@ -8,7 +8,7 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, changes, reach, visitor_keys};
+use super::{Conn, blocking, changes, reach, visitor_keys};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
 use crate::schema::{conversations, messages};
 use crate::types::sql::Instant;
@@ -118,6 +118,7 @@ async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult
         changes::claim_by_link_if_free(conn, reply.conversation_id, recipient, reply.now).await?;
     }
     end_the_wait(conn, reply, seq).await?;
+    blocking::unblock_chat(conn, reply.conversation_id).await?;
     reach::ensure(conn, reply.conversation_id, seq - 1).await?;
     reach::look_at(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
     Ok(message)

@@ -134,7 +134,7 @@ fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
 }
 
 /// Those whose customers wait for nothing any more. One that is not here is somebody else's, and waits.
-async fn settled(conn: &mut Conn, chats: &[SqlUuid]) -> QueryResult<HashSet<Uuid>> {
+pub(super) async fn settled(conn: &mut Conn, chats: &[SqlUuid]) -> QueryResult<HashSet<Uuid>> {
     let is_over = conversations::waiting_since.is_null().or(conversations::status.eq("closed"));
     let ids: Vec<SqlUuid> = conversations::table
         .filter(conversations::id.eq_any(chats.to_vec()))

@@ -1,17 +1,20 @@
 //! What is asked once more of a text or mail to a customer in the transaction that claims it, under the sender's lock.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason};
 use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::reaching::{LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits, check_mail_limits};
+use deskbell_domain::reaching::{
+    LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits, check_mail_limits, check_receipt_limit,
+};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
+use uuid::Uuid;
 
-use super::{Conn, reach, silenced};
+use super::{Conn, circumstances, reach, silenced};
 use crate::model::delivery::Delivery;
 use crate::model::reach::TextingSetup;
 use crate::notices::ClaimRequest;
@@ -24,6 +27,8 @@ const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
 pub(super) struct CustomerChecks {
     pub(super) setup: TextingSetup,
     seen: HashMap<SqlUuid, i64>,
+    /// Chats whose customers wait for nothing any more.
+    settled: HashSet<Uuid>,
     addresses: HashMap<SqlUuid, Option<String>>,
     silenced: Vec<(String, DeliveryReason)>,
     sent: Vec<SentText>,
@@ -44,6 +49,7 @@ impl CustomerChecks {
             .select((conversations::id, conversations::seen_by_visitor))
             .load(conn)
             .await?;
+        let settled = circumstances::settled(conn, &chats).await?;
         let bound: Vec<(SqlUuid, Option<String>, Option<String>)> = customer_reach::table
             .filter(customer_reach::conversation_id.eq_any(chats))
             .select((customer_reach::conversation_id, customer_reach::phone, customer_reach::email))
@@ -52,6 +58,7 @@ impl CustomerChecks {
         Ok(Self {
             setup: reach::setup(conn, request.default_country).await?,
             seen: seen.into_iter().collect(),
+            settled,
             addresses: bound
                 .into_iter()
                 .map(|(id, phone, email)| (id, if request.is_mail() { email } else { phone }))
@@ -88,6 +95,12 @@ impl CustomerChecks {
             self.setup.rules().mailbox(Some(&text.phone))?;
             return check_mail_limits(&this, &self.sent, &self.setup.settings);
         }
+        if text.kind == NoticeKind::CustomerReceipt {
+            if self.settled.contains(&chat.0) {
+                return Err(DeliveryReason::Answered);
+            }
+            check_receipt_limit(&this, &self.sent, &self.setup.settings)?;
+        }
         self.setup.rules().number(Some(&text.phone))?;
         check_limits(&this, &self.sent, &self.setup.settings)
     }
@@ -117,7 +130,7 @@ async fn sent_lately(
         .filter(within(LIMITS_LOOK_BACK))
         .filter(deliveries::provider.eq_any(request.providers))
         .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
-        .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
+        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .select((Delivery::as_select(), attempts::segments, attempts::started_at))
         .load(conn)

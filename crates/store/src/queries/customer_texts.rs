@@ -11,10 +11,10 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, chats, reach};
+use super::{Conn, blocking, chats, reach};
 use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
-use crate::schema::{customer_reach, customer_texts, recipients, visitor_keys};
+use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
 use crate::types::{SqlTimestamp, SqlUuid};
 
 /// A text that comes later than this after ours begins a new chat.
@@ -47,9 +47,15 @@ pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<
         visitor_keys::table.filter(visitor_keys::phone.eq(&text.phone)).select(visitor_keys::conversation_id),
     );
     let is_later = customer_reach::texted_at.gt(SqlTimestamp(text.received_at.plus(CLOCK_SKEW_MAX)));
+    // Whoever types a number into a chat that gets blocked must not silence its owner.
+    let is_sender_blocked = blocking::is_blocked(conn, &text.phone).await?;
+    let heard = conversations::table
+        .filter(conversations::id.eq(customer_reach::conversation_id))
+        .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]));
     let latest: Option<ReachRow> = customer_reach::table
         .filter(customer_reach::phone.eq(&text.phone))
         .filter(customer_reach::texted_at.gt(SqlTimestamp(text.received_at.minus(GOES_ON_FOR))))
+        .filter(diesel::dsl::exists(heard))
         .order((
             customer_reach::confirmed_at.is_not_null().or(was_sent).desc(),
             is_later,
@@ -81,8 +87,13 @@ pub(crate) async fn settle(
                 reach::bind(conn, id, &text.phone, text.received_at).await?;
             }
             reach::confirm(conn, id, &text.phone, now).await?;
+            diesel::update(reach::row(id)).set(customer_reach::has_new_text.eq(true)).execute(conn).await?;
         }
-        diesel::delete(customer_texts::table.find(SqlUuid::from(text.id))).execute(conn).await.map(drop)
+        discard(conn, text).await
     })
     .await
+}
+
+pub(crate) async fn discard(conn: &mut Conn, text: &InboundText) -> QueryResult<()> {
+    diesel::delete(customer_texts::table.find(SqlUuid::from(text.id))).execute(conn).await.map(drop)
 }

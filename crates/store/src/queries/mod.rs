@@ -24,6 +24,7 @@ macro_rules! forget_some {
 
 pub(crate) mod admin;
 pub(crate) mod audited;
+pub(crate) mod blocking;
 pub(crate) mod budgets;
 pub(crate) mod changes;
 pub(crate) mod chats;
@@ -33,6 +34,7 @@ mod company;
 pub(crate) mod contacts;
 pub(crate) mod credentials;
 mod customer_claim;
+mod customer_receipts;
 pub(crate) mod customer_texts;
 pub(crate) mod customers;
 pub(crate) mod deliveries;

@@ -9,7 +9,7 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use super::recipients::HEARD_OF_WITHIN;
 use crate::model::reach::Silence;
-use crate::schema::silenced;
+use crate::schema::{blocked_numbers, silenced};
 use crate::types::SqlTimestamp;
 
 /// Heeds what was asked for at an instant, unless a later wish is known; `None` is START.
@@ -33,6 +33,8 @@ pub(super) async fn among(
     conn: &mut Conn,
     addresses: Vec<String>,
 ) -> QueryResult<Vec<(String, DeliveryReason)>> {
+    let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
+    let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
     let wanted = silenced::table.filter(silenced::address.eq_any(addresses));
     let found: Vec<String> =
         wanted.filter(silenced::reason.is_not_null()).select(silenced::address).load(conn).await?;
@@ -41,5 +43,5 @@ pub(super) async fn among(
             if address.contains('@') { DeliveryReason::Unsubscribed } else { DeliveryReason::Silenced };
         (address, reason)
     });
-    Ok(with_reason.collect())
+    Ok(with_reason.chain(blocked.into_iter().map(|phone| (phone, DeliveryReason::Blocked))).collect())
 }

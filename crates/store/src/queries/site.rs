@@ -134,14 +134,15 @@ pub(crate) async fn installations(conn: &mut Conn) -> QueryResult<Vec<Installati
 pub(crate) async fn segments_by_day(
     conn: &mut Conn,
     first: i64,
-    only: Option<NoticeKind>,
+    only: Option<&[NoticeKind]>,
     settings: &NotificationSettings,
 ) -> QueryResult<BTreeMap<i64, u64>> {
     let free =
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
     // In no time zone does a day begin earlier.
     let from = Timestamp::of_utc_day(first - 1);
-    let other_kinds = NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| only != *kind));
+    let other_kinds =
+        NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| !only.contains(kind)));
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::provider.ne(MAIL))

@@ -54,7 +54,7 @@ pub(crate) async fn follow_up(
         let is_worth_reopening =
             (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.0.preview);
         let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
-        if is_over || chat.seen_by_visitor >= seq || chat.is_unreached() {
+        if is_over || chat.is_blocked || chat.seen_by_visitor >= seq || chat.is_unreached() {
             return Ok(());
         }
         if mail_instead(conn, &chat, text, clock, default_country).await? {
@@ -94,6 +94,9 @@ pub(super) async fn mark(
     seq: i64,
     reason: DeliveryReason,
 ) -> QueryResult<()> {
+    if chat.is_blocked {
+        return Ok(());
+    }
     let reopened = (chat.status == ConversationStatus::Closed).then_some((
         conversations::status.eq(ConversationStatus::Open.as_str()),
         conversations::closed_at.eq(None::<SqlTimestamp>),

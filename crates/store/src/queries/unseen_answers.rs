@@ -11,7 +11,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, presence, reach, unreached};
+use super::{Conn, admin, customer_receipts, presence, reach, unreached};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::reach::TextingSetup;
@@ -25,9 +25,18 @@ const KEPT_CHARS: usize = 20_000;
 pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
     let of_a_wrong_clock = customer_reach::looked_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
     let ids: Vec<SqlUuid> = customer_reach::table
-        .filter(customer_reach::look_at.is_not_null().or(customer_reach::is_untold))
         .filter(
-            customer_reach::look_at.le(SqlTimestamp(now)).or(of_a_wrong_clock).or(customer_reach::is_untold),
+            customer_reach::look_at
+                .is_not_null()
+                .or(customer_reach::is_untold)
+                .or(customer_reach::has_new_text),
+        )
+        .filter(
+            customer_reach::look_at
+                .le(SqlTimestamp(now))
+                .or(of_a_wrong_clock)
+                .or(customer_reach::is_untold)
+                .or(customer_reach::has_new_text),
         )
         .order(customer_reach::look_at)
         .limit(limit)
@@ -49,6 +58,9 @@ pub(crate) async fn look(
         let now = clock.now();
         if row.is_untold {
             unreached::tell(conn, &chat, row.told_seq, clock, default_country).await?;
+        }
+        if row.has_new_text {
+            customer_receipts::plan(conn, &chat, &row, clock, default_country).await?;
         }
         let (whereabouts, asked_seq, asked_at) = whereabouts(conn, id, now).await?;
         let answers_a_text = whereabouts == Whereabouts::Texting;

@@ -20,6 +20,7 @@ diesel::table! {
         consent_sentence -> Nullable<Text>,
         consent_at -> Nullable<Instant>,
         email -> Nullable<Text>,
+        has_new_text -> Bool,
     }
 }
 
@@ -53,6 +54,15 @@ diesel::table! {
         address -> Text,
         reason -> Nullable<Text>,
         since -> Instant,
+    }
+}
+
+diesel::table! {
+    use crate::types::sql::{Instant, Text};
+
+    blocked_numbers (phone) {
+        phone -> Text,
+        blocked_at -> Instant,
     }
 }
 

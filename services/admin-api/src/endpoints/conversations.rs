@@ -4,6 +4,7 @@ mod change;
 
 pub(crate) mod add_note;
 pub(crate) mod assign;
+pub(crate) mod block;
 pub(crate) mod claim;
 pub(crate) mod close;
 pub(crate) mod count;

@@ -1,4 +1,4 @@
-//! `POST /r/chat/{id}/take`, `…/send-now`, `…/end-wait`, `…/close`: what somebody does about a chat without writing.
+//! `POST /r/chat/{id}/take`, `…/close` and the like: what somebody does about a chat without writing.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
@@ -45,6 +45,14 @@ pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: Bound
     }
 }
 
+pub(crate) async fn block(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::Block).await
+}
+
+pub(crate) async fn reopen(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::Reopen).await
+}
+
 /// What the customer has not seen is texted at once.
 pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
     let id = holder.conversation_id;
@@ -74,7 +82,9 @@ async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange)
     match state.store.change_conversation(id, change, &entry).await.map_err(store_problem)? {
         Changed::Done(_) => {
             hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
-            tell_others(state, id, Assignee::Recipient(holder.recipient_id)).await;
+            if change != ConversationChange::Reopen {
+                tell_others(state, id, Assignee::Recipient(holder.recipient_id)).await;
+            }
             Ok(())
         }
         Changed::TakenBy(_) | Changed::Unread => Ok(()),

@@ -323,6 +323,8 @@ impl Chat {
                 }
                 @if is_waiting(chat) { (self.action("end-wait", "No answer needed")) }
                 @if chat.status != ConversationStatus::Closed { (self.action("close", "Close the chat")) }
+                @if chat.is_blocked { (self.action("reopen", "Unblock")) }
+                @else { (self.action("block", "Block as spam")) }
             }
         }
     }

@@ -36,7 +36,9 @@ pub(super) fn standing(
     let known: Vec<String> = keeper.into_iter().chain(wait).collect();
     html! {
         @if chat.urgent_since.is_some() && is_waiting(chat) { strong.urgent { "Urgent" } " " }
-        @if chat.status == ConversationStatus::Closed {
+        @if chat.is_blocked {
+            "blocked: rings nobody until you unblock or answer it"
+        } @else if chat.status == ConversationStatus::Closed {
             "closed; an answer opens it again"
         } @else if known.is_empty() {
             "open"

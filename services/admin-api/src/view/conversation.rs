@@ -45,6 +45,8 @@ pub(crate) struct ConversationView {
     waiting_since: Option<Timestamp>,
     /// When it last rang as urgent, if the customer still waits.
     urgent_since: Option<Timestamp>,
+    /// Whether it stays closed and rings nobody, whatever the visitor writes.
+    blocked: bool,
     /// Who has it.
     assignee: Option<Person>,
     /// Who looks after it by the link in a text message, by name, while no user has it.
@@ -138,6 +140,7 @@ impl ConversationView {
             last_seq: conversation.last_seq,
             last_message_at: conversation.last_message_at,
             waiting_since,
+            blocked: conversation.is_blocked,
             urgent_since: conversation.urgent_since.filter(|_| waiting_since.is_some()),
             assignee,
             taker,

@@ -81,7 +81,7 @@ impl Engine {
     ) -> NewAttempt {
         let token = self.with_rng(LinkToken::generate);
         if delivery.is_to_customer() {
-            return self.prepare_for_customer(&delivery.facts.0, &token);
+            return self.prepare_for_customer(delivery, &token);
         }
         let secret = token.reveal();
         let opens_chat = delivery.conversation_id.is_some() && delivery.recipient_id.is_some();

@@ -1,10 +1,10 @@
 //! Texts and mails to customers. admin-api plans them; here they are worded, and it is made known whether they can be sent.
 
-use deskbell_domain::notice::NoticeFacts;
+use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
-use deskbell_domain::sms::{CustomerText, MailText};
+use deskbell_domain::sms::{CustomerText, MailText, SmsText};
 use deskbell_domain::token::LinkToken;
-use deskbell_store::model::delivery::NewAttempt;
+use deskbell_store::model::delivery::{Delivery, NewAttempt};
 
 use super::{Engine, EngineOptions, StepError};
 
@@ -34,7 +34,18 @@ impl Engine {
             .await?)
     }
 
-    pub(super) fn prepare_for_customer(&self, facts: &NoticeFacts, token: &LinkToken) -> NewAttempt {
+    pub(super) fn prepare_for_customer(&self, delivery: &Delivery, token: &LinkToken) -> NewAttempt {
+        let facts = &delivery.facts.0;
+        if delivery.kind == NoticeKind::CustomerReceipt {
+            // It has no link. A number gets one a day, so the words find it in the provider's list.
+            let attempt = self.attempt(
+                SmsText::new(facts.preview.clone()).into(),
+                token,
+                false,
+                self.options.customer_link_ttl,
+            );
+            return NewAttempt { reference: facts.preview.clone(), ..attempt };
+        }
         let answer = facts.answer.as_ref();
         let text = CustomerText {
             business_name: &facts.business_name,

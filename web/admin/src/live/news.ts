@@ -60,6 +60,7 @@ export function forget(queries: QueryClient, id: string): void {
 function changedHands(before: Conversation, after: Conversation): boolean {
   return (
     before.status !== after.status ||
+    before.blocked !== after.blocked ||
     before.assignee?.id !== after.assignee?.id ||
     before.taker !== after.taker
   );

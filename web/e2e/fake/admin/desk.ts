@@ -38,6 +38,8 @@ export class Desk {
   colleague: Person = { id: randomUUID(), name: "Luis Ortega" };
   live = new FakeLive(this);
   conversations = new Map<string, Kept>();
+  /** Since when, by the number. */
+  blockedNumbers = new Map<string, string>();
   happenings = new Map<string, Happening[]>();
   quickReplies: Schemas["QuickReplies"] = {
     version: 1,
@@ -81,6 +83,7 @@ export class Desk {
       taker: null,
       first_reply_at: null,
       reminders: 0,
+      blocked: false,
       closed_at: null,
       preview: null,
       seen_by_visitor: 0,
@@ -96,15 +99,17 @@ export class Desk {
   }
 
   visitorSays(id: string, body: string, at = new Date().toISOString(), via?: "text"): Message {
-    const { waiting_since, status } = this.find(id);
+    const { waiting_since, status, blocked } = this.find(id);
     return this.#append(
       id,
       { author: "visitor", client_message_id: randomUUID(), body, created_at: at, ...(via && { via }) },
-      {
-        status: status === "closed" ? "waiting" : status,
-        waiting_since: waiting_since ?? at,
-        closed_at: null,
-      },
+      blocked
+        ? {}
+        : {
+            status: status === "closed" ? "waiting" : status,
+            waiting_since: waiting_since ?? at,
+            closed_at: null,
+          },
     );
   }
 
@@ -127,6 +132,7 @@ export class Desk {
         waiting_since: null,
         urgent_since: null,
         closed_at: null,
+        blocked: false,
         assignee: assignee ?? agent,
         first_reply_at: first_reply_at ?? created_at,
       },

@@ -84,7 +84,9 @@ export const INBOX = [
     urgent_since: null,
     closed_at: new Date().toISOString(),
   })),
+  change("block", () => ({ blocked: true, status: "closed", waiting_since: null, urgent_since: null })),
   change("reopen", (_, { last_message_at, preview }) => ({
+    blocked: false,
     closed_at: null,
     ...(preview?.author === "visitor"
       ? { status: "waiting", waiting_since: last_message_at }

@@ -139,6 +139,19 @@ export const NOTIFICATIONS = [
     delivery.acknowledged_at = ago(0);
     return nothing;
   }),
+  route("GET", "/silenced", ({ desk }) =>
+    ok({ numbers: [...desk.blockedNumbers].map(([phone, blocked_at]) => ({ phone, blocked_at })) }),
+  ),
+  route("PUT", "/silenced/{number}", ({ desk, params }) => {
+    const number = parsed(decodeURIComponent(params.number ?? ""));
+    if (typeof number === "string") return problem(422, "invalid_body", number);
+    desk.blockedNumbers.set(number.e164, ago(0));
+    return nothing;
+  }),
+  route("DELETE", "/silenced/{number}", ({ desk, params }) => {
+    desk.blockedNumbers.delete(decodeURIComponent(params.number ?? ""));
+    return nothing;
+  }),
 ];
 
 /** Agents see no text and not the whole number. */

@@ -51,6 +51,7 @@ export class Office {
     visitor_may_mark_urgent: true,
     daily_cap_segments: 200,
     mail_customers: true,
+    acknowledge_texts: true,
     customer_texts: {
       enabled: true,
       countries: [],

@@ -1,5 +1,7 @@
 //! Answers that follow customers. Three services work on them in turn, on PostgreSQL each as its own user.
 
+mod texters;
+
 use deskbell_domain::conversation::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};
 use deskbell_domain::phone::Country;
@@ -214,7 +216,10 @@ async fn whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it(db: D
     at.chat.mark_seen(back, Author::Visitor, 2).await.unwrap();
     assert_eq!(waiting().await, [unanswered, forgotten]);
     assert_eq!(at.admin.conversation_counts(UserId::mint(&at.db.clock)).await.unwrap().waiting, 2);
-    assert_eq!(at.sent().await, []);
+    let stored = at.admin.settings().await.unwrap();
+    at.db.save_settings(&stored.settings, stored.version).await.unwrap();
+    at.notifier.look_again(at.db.now()).await.unwrap();
+    assert_eq!(at.sent().await, [], "the desk has its time, whatever is saved meanwhile");
     at.db.advance_s(15 * 60);
     assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 020 7946 0003")]);
 }

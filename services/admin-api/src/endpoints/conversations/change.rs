@@ -51,7 +51,9 @@ pub(super) async fn apply(
 const fn taker(change: ConversationChange, by: UserId) -> Option<UserId> {
     match change {
         ConversationChange::Claim(user) | ConversationChange::Assign(user) => Some(user),
-        ConversationChange::Close { .. } | ConversationChange::EndWait { .. } => Some(by),
+        ConversationChange::Close { .. } | ConversationChange::EndWait { .. } | ConversationChange::Block => {
+            Some(by)
+        }
         ConversationChange::ClaimByLink(_) | ConversationChange::Release | ConversationChange::Reopen => None,
     }
 }

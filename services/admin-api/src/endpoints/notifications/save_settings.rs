@@ -28,6 +28,7 @@ pub(crate) async fn handle(
     let before = state.store.settings().await.map_err(store_problem)?;
     body.customer_texts.get_or_insert_with(|| before.settings.customer_texts.clone());
     body.mail_customers.get_or_insert(before.settings.mail_customers);
+    body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
     let settings = NotificationSettings::try_from(body)?;
     if before.version != version {
         return Err(changed_meanwhile(before.version));

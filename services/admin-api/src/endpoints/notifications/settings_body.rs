@@ -75,6 +75,9 @@ pub(crate) struct SettingsBody {
     /// Whether customers whom no text reaches get the answer by mail. Absent: it stays as it is.
     #[schema(nullable = false)]
     pub(crate) mail_customers: Option<bool>,
+    /// Whether somebody who texts the company is told "We have it", once a day. Absent: it stays as it is.
+    #[schema(nullable = false)]
+    pub(crate) acknowledge_texts: Option<bool>,
     /// Whether no customer is texted until terms and privacy policy are given, as in the United States and Canada. What is written
     /// here is passed over.
     #[serde(default)]
@@ -119,6 +122,7 @@ impl SettingsBody {
             daily_cap_segments: settings.daily_cap_segments,
             customer_texts: Some(settings.customer_texts),
             mail_customers: Some(settings.mail_customers),
+            acknowledge_texts: Some(settings.acknowledge_texts),
             needs_text_terms: CustomerTexts::need_terms_in(settings.country.unwrap_or(default_country)),
             price_per_segment: settings.price_per_segment.map(String::from),
             currency: settings.currency.into(),
@@ -146,6 +150,7 @@ impl TryFrom<SettingsBody> for NotificationSettings {
             daily_cap_segments: body.daily_cap_segments,
             customer_texts: body.customer_texts.unwrap_or_default(),
             mail_customers: body.mail_customers.unwrap_or(true),
+            acknowledge_texts: body.acknowledge_texts.unwrap_or(true),
             price_per_segment: body.price_per_segment.as_deref().map(price).transpose()?,
             currency: body.currency.parse().map_err(|error: CurrencyError| {
                 Problem::invalid_field("/currency", format!("must be {error}"))

@@ -73,7 +73,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Spend>, Problem
         .segments_by_day(month_began.min(listed_from), None, &settings)
         .await
         .map_err(store_problem)?;
-    let to_customers = state.store.segments_by_day(month_began, Some(NoticeKind::CustomerAnswer), &settings);
+    let to_customers = state.store.segments_by_day(month_began, Some(&NoticeKind::TO_CUSTOMERS), &settings);
     let to_customers = to_customers.await.map_err(store_problem)?;
     let on = |day| sent.get(&day).copied().unwrap_or(0);
     let in_month = sent.range(month_began..).map(|(_, segments)| segments).sum();

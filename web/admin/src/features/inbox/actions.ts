@@ -22,6 +22,8 @@ export interface Actions {
   editContact: (conversation: Conversation, change: EditContact) => Promise<void>;
   close: (conversation: Conversation) => void;
   reopen: (conversation: Conversation) => void;
+  /** Closed until somebody of the company opens it again, whatever the customer writes. */
+  block: (conversation: Conversation) => Promise<void>;
   /** With all that belongs to it, for good; with the customer's other chats if there are any in the list. */
   remove: (conversation: Conversation, others: readonly Conversation[]) => Promise<void>;
   /** For a phone that was lost: links that were texted open this chat no more. */
@@ -139,6 +141,8 @@ export function useActions(): Actions {
       show(await the(api.PUT("/api/v1/conversations/{id}/contact", { params: { path: { id } }, body })));
       void queries.invalidateQueries({ queryKey: ["same-customer"] });
     },
+    block: async ({ id }) =>
+      show(await the(api.POST("/api/v1/conversations/{id}/block", { params: { path: { id } } }))),
     remove,
     revokeLinks: ({ id }) => revoking.mutate(id),
     busy: isPending,

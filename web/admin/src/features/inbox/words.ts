@@ -71,6 +71,7 @@ const KINDS: Record<string, string> = {
   daily_limit: ": the daily limit runs out",
   recipient_unreachable: ": somebody gets no texts any more",
   customer_answer: " to the customer",
+  customer_receipt: " to the customer: “We have it”",
   customer_unreached: ": call the customer, the answer did not reach them",
 };
 

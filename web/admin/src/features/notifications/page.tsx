@@ -8,6 +8,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { TabPanel, Tabs } from "../../ui/tabs.tsx";
 import { healthQuery } from "../health/queries.ts";
+import { BlockedNumbers } from "./blocked-numbers.tsx";
 import { type LogFilter, recipientsQuery, settingsQuery } from "./data.ts";
 import { LastText } from "./last-text.tsx";
 import { LogPanel } from "./log/panel.tsx";
@@ -98,6 +99,7 @@ function Setup() {
       <QuietHours settings={settings} readOnly={readOnly} />
       <Limits settings={settings} readOnly={readOnly} />
       <Customers settings={settings} readOnly={readOnly} />
+      <BlockedNumbers />
     </div>
   );
 }

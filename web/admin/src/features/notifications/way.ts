@@ -7,5 +7,5 @@ export function isMail({ provider }: Delivery): boolean {
 }
 
 export function isForCustomer({ kind }: Delivery): boolean {
-  return kind === "customer_answer";
+  return kind === "customer_answer" || kind === "customer_receipt";
 }

@@ -58,6 +58,7 @@ const OTHER_KINDS = {
   daily_limit: "Daily limit",
   recipient_unreachable: "Who gets no texts",
   customer_answer: "Answer to a customer",
+  customer_receipt: "“We have it”",
   customer_unreached: "Customer not reached",
 } as const;
 
@@ -70,6 +71,7 @@ export const KINDS: readonly NoticeKind[] = [
   "daily_limit",
   "recipient_unreachable",
   "customer_answer",
+  "customer_receipt",
   "customer_unreached",
 ];
 

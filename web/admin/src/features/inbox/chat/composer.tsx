@@ -77,7 +77,11 @@ export function Composer({ conversation, kind, onKind }: Props) {
       )}
       {kind === "reply" && status !== "closed" && <Away conversation={conversation} text={text} />}
       {kind === "reply" && status === "closed" && (
-        <p className={styles.hint}>This chat is closed. An answer opens it again.</p>
+        <p className={styles.hint}>
+          {conversation.blocked
+            ? "This chat is blocked and rings nobody. An answer unblocks it."
+            : "This chat is closed. An answer opens it again."}
+        </p>
       )}
       {kind === "reply" && status !== "closed" && keeper && assignee?.id !== me.id && (
         <p className={styles.hint}>

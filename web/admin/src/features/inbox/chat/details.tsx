@@ -17,6 +17,9 @@ import styles from "./details.module.css";
 const ContactDialog = lazy(
   part(() => import("./contact-dialog.tsx").then((module) => ({ default: module.ContactDialog }))),
 );
+const BlockDialog = lazy(
+  part(() => import("./block-dialog.tsx").then((module) => ({ default: module.BlockDialog }))),
+);
 const DeleteDialog = lazy(
   part(() => import("./delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog }))),
 );
@@ -124,29 +127,36 @@ function Fact({ name, children }: { name: string; children: ReactNode }) {
   );
 }
 
-/** What ends somebody's sight of the chat. */
+/** What ends somebody's sight of the chat, or its ringing. */
 function Privacy({ conversation, actions }: Props) {
   const isAdmin = useMe().role === "admin";
-  const [deleting, setDeleting] = useState(false);
-  const stop = () => setDeleting(false);
+  const [asked, ask] = useState<"block" | "delete" | null>(null);
+  const stop = () => ask(null);
+  const Question = asked === "block" ? BlockDialog : DeleteDialog;
   return (
     <div className={styles.privacy}>
       <Button icon="link" onClick={() => actions.revokeLinks(conversation)}>
         Withdraw the links in texts
       </Button>
+      <Button
+        icon="lock"
+        onClick={() => (conversation.blocked ? actions.reopen(conversation) : ask("block"))}
+      >
+        {conversation.blocked ? "Unblock" : "Block…"}
+      </Button>
       {isAdmin && (
-        <Button icon="trash" look="danger" onClick={() => setDeleting(true)}>
+        <Button icon="trash" look="danger" onClick={() => ask("delete")}>
           Delete the chat…
         </Button>
       )}
-      {deleting && (
+      {asked && (
         <Late
           onMissing={() => {
             stop();
             toastMissing();
           }}
         >
-          <DeleteDialog conversation={conversation} actions={actions} onClose={stop} />
+          <Question conversation={conversation} actions={actions} onClose={stop} />
         </Late>
       )}
     </div>

@@ -64,7 +64,7 @@ export function ChatActions({ conversation, actions }: Omit<Props, "onDetails">)
       <HandOver conversation={conversation} actions={actions} />
       {closed ? (
         <Button icon="reopen" className={styles.wide} onClick={() => actions.reopen(conversation)}>
-          Reopen
+          {conversation.blocked ? "Unblock" : "Reopen"}
         </Button>
       ) : (
         <Button icon="check" className={styles.wide} onClick={() => actions.close(conversation)}>
@@ -103,7 +103,7 @@ function State({ conversation }: { conversation: Conversation }) {
   const { status, waiting_since, assignee } = conversation;
   const keeper = keeperOf(conversation);
   const with_ = assignee?.id === me.id ? "yours" : keeper ? `with ${keeper}` : "unassigned";
-  if (status === "closed") return <span>closed</span>;
+  if (status === "closed") return <span>{conversation.blocked ? "blocked" : "closed"}</span>;
   if (waiting_since)
     return (
       <span>

@@ -40,6 +40,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
       <span className={styles.head}>
         <bdi className={styles.name}>{nameOf(conversation)}</bdi>
         {urgent_since && <Badge tone="bad">Urgent</Badge>}
+        {conversation.blocked && <Badge>Blocked</Badge>}
         <Since conversation={conversation} />
       </span>
       <span className={styles.said}>

@@ -52,7 +52,13 @@ export function Customers({ settings, readOnly }: { settings: Settings; readOnly
             disabled={readOnly}
             onChange={(mail_customers) => draft.set({ mail_customers })}
           />
-
+          <Switch
+            label="Confirm texts from customers"
+            hint="Whoever texts your number gets “We have it and answer here”, once a day."
+            checked={draft.value.acknowledge_texts ?? true}
+            disabled={readOnly}
+            onChange={(acknowledge_texts) => draft.set({ acknowledge_texts })}
+          />
           {settings.needs_text_terms && texts.enabled && <TermsNeeded settings={settings} />}
           {PAGES.map(({ field, label }) => (
             <TextField

@@ -22,6 +22,7 @@ const NAMES: Record<Field, string> = {
   currency: "Currency",
   customer_texts: "Texts to customers",
   mail_customers: "Mail answers where no text can go",
+  acknowledge_texts: "Confirm texts from customers",
 };
 
 export function nameOf(field: Field): string {
@@ -32,6 +33,7 @@ export function inWords(field: Field, settings: Change): string {
   switch (field) {
     case "enabled":
     case "mail_customers":
+    case "acknowledge_texts":
     case "visitor_may_mark_urgent":
       return settings[field] ? "On" : "Off";
     case "other_scripts":

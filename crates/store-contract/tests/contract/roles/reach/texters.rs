@@ -1,0 +1,93 @@
+//! Whoever texts the company: their receipt, and blocking them.
+
+use super::*;
+
+on_both_databases![
+    a_receipt_goes_once_a_day_to_whoever_still_waits,
+    a_chat_is_blocked_with_the_number_that_has_texted_in_it,
+    a_number_that_was_only_typed_is_not_blocked,
+];
+
+impl Services {
+    async fn begun_by_text(&self, phone: &str) -> StartConversation {
+        let chat = StartConversation {
+            token_hash: TokenHash::NONE,
+            ..crate::drafts::start(&self.db, "My tap drips")
+        };
+        self.db.store.start_conversation(chat.clone()).await.unwrap();
+        self.text(phone, phone, chat.conversation_id).await;
+        chat
+    }
+
+    /// Tells for which chat the text was taken before it was put into this one.
+    async fn text(&self, phone: &str, words: &str, into: ConversationId) -> Option<ConversationId> {
+        assert!(self.notifier.keep_sms_answer(&self.sms(phone, words)).await.unwrap());
+        let text = self.chat.inbound_texts(1).await.unwrap().remove(0);
+        let found = self.chat.chat_of_text(&text).await.unwrap();
+        self.chat.settle_text(&text, into, self.db.now()).await.unwrap();
+        self.look().await;
+        found.map(|chat| chat.id)
+    }
+
+    async fn change(&self, id: ConversationId, change: ConversationChange) {
+        self.admin.change_conversation(id, change, &self.db.entry("conversation.block")).await.unwrap();
+    }
+
+    /// Of the chat, and of Boris's number.
+    async fn blocked(&self, id: ConversationId) -> (bool, bool) {
+        (
+            self.admin.conversation(id).await.unwrap().unwrap().is_blocked,
+            self.chat.is_number_blocked(BORIS).await.unwrap(),
+        )
+    }
+}
+
+async fn a_receipt_goes_once_a_day_to_whoever_still_waits(db: Db) {
+    let at = Services::of(db).await;
+    let seen_to = at.begun_by_text("+447400123458").await.conversation_id;
+    at.change(seen_to, ConversationChange::EndWait { seen: 1 }).await;
+    assert_eq!(at.sent().await, []);
+
+    let id = at.begun_by_text(BORIS).await.conversation_id;
+    at.text(BORIS, "Hello?", id).await;
+    assert_eq!(told(&at.sent().await), [(BORIS, "Deskbell: We have it and answer here. STOP ends texts.")]);
+
+    let over_half_the_limit = at.begun_by_text(OTHER).await.conversation_id;
+    assert_eq!((at.sent().await, at.unreached(over_half_the_limit).await), (vec![], None));
+    at.answered(OTHER).await;
+    assert_eq!(told(&at.sent().await), [(OTHER, "At ten")]);
+}
+
+async fn a_chat_is_blocked_with_the_number_that_has_texted_in_it(db: Db) {
+    let at = Services::of(db).await;
+    let chat = at.begun_by_text(BORIS).await;
+    let (id, entry) = (chat.conversation_id, || at.db.entry("number.block"));
+    at.change(id, ConversationChange::Block).await;
+    at.notifier.heed_sms(&at.sms(BORIS, "START"), SmsWish::Start).await.unwrap();
+    assert_eq!((at.blocked(id).await, at.sent().await), ((true, true), vec![]));
+    assert_eq!(at.text(BORIS, "Cheap watches", id).await, Some(id));
+    assert_eq!(at.unreached(at.answered(BORIS).await.conversation_id).await, Some(DeliveryReason::Blocked));
+
+    assert_eq!(at.admin.unblock_number(BORIS, &entry()).await.unwrap(), [id]);
+    assert_eq!(at.blocked(id).await, (false, false));
+    at.admin.block_number(BORIS, &entry()).await.unwrap();
+    assert_eq!(at.blocked(id).await, (true, true));
+    at.answer(&chat, "Sorry").await;
+    assert_eq!(at.blocked(id).await, (false, false));
+
+    at.change(id, ConversationChange::Block).await;
+    at.admin.erase_conversations(&[id], at.db.now(), &entry()).await.unwrap();
+    assert_eq!(at.admin.blocked_numbers().await.unwrap(), [(BORIS.to_owned(), at.db.now())]);
+}
+
+async fn a_number_that_was_only_typed_is_not_blocked(db: Db) {
+    let at = Services::of(db).await;
+    let id = at.answered(BORIS).await.conversation_id;
+    let refused = rejected(&at.db, at.sent().await[0].attempt_id, 21_602, Rejection::Request);
+    at.change(id, ConversationChange::Block).await;
+    at.notifier.apply(SENDER, &[refused]).await.unwrap();
+    assert_eq!((at.unreached(id).await, at.blocked(id).await), (None, (true, false)));
+
+    let own = started(&at.db, "My tap drips").await.conversation_id;
+    assert_eq!(at.text(BORIS, "My tap drips", own).await, None);
+}

@@ -1,0 +1,63 @@
+//! "We have it", to whoever waits in a chat that they began by text.
+
+use std::time::Duration;
+
+use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::opening_hours::is_open;
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::TRIED_FOR;
+use deskbell_domain::{Clock, sms};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, chats, reach, site};
+use crate::model::conversation::Conversation;
+use crate::model::reach::ReachRow;
+use crate::schema::{customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Whoever got any text within this time gets no receipt, so two machines cannot keep answering each other.
+const PAUSE: Duration = Duration::from_secs(86_400);
+
+/// For a chat that is locked, and into which a text has come.
+pub(super) async fn plan(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &ReachRow,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    diesel::update(reach::row(chat.id)).set(customer_reach::has_new_text.eq(false)).execute(conn).await?;
+    let now = clock.now();
+    let waits = chat.needs_answer_since().is_some()
+        && row.look_at.is_none()
+        && now.since(chat.last_message_at) < TRIED_FOR;
+    let began_by_text =
+        chats::messages(conn, chat.id, 0, 1).await?.messages.iter().any(|first| first.by_text.is_some());
+    let lately = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(chat.id)))
+        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+        .filter(deliveries::created_at.gt(SqlTimestamp(now.minus(PAUSE))));
+    if !waits || !began_by_text || diesel::select(diesel::dsl::exists(lately)).get_result(conn).await? {
+        return Ok(());
+    }
+
+    let setup = reach::setup(conn, default_country).await?;
+    if !setup.settings.acknowledge_texts || !setup.rules().is_on() {
+        return Ok(());
+    }
+    let to = reach::destination(conn, &setup, row.phone.as_deref(), None).await?;
+    let is_closed = !is_open(setup.settings.opening_hours.as_ref(), now);
+    let emergency_phone = site::section(conn).await?.0.emergency_phone.filter(|_| is_closed);
+    let facts = NoticeFacts {
+        preview: sms::receipt(
+            &setup.settings.business_name,
+            chat.locale.as_deref().unwrap_or("en"),
+            emergency_phone.as_deref(),
+        ),
+        answer: Some(AnswerFacts { is_confirmed: true, answers_a_text: true, ..AnswerFacts::default() }),
+        ..NoticeFacts::default()
+    };
+    reach::deliver(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock).await.map(drop)
+}

@@ -1,0 +1,45 @@
+//! `PUT /api/v1/silenced/{number}`.
+
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_http::Problem;
+use deskbell_live::hint::{self, ConversationActivity};
+use serde_json::json;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Block a number
+///
+/// The chats in which it has texted are blocked too. It begins no new one, and gets no texts.
+#[utoipa::path(put, path = "/api/v1/silenced/{number}", operation_id = "block_number", tag = "conversations",
+    params(("number" = String, Path, description = "Without + it is a number of the company's country.")),
+    responses((status = 204, description = "Blocked."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    typed: Path<String>,
+) -> Result<HttpResponse, Problem> {
+    let phone = super::number(&state, &typed).await?;
+    if state.store.recipients().await.map_err(store_problem)?.iter().any(|recipient| recipient.phone == phone)
+    {
+        return Err(Problem::conflict(
+            "number_taken",
+            "this is a recipient's number: remove the recipient first",
+        ));
+    }
+    let entry = audit::entry(
+        &*state.clock,
+        &user.actor(),
+        "number.block",
+        "settings:blocked_numbers",
+        json!({ "phone": phone.masked() }),
+    );
+    for id in state.store.block_number(phone.as_e164(), &entry).await.map_err(store_problem)? {
+        hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    }
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,33 @@
+//! `GET /api/v1/silenced`.
+
+use actix_web::web::{Data, Json};
+use deskbell_domain::Timestamp;
+use deskbell_http::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BlockedNumbers {
+    numbers: Vec<BlockedNumber>,
+}
+
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BlockedNumber {
+    #[schema(example = "+14155550199")]
+    phone: String,
+    blocked_at: Timestamp,
+}
+
+/// List blocked numbers
+#[utoipa::path(get, path = "/api/v1/silenced", operation_id = "list_blocked_numbers", tag = "conversations",
+    responses((status = 200, description = "At most 5,000, the latest first.", body = BlockedNumbers))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<BlockedNumbers>, Problem> {
+    let numbers = state.store.blocked_numbers().await.map_err(store_problem)?;
+    let numbers =
+        numbers.into_iter().map(|(phone, blocked_at)| BlockedNumber { phone, blocked_at }).collect();
+    Ok(Json(BlockedNumbers { numbers }))
+}

@@ -1,0 +1,38 @@
+//! `DELETE /api/v1/silenced/{number}`.
+
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_http::Problem;
+use deskbell_live::hint::{self, ConversationActivity};
+use serde_json::json;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Unblock a number
+///
+/// Its chats ring again. If it has sent STOP, that still holds.
+#[utoipa::path(delete, path = "/api/v1/silenced/{number}", operation_id = "unblock_number", tag = "conversations",
+    params(("number" = String, Path, description = "Without + it is a number of the company's country.")),
+    responses((status = 204, description = "Unblocked."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    typed: Path<String>,
+) -> Result<HttpResponse, Problem> {
+    let phone = super::number(&state, &typed).await?;
+    let entry = audit::entry(
+        &*state.clock,
+        &user.actor(),
+        "number.unblock",
+        "settings:blocked_numbers",
+        json!({ "phone": phone.masked() }),
+    );
+    for id in state.store.unblock_number(phone.as_e164(), &entry).await.map_err(store_problem)? {
+        hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    }
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,27 @@
+//! `POST /api/v1/conversations/{id}/block`: closes a spammer's chat for good.
+
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::ConversationId;
+use deskbell_http::Problem;
+use deskbell_store::model::conversation::ConversationChange;
+use serde_json::json;
+
+use super::change;
+use crate::access::CurrentUser;
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+
+/// Block a conversation
+///
+/// It is closed, and what the visitor writes later is kept and rings nobody. A number that has texted in it is blocked too.
+/// Reopening, claiming, assigning or answering it undoes both.
+#[utoipa::path(post, path = "/api/v1/conversations/{id}/block", operation_id = "block_conversation", tag = "conversations",
+    params(("id" = Uuid, Path)), responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    id: Path<ConversationId>,
+) -> Result<Json<ConversationView>, Problem> {
+    change::apply(&state, &user, *id, ConversationChange::Block, json!({})).await
+}

@@ -1,0 +1,28 @@
+/** Asks before a chat is blocked. */
+import type { Conversation } from "../../../api/types.ts";
+import { Confirm } from "../../../ui/confirm.tsx";
+import type { Actions } from "../actions.ts";
+import { nameOf } from "../words.ts";
+
+interface Props {
+  conversation: Conversation;
+  actions: Actions;
+  onClose: () => void;
+}
+
+export function BlockDialog({ conversation, actions, onClose }: Props) {
+  return (
+    <Confirm
+      open
+      onClose={onClose}
+      title={`Block the chat with ${nameOf(conversation)}?`}
+      action="Block"
+      run={() => actions.block(conversation)}
+    >
+      <p>
+        This closes the chat. What they write in it later is kept and rings nobody. If they have texted in it,
+        that number is blocked too. To undo both, unblock, take or answer the chat.
+      </p>
+    </Confirm>
+  );
+}

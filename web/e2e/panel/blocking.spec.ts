@@ -1,0 +1,35 @@
+/** Chats and numbers that are to ring nobody. */
+import { chatOf, expect, test } from "./fixtures.ts";
+
+test("an agent blocks a chat, reads what comes later, and unblocks it", async ({ page, server, desk }) => {
+  desk.me.role = "agent";
+  const { id } = desk.begins("Pest", "Buy this");
+  await page.goto(`${server.url}/inbox/${id}?view=closed`);
+  await page.getByRole("button", { name: "Block…" }).click();
+  await expect(page.getByRole("dialog")).toContainText("kept and rings nobody");
+  await page.getByRole("dialog").getByRole("button", { name: "Block" }).click();
+  await expect(page.getByRole("log")).toContainText("blocked the chat");
+  desk.visitorSays(id, "Buy that");
+  await expect(page.getByRole("link", { name: /^Pest/ })).toContainText(/Blocked.*Buy that/);
+  await expect(chatOf(page)).toContainText("This chat is blocked");
+  await chatOf(page).getByRole("button", { name: "Unblock" }).click();
+  await expect(chatOf(page)).not.toContainText("This chat is blocked");
+  expect(desk.find(id)).toMatchObject({ blocked: false, status: "waiting" });
+});
+
+test("an agent blocks a number as it is typed, and unblocks it", async ({ page, server, desk }) => {
+  desk.me.role = "agent";
+  await page.goto(`${server.url}/notifications`);
+  const card = page.getByRole("region", { name: "Blocked numbers" });
+  for (const [typed, shown] of [
+    ["", "Enter a number."],
+    ["415", "not a valid phone number"],
+    ["(415) 555/0199", "+1 415 555 0199"],
+  ] as const) {
+    await card.getByLabel("Number to block").fill(typed);
+    await page.keyboard.press("Enter");
+    await expect(card).toContainText(shown);
+  }
+  await card.getByRole("button", { name: "Unblock +1 415 555 0199" }).click();
+  await expect(card.getByRole("listitem")).toHaveCount(0);
+});
