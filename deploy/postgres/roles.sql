@@ -78,6 +78,7 @@ GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
 GRANT INSERT, SELECT (conversation_id) ON link_chats TO sms_notifier;
 GRANT SELECT, INSERT ON inbound_sms TO sms_notifier;
+GRANT SELECT, INSERT, UPDATE (conversation_id, used_at) ON chat_numbers TO sms_notifier;
 GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
 GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 
@@ -116,6 +117,7 @@ GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT (received_at), DELETE ON inbound_sms TO admin_api;
 GRANT SELECT, UPDATE (state, body), DELETE ON sms_answers TO admin_api;
 GRANT SELECT, INSERT, UPDATE (offered, chosen, at) ON sms_choices TO admin_api;
+GRANT SELECT, UPDATE (conversation_id) ON chat_numbers TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON users TO admin_api;
 GRANT SELECT, INSERT, UPDATE (expires_at, confirmed_at), DELETE ON sessions TO admin_api;
 GRANT SELECT, INSERT, UPDATE (recipient_id, expires_at), DELETE ON opened_chats TO admin_api;

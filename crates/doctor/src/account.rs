@@ -26,10 +26,17 @@ pub(crate) async fn checks(account: &TwilioAccount, notifier_url: Option<&Url>) 
         Ok(client) => client,
         Err(error) => return vec![Check::failed(ACCOUNT, error.to_string())],
     };
-    let found = state(&client).await;
-    let sender =
-        if found.status == Status::Failed { None } else { sender(&client, account, notifier_url).await };
-    [Some(found), sender, Some(callbacks(notifier_url))].into_iter().flatten().collect()
+    let mut checks = vec![state(&client).await];
+    if checks[0].status != Status::Failed
+        && let SmsSender::PhoneNumber(main) = &account.sender
+    {
+        checks.extend(sender(&client, "TWILIO_PHONE_NUMBER", main, notifier_url).await);
+        for number in &account.chat_numbers {
+            checks.extend(sender(&client, "TWILIO_CHAT_NUMBERS", number, notifier_url).await);
+        }
+    }
+    checks.push(callbacks(notifier_url));
+    checks
 }
 
 async fn state(client: &Client) -> Check {
@@ -57,8 +64,7 @@ async fn state(client: &Client) -> Check {
 
 /// Whether the account has the number that texts come from, and whether answers to it come here. A Messaging Service and a
 /// short code are not looked at: they have more settings than one.
-async fn sender(client: &Client, account: &TwilioAccount, notifier_url: Option<&Url>) -> Option<Check> {
-    let SmsSender::PhoneNumber(number) = &account.sender else { return None };
+async fn sender(client: &Client, setting: &str, number: &str, notifier_url: Option<&Url>) -> Option<Check> {
     if !number.starts_with('+') {
         return None;
     }
@@ -67,9 +73,9 @@ async fn sender(client: &Client, account: &TwilioAccount, notifier_url: Option<&
     let inbound = notifier_url.map(|url| format!("{}/twilio/inbound", url.as_str().trim_end_matches('/')));
     Some(match (found, inbound) {
         (None, _) => Check::failed(SENDER, format!("{number} is not among the account's numbers"))
-            .with_remedy(
-                "Set TWILIO_PHONE_NUMBER to one of those that Twilio's console lists under Phone Numbers.",
-            ),
+            .with_remedy(format!(
+                "Correct {setting}: Twilio's console lists the account's under Phone Numbers."
+            )),
         (Some(found), _) if !found.capabilities.sms => {
             Check::failed(SENDER, format!("{number} cannot send SMS"))
                 .with_remedy("Take a number in Twilio's console that can.")

@@ -171,6 +171,9 @@ pub struct NoticeFacts {
     /// Whether it belongs to a conversation that its recipient is in the middle of.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_conversation: bool,
+    /// Whether it answers a text to a chat's own number.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_thread: bool,
     /// The network that the customer writes from, if anybody says.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkHash>,

@@ -68,6 +68,19 @@ pub struct KnownChat {
     pub is_own: bool,
     /// Whether it is closed, or a colleague has it and this phone has not answered it of late.
     pub is_over: bool,
+    /// Where its texts stand on the phone.
+    pub thread: Thread,
+}
+
+/// Where a chat's texts stand, seen from the thread in which somebody writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Thread {
+    /// Here, among those about other chats.
+    Shared,
+    /// Here, and no others: it is meant however long ago that was.
+    Own,
+    /// Under another number: it is meant only by name.
+    Elsewhere,
 }
 
 impl KnownChat {

@@ -47,6 +47,8 @@ pub struct RecordedEvent {
 pub struct ClaimRequest<'a> {
     /// Whose budget is drawn on.
     pub sender: &'a str,
+    /// Further numbers of that sender, each for one chat on a phone.
+    pub chat_numbers: &'a [String],
     /// The providers whose notices are claimed; others' are left to whoever has credentials for them.
     pub providers: &'a [&'a str],
     /// Most deliveries.
@@ -78,6 +80,8 @@ pub struct ClaimedAttempt {
     pub attempt_id: AttemptId,
     /// The text.
     pub body: String,
+    /// The number that it comes from, unless that is the main one.
+    pub chat_number: Option<String>,
     /// Until when nobody else takes it; the request must have ended by then.
     pub lease_until: Timestamp,
 }

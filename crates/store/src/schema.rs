@@ -173,6 +173,7 @@ diesel::table! {
         sid -> Nullable<Text>,
         status -> Nullable<Text>,
         code -> Nullable<Integer>,
+        chat_number -> Nullable<Text>,
     }
 }
 
@@ -265,7 +266,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Bool, Id, Instant, Text};
+    use crate::types::sql::{Bool, Id, Instant, Nullable, Text};
     sms_answers (sid) {
         sid -> Text,
         recipient_id -> Id,
@@ -273,6 +274,17 @@ diesel::table! {
         has_picture -> Bool,
         received_at -> Instant,
         state -> Text,
+        chat_number -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    use crate::types::sql::{Id, Instant, Nullable, Text};
+    chat_numbers (recipient_id, number) {
+        recipient_id -> Id,
+        number -> Text,
+        conversation_id -> Nullable<Id>,
+        used_at -> Instant,
     }
 }
 

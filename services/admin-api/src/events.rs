@@ -69,11 +69,13 @@ pub(crate) fn answer_receipt(
     recipient: RecipientId,
     conversation: Option<ConversationId>,
     receipt: String,
+    in_thread: bool,
 ) -> OutboxEvent {
     let event = Event::AnswerReceipt(AnswerReceipt {
         conversation_id: conversation.map(|id| id.to_string()).unwrap_or_default(),
         recipient_id: recipient.to_string(),
         receipt,
+        in_thread,
     });
     in_outbox(EventId::mint(clock), event, clock, None)
 }

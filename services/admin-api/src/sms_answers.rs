@@ -82,7 +82,13 @@ fn describe(
 ) -> (Option<OutboxEvent>, Option<AuditEntry>) {
     let receipt = receipt::of(answer, names, clock);
     let event = receipt.map(|(chat, receipt)| {
-        events::answer_receipt(&*state.clock, answer.sender.id, chat.map(|chat| chat.id), receipt)
+        events::answer_receipt(
+            &*state.clock,
+            answer.sender.id,
+            chat.map(|chat| chat.id),
+            receipt,
+            answer.is_in_thread,
+        )
     });
     let entry = match &answer.settled {
         SettledAnswer::Taken { customer, by: None } => {

@@ -32,6 +32,8 @@ pub struct Outgoing<'a> {
     pub delivery: &'a Delivery,
     /// The number (E.164) or mail address.
     pub to: &'a str,
+    /// The number that it comes from, unless that is the main one.
+    pub chat_number: Option<&'a str>,
     /// The text.
     pub body: &'a str,
     /// For how long it is of use; none: for as long as the provider keeps it.
@@ -85,6 +87,8 @@ pub struct ReceivedSms {
     pub sid: String,
     /// Who sent it, E.164.
     pub from: String,
+    /// Which of our numbers got it.
+    pub to: String,
     /// The text; may be empty.
     pub body: String,
     /// Whether it has attachments.
@@ -103,6 +107,11 @@ pub trait Provider: Debug + Send + Sync {
 
     /// The sender; all texts of one sender share its rate limit.
     fn sender(&self) -> &str;
+
+    /// Further numbers, each for one chat on a phone. They share the sender's limits.
+    fn chat_numbers(&self) -> &[String] {
+        &[]
+    }
 
     /// What it can do for customers.
     fn kind(&self) -> SenderKind;

@@ -24,6 +24,7 @@ use uuid::Uuid;
 
 /// Who is told, in the order of the list.
 const PEOPLE: [(&str, &str); 3] = [("Sam", OWNER), ("Mia", MANAGER), ("Leo", "+14155552673")];
+pub const CHAT_NUMBERS: [(&str, &str); 2] = [("A", "+14155550001"), ("B", "+14155550002")];
 const DAY: Duration = Duration::from_secs(86_400);
 
 pub struct Company {
@@ -113,7 +114,7 @@ impl Company {
             Some((time, event)) => {
                 self.pass_until(self.at(time)).await;
                 self.tell(line);
-                let read = if event.contains(" texts: ") { Some(self.all_read().await) } else { None };
+                let read = if event.contains(" texts") { Some(self.all_read().await) } else { None };
 
                 self.happen(event).await;
                 self.rest().await;
@@ -129,6 +130,10 @@ impl Company {
                 self.pass_until(self.day.plus(DAY * self.days).minus(Duration::from_secs(1))).await;
                 self.tell(line);
                 self.days += 1;
+            }
+            None if line == "A week passes." => {
+                self.days += 7;
+                self.caption.extend([line, "\n"]);
             }
             None => self.caption.extend([line, "\n"]),
         }
@@ -208,7 +213,7 @@ impl Company {
         let next = next.await.map(Timestamp::from_micros);
         let texts = self.deskbell.twilio.messages().split_off(self.texts);
         self.texts += texts.len();
-        let mut read: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let mut read: BTreeMap<(&str, String), Vec<&str>> = BTreeMap::new();
         for text in texts.iter().filter(|text| text.direction != "inbound") {
             if let Some((customer, _)) = self.gone.iter().find(|(_, phone)| **phone == text.to) {
                 let words: Vec<&str> = text
@@ -221,12 +226,18 @@ impl Company {
                 continue;
             }
             let name = PEOPLE.iter().find(|(_, phone)| *phone == text.to).expect("nobody else is texted").0;
-            read.entry(text.body.rsplit_once(' ').expect("a link ends it").0).or_default().push(name);
+            let from = CHAT_NUMBERS
+                .iter()
+                .find(|(_, number)| text.from.as_deref() == Some(*number))
+                .map(|(name, _)| format!(" from {name}"));
+            read.entry((text.body.rsplit_once(' ').expect("a link ends it").0, from.unwrap_or_default()))
+                .or_default()
+                .push(name);
         }
-        for (body, mut people) in read {
+        for ((body, from), mut people) in read {
             people.sort_by_key(|name| PEOPLE.iter().position(|(known, _)| known == name));
             let words = body.strip_prefix(BUSINESS).map_or(body, |words| words.trim_start_matches(": "));
-            let line = format!("{}    SMS to {}: {words}", &now.to_string()[11..16], people.join(", "));
+            let line = format!("{}    SMS{from} to {}: {words}", &now.to_string()[11..16], people.join(", "));
             self.told.extend([&*line, "\n"]);
         }
         self.tell_of_mails();
@@ -250,7 +261,12 @@ impl Company {
 }
 
 fn phone(person: &str) -> &'static str {
-    PEOPLE.iter().find(|(name, _)| *name == person).unwrap_or_else(|| panic!("who is {person}?")).1
+    PEOPLE
+        .iter()
+        .chain(&CHAT_NUMBERS)
+        .find(|(name, _)| *name == person)
+        .unwrap_or_else(|| panic!("who is {person}?"))
+        .1
 }
 
 fn every_day(from: &str, to: &str) -> Value {

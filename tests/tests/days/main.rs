@@ -4,7 +4,7 @@
 
 mod company;
 
-use company::Company;
+use company::{CHAT_NUMBERS, Company};
 use deskbell_e2e::Setup;
 use similar::TextDiff;
 
@@ -29,6 +29,13 @@ async fn answers_follow_customers_who_have_left() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mails_go_where_texts_do_not() {
     lived_through(include_str!("mail.txt"), Setup::ordinary().with_mail()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn each_chat_has_a_number_while_there_are_enough() {
+    let numbers = CHAT_NUMBERS.map(|(_, number)| number).join(",");
+    lived_through(include_str!("chat_numbers.txt"), Setup::ordinary().with("TWILIO_CHAT_NUMBERS", &numbers))
+        .await;
 }
 
 async fn lived_through(expected: &str, setup: Setup) {

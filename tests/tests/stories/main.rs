@@ -3,6 +3,7 @@
 
 mod broker;
 mod callbacks;
+mod chat_numbers;
 mod chats;
 mod crowds;
 mod demo;

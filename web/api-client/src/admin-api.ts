@@ -88,6 +88,29 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/conversations/{id}/block": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Block a conversation
+         * @description It is closed, and what the visitor writes later is kept and rings nobody. A number that has texted in it is blocked too.
+         *     Reopening, claiming, assigning or answering it undoes both.
+         *
+         *     For agents and admins.
+         */
+        post: operations["block_conversation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/conversations/{id}/claim": {
         parameters: {
             query?: never;
@@ -1160,6 +1183,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/silenced": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List blocked numbers
+         * @description For agents and admins.
+         */
+        get: operations["list_blocked_numbers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/silenced/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Block a number
+         * @description The chats in which it has texted are blocked too. It begins no new one, and gets no texts.
+         *
+         *     For agents and admins.
+         */
+        put: operations["block_number"];
+        post?: never;
+        /**
+         * Unblock a number
+         * @description Its chats ring again. If it has sent STOP, that still holds.
+         *
+         *     For agents and admins.
+         */
+        delete: operations["unblock_number"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/site": {
         parameters: {
             query?: never;
@@ -1431,6 +1502,14 @@ export interface components {
             /** Format: password */
             password: string;
         };
+        BlockedNumber: {
+            blocked_at: components["schemas"]["Timestamp"];
+            /** @example +14155550199 */
+            phone: string;
+        };
+        BlockedNumbers: {
+            numbers: components["schemas"]["BlockedNumber"][];
+        };
         /**
          * Format: uuid
          * @description A challenge that a passkey is to answer.
@@ -1527,6 +1606,8 @@ export interface components {
         /** @description A conversation. */
         Conversation: {
             assignee?: components["schemas"]["Person"] | null;
+            /** @description Whether it stays closed and rings nobody, whatever the visitor writes. */
+            blocked: boolean;
             closed_at?: components["schemas"]["Timestamp"] | null;
             created_at: components["schemas"]["Timestamp"];
             /** @description As the customer wrote it; unchecked. */
@@ -1721,7 +1802,7 @@ export interface components {
          * @description Why a notice was not sent, is not sent yet, or did not arrive.
          * @enum {string}
          */
-        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit";
+        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit" | "blocked" | "kept_for_answers" | "chat_number_failed";
         /**
          * @description Where a delivery stands.
          * @enum {string}
@@ -2041,7 +2122,7 @@ export interface components {
          * @description A type of notice, or a test.
          * @enum {string}
          */
-        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached";
+        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached" | "customer_receipt";
         /** @description What to word; what is left out is taken from the settings, or made up. */
         NoticeToPreview: {
             body?: string | null;
@@ -2057,6 +2138,8 @@ export interface components {
         NoticeType: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat";
         /** @description Who is told what, when, and for how much. */
         NotificationSettings: {
+            /** @description Whether somebody who texts the company is told "We have it", once a day. Absent: it stays as it is. */
+            acknowledge_texts?: boolean;
             /** @description The company's name, as texts begin with it; 1 to 60 characters. */
             business_name: string;
             /**
@@ -2945,6 +3028,37 @@ export interface operations {
                 "application/json": components["schemas"]["Assign"];
             };
         };
+        responses: {
+            /** @description The conversation, as it is now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
+                };
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    block_conversation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description The conversation, as it is now. */
             200: {
@@ -4944,6 +5058,95 @@ export interface operations {
         };
         responses: {
             /** @description Made, and logged in; the session is the cookie. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_blocked_numbers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description At most 5,000, the latest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BlockedNumbers"];
+                };
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    block_number: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Without + it is a number of the company's country. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Blocked. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused; the code says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    unblock_number: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Without + it is a number of the company's country. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Unblocked. */
             204: {
                 headers: {
                     [name: string]: unknown;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Backoff, DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Jitter, Progress, StatusReport,
+    Backoff, DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Jitter, Progress, Resend, StatusReport,
     Transition, after_status,
 };
 use crate::budget::CIRCUIT_MAX;
@@ -145,6 +145,18 @@ pub fn after_send(
         }
         SendOutcome::Ambiguous => ambiguous(DeliveryReason::NoClearAnswer, now),
     })
+}
+
+/// For a text from a chat's own number. If it fails, that number may be at fault: nothing is concluded about the recipient or the
+/// account, and the main number tries at once.
+pub fn or_from_main_number(transition: Transition, now: Timestamp) -> Transition {
+    let has_failed = matches!(transition.state, DeliveryState::Failed | DeliveryState::Undelivered);
+    if !has_failed && transition.reason != Some(DeliveryReason::Configuration) {
+        return transition;
+    }
+    let Transition { code, refund, .. } = transition;
+    let resend = (!refund).then_some(Resend::AfterCarrierFailure);
+    Transition { code, refund, resend, ..again(DeliveryReason::ChatNumberFailed, now) }
 }
 
 /// To be looked up at once.

@@ -104,6 +104,8 @@ pub enum DeliveryReason {
     Blocked,
     /// Suppressed: half of the day's limit of texts to customers is used up, so no receipt is sent.
     KeptForAnswers,
+    /// Ready again: it failed from the chat's own number, and goes from the main one.
+    ChatNumberFailed,
 }
 
 crate::stable_names!(DeliveryReason {
@@ -154,6 +156,7 @@ crate::stable_names!(DeliveryReason {
     MailLimit = "mail_limit",
     Blocked = "blocked",
     KeptForAnswers = "kept_for_answers",
+    ChatNumberFailed = "chat_number_failed",
 });
 
 impl DeliveryReason {
@@ -270,6 +273,10 @@ impl DeliveryReason {
             Self::Unsubscribed => ("The customer wants no mails.", CALL),
             Self::Blocked => ("This number is blocked.", "Unblock it under Mobile Notifications."),
             Self::KeptForAnswers => ("The rest of today's limit is kept for answers.", NOTHING),
+            Self::ChatNumberFailed => (
+                "It failed from the chat's own number, and goes from the main one.",
+                "If this happens again, check TWILIO_CHAT_NUMBERS with `deskbell doctor`.",
+            ),
             Self::MailLimit => ("Today's limit of mails is reached.", "Write from your own mailbox."),
             Self::CustomerTextsOff => (
                 "Texts to customers are off, or not set up.",

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::time::Duration;
 
-use super::{Choice, KnownChat, Meaning, Question, Said, automatic, choices, names};
+use super::{Choice, KnownChat, Meaning, Question, Said, Thread, automatic, choices, names};
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -259,14 +259,19 @@ impl Phone<'_> {
 
     /// The chats that somebody may mean. One that is over is meant only if nothing was told of since.
     fn meant(&self) -> Vec<&KnownChat> {
-        let latest = self.latest_first();
+        let mut latest = self.latest_first();
+        latest.retain(|chat| chat.thread != Thread::Elsewhere);
         let only = |is_meant: &dyn Fn(&KnownChat) -> bool| -> Vec<&KnownChat> {
             let places = latest.iter().enumerate();
             let meant = places.filter(|(place, chat)| is_meant(chat) && (*place == 0 || !chat.is_over));
             meant.map(|(_, chat)| *chat).collect()
         };
         let lately = only(&|chat| self.waits(chat) || self.now.since(chat.at()) < JUST_NOW);
-        if lately.is_empty() { only(&|chat| self.now.since(chat.at()) < REMEMBERED) } else { lately }
+        if lately.is_empty() {
+            only(&|chat| chat.thread == Thread::Own || self.now.since(chat.at()) < REMEMBERED)
+        } else {
+            lately
+        }
     }
 
     fn latest_first(&self) -> Vec<&KnownChat> {
@@ -277,9 +282,10 @@ impl Phone<'_> {
 
     /// Whose answer the phone's latest text is, to the last words that were written on it, while nobody else waits.
     fn in_conversation(&self) -> Option<&KnownChat> {
-        let latest = self.known.iter().max_by_key(|chat| chat.told_at)?;
+        let here = || self.known.iter().filter(|chat| chat.thread != Thread::Elsewhere);
+        let latest = here().max_by_key(|chat| chat.told_at)?;
         let is_answer = latest.answered_at.is_some_and(|at| at < latest.told_at);
-        let others = || self.known.iter().filter(|chat| chat.id != latest.id);
+        let others = || here().filter(|chat| chat.id != latest.id);
         let had_last_words = others().all(|chat| chat.answered_at < latest.answered_at);
         (is_answer && had_last_words && !others().any(|chat| self.waits(chat))).then_some(latest)
     }

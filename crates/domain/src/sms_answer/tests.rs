@@ -41,6 +41,7 @@ impl Road {
             is_new_emergency: false,
             is_own: false,
             is_over: false,
+            thread: Thread::Shared,
         };
         self.known.push(chat);
         self.clock.advance(MINUTE);

@@ -65,6 +65,7 @@ fn event(name: EventName) -> Event {
             conversation_id: CONVERSATION_ID.into(),
             recipient_id: "0198f3a0-0004-7000-8000-000000000004".into(),
             receipt: "sent to Zoë Müller".into(),
+            in_thread: false,
         }),
     }
 }

@@ -62,6 +62,8 @@ pub struct TwilioAccount {
     pub api_key: Option<TwilioApiKey>,
     /// Where SMS come from.
     pub sender: SmsSender,
+    /// Further numbers in E.164 form, without the sender's.
+    pub chat_numbers: Vec<String>,
     /// Where Twilio's API is.
     pub api_base_url: Url,
     /// How long one request may take in all.
@@ -187,12 +189,32 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
         account_sid,
         auth_token,
         api_key,
+        chat_numbers: chat_numbers(settings, &sender)?,
         sender,
         api_base_url: twilio.api_base_url.clone(),
         request_timeout: twilio.request_timeout(),
     })))
 }
 
-fn missing(key: &'static str, detail: &'static str) -> Result<SmsProviderSettings, Missing> {
+fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, Missing> {
+    const KEY: &str = "twilio.chat_numbers";
+    let mut numbers = Vec::new();
+    for written in settings.twilio.chat_numbers.iter().flat_map(|list| list.split_terminator([';', '\n'])) {
+        let SmsSender::PhoneNumber(main) = sender else {
+            return missing(
+                KEY,
+                "these need a number in TWILIO_PHONE_NUMBER, and no TWILIO_MESSAGING_SERVICE_SID",
+            );
+        };
+        match SmsSender::read(written, settings.notifications.chosen_country()) {
+            Some(SmsSender::PhoneNumber(number)) if number == *main || numbers.contains(&number) => {}
+            Some(SmsSender::PhoneNumber(number)) if number.starts_with('+') => numbers.push(number),
+            _ => return missing(KEY, "expected Twilio numbers with + and country code, separated by commas"),
+        }
+    }
+    Ok(numbers)
+}
+
+fn missing<T>(key: &'static str, detail: &'static str) -> Result<T, Missing> {
     Err(Missing { key, detail })
 }

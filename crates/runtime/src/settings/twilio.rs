@@ -21,6 +21,9 @@ pub struct TwilioSettings {
     pub auth_token: Option<SecretString>,
     /// Where SMS come from: a number, a short code, or the company's name. See [`SmsSender`](super::SmsSender).
     pub phone_number: Option<String>,
+    /// Further numbers, so that each chat is a thread of its own on a recipient's phone.
+    #[serde(deserialize_with = "values::list")]
+    pub chat_numbers: Vec<String>,
     /// A Messaging Service to send through instead of one number: `MG` and 32 hexadecimal digits.
     pub messaging_service_sid: Option<String>,
     /// An API key to send with instead of the token: `SK` and 32 hexadecimal digits.

@@ -75,6 +75,7 @@ impl Ask {
             reference: delivery.id.to_string(),
             segments: self.segments,
             link_hash: Some(link_of(delivery.id, delivery.attempts + 1)),
+            chat_number: None,
             link_expires_at: db.in_s(3_600),
         };
         let plan_news = |_: CapNews, _: &NotificationSettings, people: &[Recipient]| {
@@ -87,6 +88,7 @@ impl Ask {
             .collect()
         };
         let request = ClaimRequest {
+            chat_numbers: &[],
             sender: self.sender,
             providers: self.providers,
             limit: self.limit,

@@ -21,7 +21,7 @@ on_both_databases![
 /// Takes in an SMS that asks for something; its time is now.
 pub async fn heed(db: &Db, store: &Store, from: &Recipient, sid: &str, wish: SmsWish) -> TakenIn {
     let from = from.phone.as_e164();
-    let sms = InboundSms { sid, from, body: "Yes", has_picture: false, received_at: db.now() };
+    let sms = InboundSms { sid, from, to: None, body: "Yes", has_picture: false, received_at: db.now() };
     store.heed_sms(&sms, wish).await.unwrap()
 }
 

@@ -248,6 +248,8 @@ pub struct Attempt {
     pub status: Option<String>,
     /// The provider's error code.
     pub code: Option<i32>,
+    /// The number that it comes from, unless that is the main one.
+    pub chat_number: Option<String>,
 }
 
 /// An attempt to be written.
@@ -268,6 +270,8 @@ pub struct NewAttempt {
     pub link_hash: Option<[u8; 32]>,
     /// Until when the link is good.
     pub link_expires_at: Timestamp,
+    /// The number that it comes from, unless that is the main one.
+    pub chat_number: Option<String>,
 }
 
 /// What to look for in the log of deliveries.

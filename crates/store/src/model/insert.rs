@@ -161,6 +161,7 @@ row! {
         reference: &'a str as Text,
         segments: i32 as Integer,
         started_at: SqlTimestamp as Instant,
+        chat_number: Option<&'a str> as Nullable<Text>,
     }
 }
 
@@ -175,6 +176,7 @@ impl<'a> AttemptInsert<'a> {
             reference: &attempt.reference,
             segments: i32::try_from(attempt.segments).unwrap_or(i32::MAX),
             started_at: SqlTimestamp(now),
+            chat_number: attempt.chat_number.as_deref(),
         }
     }
 }

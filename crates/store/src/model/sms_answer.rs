@@ -15,6 +15,8 @@ pub struct InboundSms<'a> {
     pub sid: &'a str,
     /// The number it came from, in E.164.
     pub from: &'a str,
+    /// The number it came to, unless that is the main one.
+    pub to: Option<&'a str>,
     /// The text; may be empty. Without NUL, which PostgreSQL refuses.
     pub body: &'a str,
     /// Whether it has attachments.
@@ -34,6 +36,7 @@ pub(crate) struct SmsAnswerRow {
     pub(crate) has_picture: bool,
     #[diesel(deserialize_as = SqlTimestamp)]
     pub(crate) received_at: Timestamp,
+    pub(crate) chat_number: Option<String>,
 }
 
 /// What became of an SMS of a recipient.
@@ -98,4 +101,6 @@ pub struct SmsAnswer {
     pub settled: SettledAnswer,
     /// How many earlier ones waited for a choice that was not made; nobody gets them.
     pub left: usize,
+    /// Whether it came to a chat's own number.
+    pub is_in_thread: bool,
 }

@@ -19,7 +19,7 @@ use super::events::{insert_deliveries, insert_inbox};
 use super::recent_texts::RecentTexts;
 use super::texts::{DueText, add_companions};
 use super::transitions::apply_transition;
-use super::{Conn, Link, admin, budgets, due, recipients, visitor_keys};
+use super::{Conn, Link, admin, budgets, chat_numbers, due, recipients, visitor_keys};
 use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::insert::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::notices::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
@@ -129,6 +129,9 @@ async fn grant(
     let rules = request.rules(&circumstances.settings);
     let texts = texts_of(due, new, &circumstances, &recent, request);
     let mut decisions = admit(texts, recent, &circumstances.settings, &mut budget, &rules, request);
+    for (text, attempt) in &mut decisions.granted {
+        attempt.chat_number = chat_numbers::assign(conn, text, request).await?;
+    }
     if !to_customers.is_empty() {
         admit_to_customers(conn, to_customers, &mut decisions, &mut budget, request).await?;
     }
@@ -152,6 +155,7 @@ async fn grant(
                 delivery: text.delivery,
                 attempt_id: attempt.id,
                 body: attempt.body,
+                chat_number: attempt.chat_number,
                 lease_until,
             })
             .collect(),

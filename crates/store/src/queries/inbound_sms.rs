@@ -5,7 +5,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, customer_texts, recipients, silenced};
+use super::{Conn, chat_numbers, customer_texts, recipients, silenced};
 use crate::model::inbound_sms::{SmsWish, TakenIn};
 use crate::model::reach::Silence;
 use crate::model::sms_answer::InboundSms;
@@ -66,6 +66,10 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
     let Some(sender) = recipients::texted_at(conn, sms.from).await? else {
         return customer_texts::keep(conn, sms).await;
     };
+    let chat_number = match sms.to {
+        Some(to) if chat_numbers::touch(conn, sender, to, sms.received_at).await? => Some(to),
+        _ => None,
+    };
     let kept = diesel::insert_into(sms_answers::table)
         .values((
             sms_answers::sid.eq(sms.sid),
@@ -74,6 +78,7 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
             sms_answers::has_picture.eq(sms.has_picture),
             sms_answers::received_at.eq(SqlTimestamp(sms.received_at)),
             sms_answers::state.eq("new"),
+            sms_answers::chat_number.eq(chat_number),
         ))
         .on_conflict_do_nothing()
         .execute(conn)

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::sms_answer::KnownChat;
+use deskbell_domain::sms_answer::{KnownChat, Thread};
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, inbox, recipients};
+use super::{Conn, chat_numbers, inbox, recipients};
 use crate::model::conversation::Assignee;
 use crate::model::delivery::MAIL;
 use crate::schema::{attempts, deliveries, link_chats, links, messages};
@@ -24,9 +24,17 @@ const NOT_RUNG: [&str; 3] = ["ready", "failed", "undelivered"];
 /// Most texts to one phone that are looked at for the chats that it knows.
 const TEXTS_MAX: i64 = 200;
 
-/// The chats that the links in a phone's texts open, as they stood for its owner at that time.
-pub(super) async fn of(conn: &mut Conn, phone: RecipientId, at: Timestamp) -> QueryResult<Vec<KnownChat>> {
-    let told = told_chats(conn, phone, at).await?;
+/// The chat that a number stands for on a phone, or else those that the links in its texts open, as they stood at that time.
+pub(super) async fn of(
+    conn: &mut Conn,
+    phone: RecipientId,
+    chat_number: Option<&str>,
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
+    let told = match chat_number {
+        Some(number) => told_in_thread(conn, phone, number, at).await?,
+        None => told_chats(conn, phone, at).await?,
+    };
     let answered: Vec<(SqlUuid, MaybeSqlTimestamp)> = messages::table
         .filter(messages::conversation_id.eq_any(told.keys().copied()))
         .filter(messages::recipient_id.eq(SqlUuid::from(phone)))
@@ -60,7 +68,12 @@ pub(super) async fn of(conn: &mut Conn, phone: RecipientId, at: Timestamp) -> Qu
             waits: chat.waiting_since.is_some(),
             is_new_emergency: chat.waiting_since.is_some() && chat.urgent_since > answered_at,
             is_own,
-            is_over: (has_colleague && !talks_too && !is_own) || chat.status == ConversationStatus::Closed,
+            is_over: if told.thread == Thread::Own {
+                chat.is_blocked
+            } else {
+                (has_colleague && !talks_too && !is_own) || chat.status == ConversationStatus::Closed
+            },
+            thread: told.thread,
             name: chat.name,
         });
     }
@@ -73,6 +86,41 @@ struct Told {
     last_at: Timestamp,
     /// Whether the last one said that somebody else has it.
     is_taken: bool,
+    thread: Thread,
+}
+
+/// Nothing until a text about the number's chat has gone out from it: the phone may still show the customer before.
+async fn told_in_thread(
+    conn: &mut Conn,
+    phone: RecipientId,
+    number: &str,
+    at: Timestamp,
+) -> QueryResult<HashMap<SqlUuid, Told>> {
+    let Some(chat) = chat_numbers::chat_of(conn, phone, number).await? else { return Ok(HashMap::new()) };
+    let texts: Vec<SqlTimestamp> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(
+            deliveries::conversation_id
+                .eq(SqlUuid::from(chat))
+                .and(deliveries::recipient_id.eq(SqlUuid::from(phone))),
+        )
+        .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(SqlTimestamp(at))))
+        .filter(attempts::number.eq(deliveries::attempts).and(deliveries::state.ne_all(NOT_RUNG)))
+        .filter(
+            deliveries::state.ne("suppressed").and(deliveries::kind.ne(NoticeKind::AnswerReceipt.as_str())),
+        )
+        .order(attempts::started_at.desc())
+        .limit(TEXTS_MAX)
+        .select(attempts::started_at)
+        .load(conn)
+        .await?;
+    let (Some(last), Some(first)) = (texts.as_slice().first(), texts.last()) else {
+        return Ok(HashMap::new());
+    };
+    Ok(HashMap::from([(
+        chat.into(),
+        Told { first_at: first.0, last_at: last.0, is_taken: false, thread: Thread::Own },
+    )]))
 }
 
 async fn told_chats(
@@ -80,7 +128,7 @@ async fn told_chats(
     phone: RecipientId,
     at: Timestamp,
 ) -> QueryResult<HashMap<SqlUuid, Told>> {
-    let texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String)> = links::table
+    let mut texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String, bool)> = links::table
         .inner_join(attempts::table.on(attempts::id.eq(links::attempt_id)))
         .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))
         .filter(links::recipient_id.eq(SqlUuid::from(phone)))
@@ -92,7 +140,13 @@ async fn told_chats(
         .filter(deliveries::state.ne_all(NOT_RUNG))
         .order(attempts::started_at.desc())
         .limit(TEXTS_MAX)
-        .select((links::token_hash, links::conversation_id, attempts::started_at, deliveries::kind))
+        .select((
+            links::token_hash,
+            links::conversation_id,
+            attempts::started_at,
+            deliveries::kind,
+            attempts::chat_number.is_not_null(),
+        ))
         .load(conn)
         .await?;
     let tokens: Vec<Vec<u8>> = texts.iter().map(|(token, ..)| token.clone()).collect();
@@ -102,11 +156,15 @@ async fn told_chats(
         .load(conn)
         .await?;
     let mut told: HashMap<SqlUuid, Told> = HashMap::new();
-    for (token, id, SqlTimestamp(at), kind) in texts {
+    // What stands under the main number counts first.
+    texts.sort_by_key(|(.., is_elsewhere)| *is_elsewhere);
+    for (token, id, SqlTimestamp(at), kind, is_elsewhere) in texts {
+        let thread = if is_elsewhere { Thread::Elsewhere } else { Thread::Shared };
         let is_taken = kind == NoticeKind::ChatTaken.as_str();
         let beside = others.iter().filter(|(other, _)| *other == token).map(|(_, id)| *id);
         for id in std::iter::once(id).chain(beside) {
-            told.entry(id).or_insert(Told { first_at: at, last_at: at, is_taken }).first_at = at;
+            let told = told.entry(id).or_insert(Told { first_at: at, last_at: at, is_taken, thread });
+            told.first_at = told.first_at.min(at);
         }
     }
     Ok(told)

@@ -7,7 +7,7 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
+use super::{Conn, chat_numbers};
 use crate::model::link::{Link, LinkUse, OpenedChat};
 use crate::schema::{link_chats, links, opened_chats};
 use crate::types::{SqlTimestamp, SqlUuid};
@@ -137,6 +137,7 @@ pub(crate) async fn opened(
 
 /// Withdraws all links to a conversation; those that are another one's open only that from now on.
 pub(crate) async fn revoke(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
+    chat_numbers::revoke(conn, id).await?;
     diesel::delete(link_chats::table.filter(link_chats::conversation_id.eq(SqlUuid::from(id))))
         .execute(conn)
         .await?;
@@ -153,6 +154,7 @@ pub(crate) async fn revoke_of_recipient(
     id: RecipientId,
     now: Timestamp,
 ) -> QueryResult<usize> {
+    chat_numbers::revoke_of_recipient(conn, id).await?;
     diesel::delete(opened_chats::table.filter(opened_chats::recipient_id.eq(SqlUuid::from(id))))
         .execute(conn)
         .await?;

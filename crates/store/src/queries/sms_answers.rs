@@ -91,9 +91,9 @@ async fn act(
 ) -> QueryResult<SmsAnswer> {
     let now = sms.received_at;
     let company = admin::settings(conn).await?.settings.business_name;
-    let known = known_chats::of(conn, sender.id, now).await?;
-    let choice = choice(conn, sender.id).await?;
+    let known = known_chats::of(conn, sender.id, sms.chat_number.as_deref(), now).await?;
     let waiting = waiting(conn, sms).await?;
+    let choice = choice(conn, sms, &known, &waiting).await?;
     let words: Vec<&str> = waiting.iter().map(|waiting| &*waiting.body).collect();
     let people = recipients::list(conn).await?;
     let others = people.into_iter().filter(|person| person.id != sender.id);
@@ -118,12 +118,12 @@ async fn act(
         }
         Meaning::Picture => SettledAnswer::Picture,
         Meaning::NoChat => {
-            choose(conn, sender.id, &Choice { offered: Vec::new(), chosen: None, at: now }).await?;
+            choose(conn, sms, &Choice { offered: Vec::new(), chosen: None, at: now }).await?;
             SettledAnswer::NoChat
         }
         Meaning::Ask(question) => {
             let asked = Choice { offered: question.offered.clone(), chosen: None, at: now };
-            choose(conn, sender.id, &asked).await?;
+            choose(conn, sms, &asked).await?;
             let has_words = question.words.is_some() || !going.is_empty();
             ask(conn, &known, &question, has_words).await?
         }
@@ -132,7 +132,7 @@ async fn act(
         }
         Meaning::Chosen(id) | Meaning::Take(id) => {
             let offered = choice.map_or_else(|| vec![id], |choice| choice.offered);
-            choose(conn, sender.id, &Choice { offered, chosen: Some(id), at: now }).await?;
+            choose(conn, sms, &Choice { offered, chosen: Some(id), at: now }).await?;
             if going.is_empty() {
                 take(conn, &known, id, sender.id, how.clock.now()).await?
             } else {
@@ -142,18 +142,19 @@ async fn act(
             }
         }
     };
-    Ok(SmsAnswer { sender, settled, left: left.len() })
+    Ok(SmsAnswer { sender, settled, left: left.len(), is_in_thread: sms.chat_number.is_some() })
 }
 
-/// What the sender wrote before this SMS and nobody got yet, in order.
+/// What the sender wrote before this SMS in the same thread and nobody got yet, in order.
 async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnswerRow>> {
-    sms_answers::table
+    let asked: Vec<SmsAnswerRow> = sms_answers::table
         .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
         .filter(sms_answers::state.eq("asked"))
         .order((sms_answers::received_at, sms_answers::sid))
         .select(SmsAnswerRow::as_select())
         .load(conn)
-        .await
+        .await?;
+    Ok(asked.into_iter().filter(|earlier| earlier.chat_number == sms.chat_number).collect())
 }
 
 /// Keeps its words until somebody is chosen.
@@ -313,9 +314,19 @@ async fn customer(
     }))
 }
 
-async fn choice(conn: &mut Conn, sender: RecipientId) -> QueryResult<Option<Choice>> {
+/// Only the main number's question is stored. Under a chat's own number one is open while words wait, and has one answer.
+async fn choice(
+    conn: &mut Conn,
+    sms: &SmsAnswerRow,
+    known: &[KnownChat],
+    waiting: &[SmsAnswerRow],
+) -> QueryResult<Option<Choice>> {
+    if sms.chat_number.is_some() {
+        let offered = known.iter().map(|chat| chat.id).collect();
+        return Ok(waiting.first().map(|first| Choice { offered, chosen: None, at: first.received_at }));
+    }
     let row: Option<(SqlJson, MaybeSqlUuid, SqlTimestamp)> = sms_choices::table
-        .find(SqlUuid::from(sender))
+        .find(SqlUuid::from(sms.recipient_id))
         .select((sms_choices::offered, sms_choices::chosen, sms_choices::at))
         .first(conn)
         .await
@@ -326,7 +337,10 @@ async fn choice(conn: &mut Conn, sender: RecipientId) -> QueryResult<Option<Choi
     Ok(Some(Choice { offered, chosen: chosen.into(), at: at.0 }))
 }
 
-async fn choose(conn: &mut Conn, sender: RecipientId, choice: &Choice) -> QueryResult<usize> {
+async fn choose(conn: &mut Conn, sms: &SmsAnswerRow, choice: &Choice) -> QueryResult<usize> {
+    if sms.chat_number.is_some() {
+        return Ok(0);
+    }
     let offered = SqlJson(serde_json::to_value(&choice.offered).expect("ids are plain JSON"));
     let values = (
         sms_choices::offered.eq(offered),
@@ -334,7 +348,7 @@ async fn choose(conn: &mut Conn, sender: RecipientId, choice: &Choice) -> QueryR
         sms_choices::at.eq(SqlTimestamp(choice.at)),
     );
     diesel::insert_into(sms_choices::table)
-        .values((sms_choices::recipient_id.eq(SqlUuid::from(sender)), values.clone()))
+        .values((sms_choices::recipient_id.eq(SqlUuid::from(sms.recipient_id)), values.clone()))
         .on_conflict(sms_choices::recipient_id)
         .do_update()
         .set(values)

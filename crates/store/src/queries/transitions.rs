@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use deskbell_domain::budget::SenderBudget;
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transition};
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number};
 use deskbell_domain::reaching::TRIED_FOR;
 use deskbell_domain::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use deskbell_domain::{AttemptId, Timestamp};
@@ -52,6 +52,10 @@ pub(crate) async fn apply(
                 continue;
             };
             let transition = (change.decide)(&delivery.progress(), attempt.number == delivery.attempts);
+            let transition = match attempt.chat_number {
+                Some(_) => transition.map(|transition| or_from_main_number(transition, change.now)),
+                None => transition,
+            };
             end_attempt(attempt, change, transition.is_some());
             ended.insert(attempt.id);
             if let Some(transition) = &transition {

@@ -53,6 +53,9 @@ pub(super) fn of<'a>(
             let asked = format!("{holder}{dropped}{asked}");
             (offered.first().map(|(_, customer)| customer), asked)
         }
+        SettledAnswer::NoChat if answer.is_in_thread => {
+            (None, "not sent, the number you wrote to has no chat now. All chats:".to_owned())
+        }
         SettledAnswer::NoChat => {
             (None, "not sent, no customer was told of here lately. All chats:".to_owned())
         }

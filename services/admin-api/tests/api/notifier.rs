@@ -115,6 +115,7 @@ async fn send_what_is_due(app: &TestApp) -> Vec<Texted> {
             reference: link.reference(),
             segments: 1,
             link_hash: Some(*link.hash().as_bytes()),
+            chat_number: None,
             link_expires_at: now.plus(LINK_TTL),
         };
         let recipient_name = delivery.recipient_name.clone();
@@ -122,6 +123,7 @@ async fn send_what_is_due(app: &TestApp) -> Vec<Texted> {
         attempt
     };
     let request = ClaimRequest {
+        chat_numbers: &[],
         sender: SENDER,
         providers: &["twilio"],
         limit: 100,

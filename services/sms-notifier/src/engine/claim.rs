@@ -19,6 +19,7 @@ macro_rules! claim_request {
     ($engine:expr, $limit:expr, $urgent_only:expr) => {
         deskbell_store::ClaimRequest {
             sender: $engine.provider.sender(),
+            chat_numbers: $engine.provider.chat_numbers(),
             providers: $engine.provider.providers(),
             limit: $limit,
             urgent_only: $urgent_only,
@@ -151,6 +152,7 @@ impl Engine {
             reference: token.reference(),
             link_hash: opens_chat.then(|| *token.hash().as_bytes()),
             link_expires_at: self.clock().now().plus(link_ttl),
+            chat_number: None,
         }
     }
 }

@@ -27,6 +27,7 @@ impl Engine {
         let inbound = InboundSms {
             sid: &sms.sid,
             from: &todays_number(&sms.from),
+            to: Some(&*sms.to).filter(|to| *to != self.provider.sender()),
             body: &sms.body.replace('\0', ""),
             has_picture: sms.has_picture,
             received_at: sms.received_at,

@@ -36,6 +36,7 @@ impl Engine {
             attempt_id: claimed.attempt_id,
             delivery: &claimed.delivery,
             to: &claimed.delivery.phone,
+            chat_number: claimed.chat_number.as_deref(),
             body: &claimed.body,
             validity: claimed.delivery.is_to_customer().then_some(TEXT_VALIDITY),
         };

@@ -15,6 +15,10 @@ pub(super) fn notification(receipt: &AnswerReceipt) -> Result<Notification, BadF
     Ok(Notification {
         notice: Notice { kind: NoticeKind::AnswerReceipt, in_place_of: None, only: Some(recipient_id) },
         conversation_id,
-        facts: NoticeFacts { preview: kept(&receipt.receipt), ..NoticeFacts::default() },
+        facts: NoticeFacts {
+            preview: kept(&receipt.receipt),
+            is_in_thread: receipt.in_thread,
+            ..NoticeFacts::default()
+        },
     })
 }

@@ -21,6 +21,7 @@ pub(super) fn notification(event: &Event) -> Result<Notification, BadField> {
         notice: Notice { kind: NoticeKind::Chat(kind), in_place_of, only },
         conversation_id: Some(conversation_id),
         facts: NoticeFacts {
+            is_in_thread: false,
             answer: None,
             business_name: String::new(),
             customer_name: (!customer_name.is_empty()).then_some(customer_name),

@@ -38,6 +38,7 @@ pub struct Twilio {
     client: Client,
     sender: Sender,
     sender_name: String,
+    chat_numbers: Vec<String>,
     callback_base: Option<Url>,
     clock: Arc<dyn Clock>,
 }
@@ -67,7 +68,22 @@ impl Twilio {
         let with_slash = |url: &Url| Url::parse(&format!("{}/", url.as_str().trim_end_matches('/')));
         let callback_base = public_url.map(with_slash).transpose().context("PUBLIC_NOTIFIER_URL")?;
         let client = Client::new(http_client(account.request_timeout)?, settings);
-        Ok(Self { client, sender, sender_name, callback_base, clock })
+        Ok(Self {
+            client,
+            sender,
+            sender_name,
+            chat_numbers: account.chat_numbers.clone(),
+            callback_base,
+            clock,
+        })
+    }
+
+    /// Twilio's list can be narrowed to one number, not to several.
+    fn only_number(&self) -> Option<String> {
+        match &self.sender {
+            Sender::From(number) if self.chat_numbers.is_empty() => Some(number.clone()),
+            _ => None,
+        }
     }
 
     fn callback(&self, attempt_id: AttemptId) -> Option<Url> {
@@ -85,6 +101,10 @@ impl Provider for Twilio {
         &self.sender_name
     }
 
+    fn chat_numbers(&self) -> &[String] {
+        &self.chat_numbers
+    }
+
     fn kind(&self) -> SenderKind {
         match &self.sender {
             Sender::From(name) if name.contains(|c: char| c.is_ascii_alphabetic()) => SenderKind::OneWay,
@@ -95,7 +115,9 @@ impl Provider for Twilio {
     async fn send(&self, text: &Outgoing<'_>) -> Sent {
         let mut message = NewMessage {
             to: text.to.to_owned(),
-            sender: self.sender.clone(),
+            sender: text
+                .chat_number
+                .map_or_else(|| self.sender.clone(), |number| Sender::From(number.to_owned())),
             body: text.body.to_owned(),
             status_callback: self.callback(text.attempt_id),
             validity_period_s: text.validity.and_then(|validity| validity.as_secs().try_into().ok()),
@@ -126,10 +148,7 @@ impl Provider for Twilio {
     }
 
     async fn look_up(&self, to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
-        let from = match &self.sender {
-            Sender::From(number) => Some(number.clone()),
-            Sender::MessagingService(_) => None,
-        };
+        let from = self.only_number();
         let filter = ListFilter { to: Some(to.to_owned()), from, ..ListFilter::default() };
         match self.client.list_messages(&filter, PAGES_MAX).await {
             Ok(messages) => attempts.iter().map(|query| pick(&messages, query, self.clock.now())).collect(),

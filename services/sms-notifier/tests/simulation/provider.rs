@@ -46,6 +46,7 @@ pub struct Records {
 #[derive(Debug)]
 pub struct Provider {
     pub records: Mutex<Records>,
+    chat_numbers: [String; 2],
     pub faulty: std::sync::atomic::AtomicBool,
     clock: Arc<ManualClock>,
     rng: Arc<Mutex<StdRng>>,
@@ -53,7 +54,13 @@ pub struct Provider {
 
 impl Provider {
     pub fn new(clock: Arc<ManualClock>, rng: Arc<Mutex<StdRng>>) -> Self {
-        Self { records: Mutex::default(), faulty: true.into(), clock, rng }
+        Self {
+            records: Mutex::default(),
+            chat_numbers: ["+14155550001", "+14155550002"].map(str::to_owned),
+            faulty: true.into(),
+            clock,
+            rng,
+        }
     }
 
     fn draw(&self) -> u32 {
@@ -125,6 +132,10 @@ impl providers::Provider for Provider {
 
     fn sender(&self) -> &'static str {
         "+15005550006"
+    }
+
+    fn chat_numbers(&self) -> &[String] {
+        &self.chat_numbers
     }
 
     fn kind(&self) -> SenderKind {

@@ -38,7 +38,8 @@ impl Company {
                 };
                 self.deskbell.twilio.script_fault(refusal);
             }
-            [person, "texts"] => self.text(person, words).await,
+            [person, "texts"] => self.text(person, SENDER, words).await,
+            [person, "texts", number] => self.text(person, phone(number), words).await,
             _ => panic!("nobody can do this here: {event}"),
         }
     }
@@ -108,10 +109,10 @@ impl Company {
         self.deskbell.admin().await.post(&path, &answer).await;
     }
 
-    async fn text(&self, person: &str, words: &str) {
+    async fn text(&self, person: &str, to: &str, words: &str) {
         let (from, to) = (
             self.gone.get(person).map_or_else(|| phone(person), String::as_str).to_owned(),
-            Some(SENDER.to_owned()),
+            Some(to.to_owned()),
         );
         let text = NewInbound { from, to, body: words.to_owned(), ..NewInbound::default() };
         self.deskbell.twilio.receive(text).await.expect("the stand-in takes it");

@@ -109,7 +109,7 @@ impl Services {
     }
 
     fn sms<'a>(&self, from: &'a str, body: &'a str) -> InboundSms<'a> {
-        InboundSms { sid: body, from, body, has_picture: false, received_at: self.db.now() }
+        InboundSms { sid: body, from, to: None, body, has_picture: false, received_at: self.db.now() }
     }
 }
 

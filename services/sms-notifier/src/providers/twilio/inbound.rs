@@ -24,6 +24,7 @@ pub(crate) fn received_by_webhook(message: InboundMessage, received_at: Timestam
         wish: message.opt_out_word().map(|word| wish(word, &message.body)),
         sid: message.message_sid,
         from: message.from,
+        to: message.to,
         body: message.body,
         has_picture: !message.media.is_empty(),
         received_at,
@@ -41,18 +42,17 @@ fn wish(word: OptOutType, body: &str) -> SmsWish {
 }
 
 impl Twilio {
-    /// What came to our number, or to those of our Messaging Service.
+    /// What came to our numbers, or to those of our Messaging Service.
     pub(super) async fn list_received(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
-        let to = match &self.sender {
-            _ if self.kind() == SenderKind::OneWay => return Some(Vec::new()),
-            Sender::From(number) => Some(number.clone()),
-            Sender::MessagingService(_) => None,
-        };
+        if self.kind() == SenderKind::OneWay {
+            return Some(Vec::new());
+        }
+        let to = self.only_number();
         let day = jiff::Timestamp::from_microsecond(since.as_micros()).ok()?;
         let filter =
             ListFilter { to, since_day_of: Some(day), page_size: Some(PAGE_SIZE), ..ListFilter::default() };
         match self.client.list_messages(&filter, PAGES_MAX).await {
-            Ok(messages) => Some(received(&self.sender, messages, since)),
+            Ok(messages) => Some(received(&self.sender, &self.chat_numbers, messages, since)),
             Err(error) => {
                 tracing::warn!(error = %error, "Twilio did not say which SMS came in, asking again later");
                 None
@@ -62,11 +62,18 @@ impl Twilio {
 }
 
 /// Those of the messages that were sent to us since then, oldest first.
-pub(super) fn received(sender: &Sender, messages: Vec<Message>, since: Timestamp) -> Vec<ReceivedSms> {
+pub(super) fn received(
+    sender: &Sender,
+    chat_numbers: &[String],
+    messages: Vec<Message>,
+    since: Timestamp,
+) -> Vec<ReceivedSms> {
     let numbers = numbers(sender, &messages);
     let mut received: Vec<ReceivedSms> = messages
         .into_iter()
-        .filter(|message| message.to.as_ref().is_some_and(|to| numbers.contains(to)))
+        .filter(|message| {
+            message.to.as_ref().is_some_and(|to| numbers.contains(to) || chat_numbers.contains(to))
+        })
         .filter_map(from_list)
         .filter(|sms| sms.received_at >= since)
         .collect();
@@ -102,6 +109,7 @@ fn from_list(message: Message) -> Option<ReceivedSms> {
     Some(ReceivedSms {
         sid: message.sid,
         from: message.from?,
+        to: message.to?,
         wish: opt_out_word(&body).map(|word| wish(word, &body)),
         body,
         has_picture: message.num_media.is_some_and(|count| count > 0),

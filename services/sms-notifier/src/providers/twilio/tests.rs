@@ -69,7 +69,7 @@ fn what_came_in_is_told_in_twilios_order_and_of_our_numbers_only() {
         serde_json::from_value(messages).unwrap()
     };
     for sender in [Sender::From("+15005550006".to_owned()), Sender::MessagingService("MG1".to_owned())] {
-        let received = inbound::received(&sender, listed("MG1"), NOW);
+        let received = inbound::received(&sender, &[], listed("MG1"), NOW);
         let told: Vec<_> = received.iter().map(|sms| (&*sms.sid, &*sms.body, sms.wish)).collect();
         assert_eq!(
             told,
