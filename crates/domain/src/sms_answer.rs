@@ -79,6 +79,8 @@ pub enum Thread {
     Shared,
     /// Here, and no others: it is meant however long ago that was.
     Own,
+    /// Under another number, and some here: it may be meant beside those who have no other thread, never instead of them.
+    Both,
     /// Under another number: it is meant only by name.
     Elsewhere,
 }

@@ -12,7 +12,7 @@ const NOT_OURS: &str = "+15005550007";
 
 stories! {
     a_thread_outlasts_an_outage_and_ends_with_the_links with numbers(" +1 500 555 0006; +1 (415) 555-0001,"),
-    a_wrong_number_loses_no_alert with numbers(NOT_OURS),
+    a_wrong_number_loses_no_alert with numbers(NOT_OURS).with("DESKBELL__NOTIFIER__CIRCUIT_OPEN_MS", "60000"),
 }
 
 fn numbers(list: &str) -> Setup {
@@ -33,6 +33,11 @@ async fn a_thread_outlasts_an_outage_and_ends_with_the_links(deskbell: &mut Depl
     deskbell.start_all().await;
     reads(&chat, &["Hello", "At ten"]).await;
 
+    deskbell.twilio.receive(in_thread("I'm driving")).await.expect("the stand-in takes it");
+    eventually("a question is open", SOON, async || {
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("was that for Ada?"))
+    })
+    .await;
     deskbell
         .admin()
         .await

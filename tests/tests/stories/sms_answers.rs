@@ -4,6 +4,7 @@ use deskbell_e2e::{Chat, Deployment, MANAGER, OWNER, Opening, SENDER, SOON, Setu
 use deskbell_twilio_sim::NewInbound;
 
 stories! {
+    whoever_is_taken_for_a_machine_is_told_so,
     an_answer_by_sms_reaches_the_customer_once,
     what_is_no_answer_gets_into_no_chat,
     of_two_customers_one_is_chosen,
@@ -115,4 +116,14 @@ async fn a_one_takes_the_chat(deskbell: &mut Deployment) {
     let told = deskbell.texts(MANAGER, 2).await.remove(1);
     assert!(told.body.contains("Owner has it"), "{}", told.body);
     reads(&chat, &[]).await;
+}
+
+async fn whoever_is_taken_for_a_machine_is_told_so(deskbell: &mut Deployment) {
+    for _ in 0..20 {
+        deskbell.twilio.receive(sms(OWNER, "Hello")).await.expect("the stand-in takes it");
+    }
+    eventually("they are told", SOON, async || {
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("many texts from you"))
+    })
+    .await;
 }

@@ -26,6 +26,8 @@ const LETTERS_PER_SECOND: u64 = 5;
 pub struct Phone<'a> {
     /// The chats that the links in its texts open.
     pub known: &'a [KnownChat],
+    /// In a chat's own thread: the phone's other chats, which cannot be written to from there.
+    pub others: &'a [KnownChat],
     /// For whom its words are, as it was asked last.
     pub choice: Option<&'a Choice>,
     /// What it wrote before and waits for a choice.
@@ -86,7 +88,12 @@ impl Phone<'_> {
         if let Some(chat) = emergency {
             return Some(Meaning::Take(chat.id));
         }
-        if !is_open && (self.in_conversation().is_some_and(|chat| chat.is_own) || self.was_told_of_nobody()) {
+        let is_talking = self.in_conversation().is_some_and(|chat| chat.is_own)
+            || self
+                .known
+                .iter()
+                .any(|chat| chat.thread == Thread::Own && chat.is_own && chat.answered_at.is_some());
+        if !is_open && (is_talking || self.was_told_of_nobody()) {
             return None;
         }
         let Some(asked) = asked.filter(|asked| self.now.since(asked.at) < IN_MIND) else {
@@ -97,7 +104,7 @@ impl Phone<'_> {
         let fits = |id: &ConversationId| {
             if is_open { asked.offered.contains(id) } else { asked.offered.get(number - 1) == Some(id) }
         };
-        let is_told_of_others = self.known.iter().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
+        let is_told_of_others = self.here().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
         Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
             _ if is_told_of_others => self.ask(&[], None),
             Some(chosen) => Meaning::Chosen(*chosen),
@@ -145,7 +152,7 @@ impl Phone<'_> {
     /// What answers an open question in other ways than by a number or a name alone.
     fn answer_to_question<'w>(&self, words: &'w str) -> Option<Meaning<'w>> {
         let asked = self.open_question(IN_MIND)?;
-        let is_latest_text = self.known.iter().all(|chat| chat.told_at <= asked.at);
+        let is_latest_text = self.here().all(|chat| chat.told_at <= asked.at);
         match choices::yes_or_no(words).filter(|_| is_latest_text) {
             _ if choices::is_nobody(words) => return Some(Meaning::Refused),
             Some(false) => return Some(Meaning::Refused),
@@ -205,7 +212,12 @@ impl Phone<'_> {
             _ if meant.is_empty() && words.eq_ignore_ascii_case("yes") => Meaning::Nothing,
             _ if meant.is_empty() && self.was_told_of_nobody() => Meaning::Nothing,
             _ if meant.is_empty() => Meaning::NoChat,
-            Some(one) if !one.is_over && !is_automatic && named.iter().all(|id| *id == one.id) => {
+            Some(one)
+                if !one.is_over
+                    && !is_automatic
+                    && named.iter().all(|id| *id == one.id)
+                    && !self.names_another_thread(words, one) =>
+            {
                 self.for_one(one.id, words, false)
             }
             _ => {
@@ -227,13 +239,25 @@ impl Phone<'_> {
         }
     }
 
+    fn names_another_thread(&self, words: &str, own: &KnownChat) -> bool {
+        let named = Phone { known: self.others, ..*self }.named_in(words);
+        let is_namesake = |other: &KnownChat| own.name.as_deref().is_some_and(|name| other.is_called(name));
+        self.others.iter().any(|other| other.id != own.id && named.contains(&other.id) && !is_namesake(other))
+    }
+
     fn for_one<'w>(&self, chat: ConversationId, words: &'w str, is_named: bool) -> Meaning<'w> {
         let last_answered = self.known.iter().max_by_key(|chat| chat.answered_at);
         let had_last_words = last_answered.is_some_and(|last| last.id == chat && last.answered_at.is_some());
         let is_another_known =
             self.known.iter().any(|other| other.id != chat && self.now.since(other.told_at) < IN_MIND);
         let is_expected = had_last_words && self.meant().iter().any(|meant| meant.id == chat);
-        Meaning::For { chat, words, is_named, is_confirmed: is_another_known && !is_expected }
+        let is_elsewhere = !self.here().any(|here| here.id == chat);
+        Meaning::For {
+            chat,
+            words,
+            is_named,
+            is_confirmed: is_elsewhere || (is_another_known && !is_expected),
+        }
     }
 
     fn ask<'w>(&self, first: &[ConversationId], words: Option<&'w str>) -> Meaning<'w> {
@@ -259,8 +283,23 @@ impl Phone<'_> {
 
     /// The chats that somebody may mean. One that is over is meant only if nothing was told of since.
     fn meant(&self) -> Vec<&KnownChat> {
+        let mut meant = self.meant_among(&[Thread::Shared, Thread::Own, Thread::Both]);
+        for chat in self.meant_among(&[Thread::Shared]) {
+            if !meant.contains(&chat) {
+                meant.push(chat);
+            }
+        }
+        meant
+    }
+
+    /// The chats of which texts stand in this thread.
+    fn here(&self) -> impl Iterator<Item = &KnownChat> {
+        self.known.iter().filter(|chat| chat.thread != Thread::Elsewhere)
+    }
+
+    fn meant_among(&self, threads: &[Thread]) -> Vec<&KnownChat> {
         let mut latest = self.latest_first();
-        latest.retain(|chat| chat.thread != Thread::Elsewhere);
+        latest.retain(|chat| threads.contains(&chat.thread));
         let only = |is_meant: &dyn Fn(&KnownChat) -> bool| -> Vec<&KnownChat> {
             let places = latest.iter().enumerate();
             let meant = places.filter(|(place, chat)| is_meant(chat) && (*place == 0 || !chat.is_over));
@@ -282,19 +321,21 @@ impl Phone<'_> {
 
     /// Whose answer the phone's latest text is, to the last words that were written on it, while nobody else waits.
     fn in_conversation(&self) -> Option<&KnownChat> {
-        let here = || self.known.iter().filter(|chat| chat.thread != Thread::Elsewhere);
-        let latest = here().max_by_key(|chat| chat.told_at)?;
+        let latest =
+            self.here().max_by_key(|chat| chat.told_at).filter(|chat| chat.thread != Thread::Both)?;
         let is_answer = latest.answered_at.is_some_and(|at| at < latest.told_at);
-        let others = || here().filter(|chat| chat.id != latest.id);
+        let others = || self.here().filter(|chat| chat.id != latest.id);
         let had_last_words = others().all(|chat| chat.answered_at < latest.answered_at);
         (is_answer && had_last_words && !others().any(|chat| self.waits(chat))).then_some(latest)
     }
 
-    /// The customers whom words name, of those that were told of lately.
+    /// The customers whom words address, or name and who were told of lately.
     fn named_in(&self, words: &str) -> Vec<ConversationId> {
         let is_named = |chat: &&KnownChat| {
-            self.now.since(chat.told_at) < IN_MIND
-                && chat.name.as_deref().is_some_and(|name| names::is_in(words, name))
+            let is_in_mind = self.now.since(chat.told_at) < IN_MIND;
+            chat.name.as_deref().is_some_and(|name| {
+                (is_in_mind && names::is_in(words, name)) || names::may_be_addressed(words, name)
+            })
         };
         self.known.iter().filter(is_named).map(|chat| chat.id).collect()
     }
@@ -340,7 +381,7 @@ impl Phone<'_> {
     /// Whether nobody can have read the phone's latest text and typed this since.
     fn is_too_fast(&self, words: &str) -> bool {
         let asked_at = self.open_question(IN_MIND).map(|choice| choice.at);
-        let Some(text_at) = self.known.iter().map(|chat| chat.told_at).chain(asked_at).max() else {
+        let Some(text_at) = self.here().map(|chat| chat.told_at).chain(asked_at).max() else {
             return false;
         };
         let typing = self.now.since(text_at).saturating_sub(READING).as_secs();

@@ -60,3 +60,13 @@ pub(super) fn is_in(words: &str, name: &str) -> bool {
         telling.any(|part| !WORDS.contains(&part) && words.contains(&format!(" {part} ")))
     })
 }
+
+/// Whether words begin with a first name and a colon, one typo allowed: "Ana: at ten" for Anna.
+pub(super) fn may_be_addressed(words: &str, name: &str) -> bool {
+    let (Some((typed, _)), Some(first)) = (words.split_once([':', '：']), name.split_whitespace().next())
+    else {
+        return false;
+    };
+    strsim::osa_distance(&typed.trim().to_lowercase(), &first.to_lowercase())
+        <= usize::from(first.chars().count() > 2)
+}

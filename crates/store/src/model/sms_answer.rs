@@ -103,4 +103,6 @@ pub struct SmsAnswer {
     pub left: usize,
     /// Whether it came to a chat's own number.
     pub is_in_thread: bool,
+    /// Whether so many came lately that the next ones get no reply.
+    pub is_last_answered: bool,
 }

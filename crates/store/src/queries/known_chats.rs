@@ -128,7 +128,7 @@ async fn told_chats(
     phone: RecipientId,
     at: Timestamp,
 ) -> QueryResult<HashMap<SqlUuid, Told>> {
-    let mut texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String, bool)> = links::table
+    let texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String, bool)> = links::table
         .inner_join(attempts::table.on(attempts::id.eq(links::attempt_id)))
         .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))
         .filter(links::recipient_id.eq(SqlUuid::from(phone)))
@@ -136,7 +136,6 @@ async fn told_chats(
         .filter(links::expires_at.gt(SqlTimestamp(at)))
         .filter(attempts::started_at.le(SqlTimestamp(at)))
         .filter(deliveries::provider.ne(MAIL))
-        .filter(deliveries::kind.ne(NoticeKind::AnswerReceipt.as_str()))
         .filter(deliveries::state.ne_all(NOT_RUNG))
         .order(attempts::started_at.desc())
         .limit(TEXTS_MAX)
@@ -156,15 +155,21 @@ async fn told_chats(
         .load(conn)
         .await?;
     let mut told: HashMap<SqlUuid, Told> = HashMap::new();
-    // What stands under the main number counts first.
-    texts.sort_by_key(|(.., is_elsewhere)| *is_elsewhere);
+    let mut threads: HashMap<SqlUuid, Thread> = HashMap::new();
     for (token, id, SqlTimestamp(at), kind, is_elsewhere) in texts {
         let thread = if is_elsewhere { Thread::Elsewhere } else { Thread::Shared };
         let is_taken = kind == NoticeKind::ChatTaken.as_str();
         let beside = others.iter().filter(|(other, _)| *other == token).map(|(_, id)| *id);
         for id in std::iter::once(id).chain(beside) {
-            let told = told.entry(id).or_insert(Told { first_at: at, last_at: at, is_taken, thread });
-            told.first_at = told.first_at.min(at);
+            let known = threads.entry(id).or_insert(thread);
+            if *known != thread {
+                *known = Thread::Both;
+            }
+            // A receipt shows the customer in its thread, but tells nothing that they wrote.
+            if kind != NoticeKind::AnswerReceipt.as_str() {
+                told.entry(id).or_insert(Told { first_at: at, last_at: at, is_taken, thread }).first_at = at;
+            }
+            told.entry(id).and_modify(|told| told.thread = *known);
         }
     }
     Ok(told)

@@ -22,7 +22,7 @@ use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
 /// Within this time the sender knows already that pictures reach nobody.
 const PICTURES_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
 
-/// Nobody types more texts than this within this time.
+/// More texts within this time get no reply: a machine that answers ours would go on for ever.
 const ANSWERED_MAX: i64 = 20;
 const LATELY: Duration = Duration::from_secs(10 * 60);
 
@@ -58,9 +58,11 @@ pub(crate) async fn settle(
         let Some(sender) = recipients::lock(conn, sender.into()).await? else { return Ok(None) };
         let row = is_new().select(SmsAnswerRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
-        let answer = act(conn, sender, &sms, how).await?;
+        let lately = sent_lately(conn, &sms).await?;
+        let answer =
+            SmsAnswer { is_last_answered: lately == ANSWERED_MAX, ..act(conn, sender, &sms, how).await? };
         let (event, entry) = (how.describe)(&answer);
-        let event = if is_talking_to_us_alone(conn, &sms).await? { None } else { event };
+        let event = event.filter(|_| lately <= ANSWERED_MAX);
         if let Some(event) = &event {
             events::insert_outbox(conn, event, how.clock.now(), how.lease_until).await?;
         }
@@ -72,14 +74,16 @@ pub(crate) async fn settle(
     .await
 }
 
-/// Whether a phone has sent so much lately that it must be a machine which answers our texts, and would go on for ever.
-async fn is_talking_to_us_alone(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<bool> {
+/// How many texts the phone has written in this thread, this one included.
+async fn sent_lately(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<i64> {
     let lately = sms_answers::table
         .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
         .filter(sms_answers::received_at.gt(SqlTimestamp(sms.received_at.minus(LATELY))))
         .filter(sms_answers::received_at.le(SqlTimestamp(sms.received_at)));
-    let count: i64 = lately.count().get_result(conn).await?;
-    Ok(count > ANSWERED_MAX)
+    match &sms.chat_number {
+        Some(number) => lately.filter(sms_answers::chat_number.eq(number)).count().get_result(conn).await,
+        None => lately.filter(sms_answers::chat_number.is_null()).count().get_result(conn).await,
+    }
 }
 
 /// Does what the SMS means, as things stood when it came in, and leaves its row as it is to stand.
@@ -98,8 +102,19 @@ async fn act(
     let people = recipients::list(conn).await?;
     let others = people.into_iter().filter(|person| person.id != sender.id);
     let colleagues: Vec<String> = others.map(|person| person.name).collect();
-    let phone =
-        Phone { known: &known, choice: choice.as_ref(), waiting: &words, colleagues: &colleagues, now };
+    let others = if sms.chat_number.is_some() {
+        known_chats::of(conn, sender.id, None, now).await?
+    } else {
+        Vec::new()
+    };
+    let phone = Phone {
+        known: &known,
+        others: &others,
+        choice: choice.as_ref(),
+        waiting: &words,
+        colleagues: &colleagues,
+        now,
+    };
     let meaning = phone.meaning(if sms.has_picture { Said::Picture } else { read(&sms.body, &company) });
     let (going, left): (Vec<_>, Vec<_>) =
         waiting.iter().partition(|waiting| phone.keeps(waiting.received_at, &waiting.body, &meaning));
@@ -142,7 +157,13 @@ async fn act(
             }
         }
     };
-    Ok(SmsAnswer { sender, settled, left: left.len(), is_in_thread: sms.chat_number.is_some() })
+    Ok(SmsAnswer {
+        sender,
+        settled,
+        left: left.len(),
+        is_last_answered: false,
+        is_in_thread: sms.chat_number.is_some(),
+    })
 }
 
 /// What the sender wrote before this SMS in the same thread and nobody got yet, in order.
@@ -323,7 +344,11 @@ async fn choice(
 ) -> QueryResult<Option<Choice>> {
     if sms.chat_number.is_some() {
         let offered = known.iter().map(|chat| chat.id).collect();
-        return Ok(waiting.first().map(|first| Choice { offered, chosen: None, at: first.received_at }));
+        return Ok(waiting.first().filter(|_| !known.is_empty()).map(|first| Choice {
+            offered,
+            chosen: None,
+            at: first.received_at,
+        }));
     }
     let row: Option<(SqlJson, MaybeSqlUuid, SqlTimestamp)> = sms_choices::table
         .find(SqlUuid::from(sms.recipient_id))

@@ -17,6 +17,20 @@ pub(super) fn of<'a>(
     names: &Names,
     clock: &CompanyClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
+    const NO_MORE: &str =
+        "many texts from you: for 10 minutes you are not asked or told who gets them. Use the links";
+    match (outcome(answer, names, clock), answer.is_last_answered) {
+        (receipt, false) => receipt,
+        (Some((chat, receipt)), true) => Some((chat, format!("{NO_MORE}. This one: {receipt}"))),
+        (None, true) => Some((None, format!("{NO_MORE}. All chats:"))),
+    }
+}
+
+fn outcome<'a>(
+    answer: &'a SmsAnswer,
+    names: &Names,
+    clock: &CompanyClock,
+) -> Option<(Option<&'a Conversation>, String)> {
     let (chat, mut receipt) = match &answer.settled {
         SettledAnswer::Quiet => return None,
         SettledAnswer::Refused if answer.left == 0 => {
