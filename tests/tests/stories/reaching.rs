@@ -15,6 +15,7 @@ const BORIS: &str = "+14155550101";
 stories! {
     the_text_has_the_answer_and_its_link_opens_the_chat,
     nobody_reads_the_texts_of_a_number_by_typing_it,
+    numbers_are_blocked_as_people_type_them,
     forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called,
     without_an_account_no_text_is_promised with without_an_account(),
 }
@@ -166,4 +167,23 @@ async fn without_an_account_no_text_is_promised(deskbell: &mut Deployment) {
     deskbell.settled().await;
     with_terms(deskbell, json!([])).await;
     assert_eq!(chat.give_number(BORIS).await, Value::Null);
+}
+
+async fn numbers_are_blocked_as_people_type_them(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    for (typed, status) in [
+        ("(800) 555-0199", 204),
+        ("%2B1 800%2F555.0199", 204),
+        ("415 555 0177, 415 555 0178", 422),
+        ("0199", 422),
+        (OWNER, 409),
+    ] {
+        assert_eq!(
+            admin.send(Method::PUT, &format!("/api/v1/silenced/{typed}"), None).await.status,
+            status,
+            "{typed}"
+        );
+    }
+    let listed = &admin.get("/api/v1/silenced").await["numbers"];
+    assert_eq!((&listed[0]["phone"], &listed[1]), (&json!("+18005550199"), &Value::Null));
 }

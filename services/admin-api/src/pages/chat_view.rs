@@ -176,6 +176,7 @@ impl Chat {
         html! {
             div id="away" role="status" data-live data-moving[is_moving] {
                 @match state {
+                    _ if self.conversation.is_blocked => (self.action("reopen", "Unblock")),
                     None => (self.left()),
                     Some(ReachState::Follows) if self.presence.online => {},
                     Some(ReachState::Follows) => { "A " (self.way()) " follows." },
@@ -323,8 +324,13 @@ impl Chat {
                 }
                 @if is_waiting(chat) { (self.action("end-wait", "No answer needed")) }
                 @if chat.status != ConversationStatus::Closed { (self.action("close", "Close the chat")) }
-                @if chat.is_blocked { (self.action("reopen", "Unblock")) }
-                @else { (self.action("block", "Block as spam")) }
+            }
+            @if !chat.is_blocked {
+                details {
+                    summary { "Spam?" }
+                    p { "A blocked chat rings nobody, not even in an emergency. Nor does a number that has texted in it." }
+                    (self.action("block", "Block this chat"))
+                }
             }
         }
     }

@@ -181,6 +181,15 @@ async fn what_is_no_link_is_said_kindly(app: TestApp) {
     }
 }
 
+async fn it_blocks_and_unblocks_its_chat(app: TestApp) {
+    let (chat, texted) = texted(&app).await;
+    let client = opened(&app, &texted).await;
+    for (action, shown) in [("/block", "Unblock"), ("/reopen", "waiting since")] {
+        assert_eq!(client.submit(&chat.page(action), &[]).await.status, 303);
+        assert!(client.get(&chat.page("")).await.text.contains(shown), "{action}");
+    }
+}
+
 async fn it_reads_answers_takes_and_closes_its_one_chat(app: TestApp) {
     let (chat, texted) = texted(&app).await;
     let client = opened(&app, &texted).await;
@@ -423,6 +432,7 @@ on_each_database! {
     it_can_be_withdrawn,
     what_is_no_link_is_said_kindly,
     it_reads_answers_takes_and_closes_its_one_chat,
+    it_blocks_and_unblocks_its_chat,
     one_browser_keeps_every_chat_that_it_has_opened,
     the_link_of_a_summary_opens_all_its_chats,
     a_browser_is_known_for_as_long_as_one_of_its_chats_is_open,

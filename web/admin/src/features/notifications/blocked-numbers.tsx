@@ -43,23 +43,6 @@ export function BlockedNumbers() {
   return (
     <Card title="Blocked numbers" text="Texts from these numbers ring nobody.">
       {error && <Notice kind="bad">{error.message}</Notice>}
-      {data && data.numbers.length > 0 && (
-        <ul className={styles.numbers}>
-          {data.numbers.map(({ phone }) => (
-            <li key={phone}>
-              <span dir="ltr">{readable(phone)}</span>
-              <Button
-                small
-                aria-label={`Unblock ${readable(phone)}`}
-                busy={unblock.isPending && unblock.variables === phone}
-                onClick={() => unblock.mutate(phone)}
-              >
-                Unblock
-              </Button>
-            </li>
-          ))}
-        </ul>
-      )}
       <form className={styles.form} onSubmit={submit} noValidate>
         <TextField
           label="Number to block"
@@ -78,6 +61,23 @@ export function BlockedNumbers() {
           </Button>
         </div>
       </form>
+      {data && data.numbers.length > 0 && (
+        <ul className={styles.numbers}>
+          {data.numbers.map(({ phone }) => (
+            <li key={phone}>
+              <span dir="ltr">{readable(phone)}</span>
+              <Button
+                small
+                aria-label={`Unblock ${readable(phone)}`}
+                busy={unblock.isPending && unblock.variables === phone}
+                onClick={() => unblock.mutate(phone)}
+              >
+                Unblock
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
     </Card>
   );
 }
