@@ -12,6 +12,7 @@ mod report;
 mod send;
 
 use std::fmt;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -56,10 +57,16 @@ pub struct EngineOptions {
     pub is_chat_public: bool,
     /// Whether the panel can.
     pub is_panel_public: bool,
-    /// Whether mails are planned, for an engine that [`Engine::for_mail`] makes.
+    /// Whether mails are sent, by an engine that [`Engine::for_mail`] makes.
     pub has_mail: bool,
     /// The country of a company that has not said where it is; texts say times as people do there.
     pub default_country: Country,
+}
+
+impl EngineOptions {
+    const fn customer_links_lead_nowhere(&self) -> bool {
+        self.is_panel_public && !self.is_chat_public
+    }
 }
 
 /// Where Twilio cannot call back, it is asked soon.
@@ -132,6 +139,8 @@ pub struct Engine {
     faults: Faults,
     rng: Arc<Mutex<StdRng>>,
     hints: Option<Arc<HintSender>>,
+    /// Whether this notifier or another has a mail server.
+    is_mail_on: Arc<AtomicBool>,
 }
 
 impl fmt::Debug for Engine {
@@ -154,7 +163,8 @@ impl Engine {
         seed: [u8; 32],
     ) -> Self {
         let rng = Arc::new(Mutex::new(StdRng::from_seed(seed)));
-        Self { store, clock, provider, options: Arc::new(options), faults, rng, hints: None }
+        let is_mail_on = Arc::new(options.has_mail.into());
+        Self { store, clock, provider, options: Arc::new(options), faults, rng, hints: None, is_mail_on }
     }
 
     /// The same, telling open panels of what it does.

@@ -9,6 +9,7 @@ use crate::engine::{Engine, StepError};
 
 /// How often leases and lateness are looked at.
 const INTERVAL: Duration = Duration::from_secs(1);
+const ANNOUNCE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Runs until told to stop.
 pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: CancellationToken) {
@@ -22,6 +23,7 @@ pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: Ca
     // Each for itself: a provider that answers slowly must not keep leases from being looked at.
     tokio::join!(
         watch(Watch::PutOff),
+        watch(Watch::MailServer),
         watch(Watch::Leases),
         watch(Watch::Ambiguous),
         watch(Watch::Unconfirmed),
@@ -37,6 +39,7 @@ pub(crate) async fn run_for_mail(engine: Engine, shutdown: CancellationToken) {
 
 #[derive(Clone, Copy)]
 enum Watch {
+    MailServer,
     PutOff,
     Leases,
     Ambiguous,
@@ -46,8 +49,10 @@ enum Watch {
 }
 
 async fn every(engine: &Engine, watch: Watch, shutdown: &CancellationToken) {
-    while shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_some() {
+    let interval = if matches!(watch, Watch::MailServer) { ANNOUNCE_INTERVAL } else { INTERVAL };
+    while shutdown.run_until_cancelled(tokio::time::sleep(interval)).await.is_some() {
         let result = match watch {
+            Watch::MailServer => engine.announce_mail().await,
             Watch::PutOff => engine.look_again().await.map(|_| ()),
             Watch::Leases => engine.expire().await.map(|_| ()),
             Watch::Ambiguous => engine.reconcile().await.map(|_| ()),

@@ -21,8 +21,8 @@ use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Most notices that are looked at in one transaction.
 const LOOK_MAX: i64 = 1_000;
-/// A mail leaves a text time to arrive, and "not reached" leaves a desk time to call: so long at most, whatever the settings.
-const GRACE_MAX: Duration = Duration::from_secs(15 * 60);
+/// A mail leaves a text time to arrive, and "not reached" leaves a desk time to call: together so long at most, whatever the settings.
+const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {

@@ -1,5 +1,7 @@
 //! What mails need beyond other deliveries.
 
+use std::time::Duration;
+
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, no_longer_due};
 use deskbell_domain::reaching::MailAudience;
 use deskbell_domain::{DeliveryId, Timestamp};
@@ -10,42 +12,71 @@ use diesel_async::RunQueryDsl;
 use super::super::write_deliveries;
 use super::deliveries::UNSETTLED;
 use super::transitions::apply_transition;
-use super::{Conn, budgets, recipients};
+use super::{Conn, budgets, heartbeats, recipients};
 use crate::model::delivery::{Delivery, MAIL};
-use crate::schema::{deliveries, sender_budgets};
-use crate::types::SqlUuid;
+use crate::schema::{attempts, deliveries, sender_budgets};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Mail stays on for so long after a notifier that can send it was last heard of, which is time enough for a restart.
+const ANNOUNCEMENT_HOLDS: Duration = Duration::from_secs(120);
 
 pub(crate) async fn announce(
     conn: &mut Conn,
     audience: Option<MailAudience>,
     now: Timestamp,
-) -> QueryResult<()> {
+) -> QueryResult<bool> {
+    let holds = |(service, at): &(String, Timestamp)| {
+        service == MAIL && !at.is_ahead_of(now) && now.since(*at) < ANNOUNCEMENT_HOLDS
+    };
     if audience.is_some() {
+        heartbeats::beat(conn, MAIL, now).await?;
         budgets::lock(conn, MAIL).await?;
+    } else if heartbeats::list(conn).await?.iter().any(holds) {
+        return Ok(true);
     }
     let kind = sender_budgets::kind.eq(audience.map(MailAudience::as_str));
-    diesel::update(sender_budgets::table.find(MAIL)).set(kind).execute(conn).await?;
+    let is_known = diesel::update(sender_budgets::table.find(MAIL)).set(kind).execute(conn).await? > 0;
+    if is_known && audience.is_none() {
+        give_up(conn, now).await?;
+    }
+    Ok(audience.is_some())
+}
+
+async fn give_up(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        let waiting = deliveries::table
-            .filter(deliveries::state.eq_any(UNSETTLED))
-            .filter(deliveries::provider.eq(MAIL))
-            .order(deliveries::id)
-            .select(Delivery::as_select());
-        let mut waiting: Vec<Delivery> = locked!(waiting).load(conn).await?;
-        for mail in &mut waiting {
-            if audience.is_none() {
-                let mut end = no_longer_due(&mail.progress(), DeliveryReason::MailOff);
-                if mail.state != DeliveryState::Ready {
-                    end.state = DeliveryState::Unknown;
-                }
-                apply_transition(mail, &end, now);
-            } else if mail.reason == Some(DeliveryReason::Configuration) {
-                mail.next_at = Some(now);
-            }
-        }
-        write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await.map(drop)
-    })
-    .await
+let waiting = deliveries::table.filter(deliveries::state.eq_any(UNSETTLED)).filter(deliveries::provider.eq(MAIL)).order(deliveries::id).select(Delivery::as_select());
+let mut waiting: Vec<Delivery> = locked!(waiting).load(conn).await?;
+for mail in &mut waiting {
+let mut end = no_longer_due(&mail.progress(), DeliveryReason::MailOff);
+if mail.state != DeliveryState::Ready { end.state = DeliveryState::Unknown; }
+apply_transition(mail, &end, now);
+tracing::warn!(delivery.id = %mail.id, "a mail is given up: no sms-notifier with MAIL_URL is running");
+}
+write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await.map(drop)
+}).await
+}
+
+pub(crate) async fn retry_refused(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
+    let refused = deliveries::table
+        .filter(deliveries::state.eq("ready").and(deliveries::provider.eq(MAIL)))
+        .filter(deliveries::reason.eq(DeliveryReason::Configuration.as_str()));
+    diesel::update(refused).set(deliveries::next_at.eq(SqlTimestamp(now))).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn late(
+    conn: &mut Conn,
+    due_before: Timestamp,
+) -> QueryResult<Option<(Delivery, Option<String>)>> {
+    let last_attempt = attempts::delivery_id.eq(deliveries::id).and(attempts::ended_at.is_not_null());
+    deliveries::table
+        .left_join(attempts::table.on(last_attempt))
+        .filter(deliveries::state.eq_any(UNSETTLED).and(deliveries::provider.eq(MAIL)))
+        .filter(deliveries::due_at.le(SqlTimestamp(due_before)))
+        .order((deliveries::recipient_id.is_null(), deliveries::due_at, attempts::number.desc()))
+        .select((Delivery::as_select(), attempts::status.nullable()))
+        .first(conn)
+        .await
+        .optional()
 }
 
 /// Those of the mails whose text has arrived, be it one that told of several chats.

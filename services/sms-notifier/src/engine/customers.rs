@@ -1,12 +1,12 @@
 //! Texts and mails to customers. admin-api plans them; here they are worded, and it is made known whether they can be sent.
 
 use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::reaching::{MailAudience, SenderKind};
+use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::sms::{CustomerText, MailText, SmsText};
 use deskbell_domain::token::LinkToken;
 use deskbell_store::model::delivery::{Delivery, NewAttempt};
 
-use super::{Engine, EngineOptions, StepError};
+use super::{Engine, StepError};
 
 impl Engine {
     /// Tells the other services what this notifier can do for customers, so that nobody is promised a text in vain.
@@ -14,13 +14,11 @@ impl Engine {
     /// # Errors
     /// When the database did not answer.
     pub async fn announce(&self) -> Result<(), StepError> {
-        let EngineOptions { is_chat_public, is_panel_public, has_mail, .. } = *self.options;
-        let links_lead_nowhere = is_panel_public && !is_chat_public;
-        let audience = if links_lead_nowhere { MailAudience::Recipients } else { MailAudience::Everybody };
-        self.store.announce_mail(has_mail.then_some(audience), self.clock().now()).await?;
+        self.announce_mail().await?;
+        self.store.retry_refused_mails(self.clock().now()).await?;
         let kind = match self.provider.kind() {
-            SenderKind::Simulated if is_chat_public => None,
-            _ if links_lead_nowhere => {
+            SenderKind::Simulated if self.options.is_chat_public => None,
+            _ if self.options.customer_links_lead_nowhere() => {
                 tracing::warn!(
                     "customers get no texts or mails, as their links would lead nowhere: set PUBLIC_CHAT_URL"
                 );

@@ -1,12 +1,14 @@
 //! Mails are planned with the texts and sent by a second engine over the same tables, so that neither waits for the other.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryPolicy;
+use deskbell_domain::reaching::MailAudience;
 use deskbell_store::model::delivery::MAIL;
 
-use super::{Engine, EngineOptions};
+use super::{Engine, EngineOptions, StepError};
 use crate::providers::Provider;
 
 /// Five mails a second at least, however slow the sender of texts is.
@@ -30,6 +32,26 @@ impl Engine {
         let segment_time = self.options.segment_time.min(MAIL_TIME_MAX);
         let options = EngineOptions { policy, segment_time, ..EngineOptions::clone(&self.options) };
         Self { provider, options: Arc::new(options), ..self.clone() }
+    }
+
+    pub(crate) async fn announce_mail(&self) -> Result<(), StepError> {
+        let audience = if self.options.customer_links_lead_nowhere() {
+            MailAudience::Recipients
+        } else {
+            MailAudience::Everybody
+        };
+        let is_on =
+            self.store.announce_mail(self.options.has_mail.then_some(audience), self.clock().now()).await?;
+        if !self.is_mail_on.swap(is_on, Ordering::Relaxed) && is_on {
+            tracing::warn!(
+                "MAIL_URL is not set here: mails are left to the sms-notifier that had it a moment ago"
+            );
+        }
+        Ok(())
+    }
+
+    pub(super) fn plans_mails(&self) -> bool {
+        self.is_mail_on.load(Ordering::Relaxed)
     }
 
     pub(super) fn sends_mail(&self) -> bool {

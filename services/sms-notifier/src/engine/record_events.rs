@@ -169,7 +169,7 @@ impl Engine {
             ..self.delivery(event_id, notification, settings, planned, (occurred_at, now))
         };
         let mut deliveries: Vec<_> = planned.iter().map(text).collect();
-        if self.options.has_mail {
+        if self.plans_mails() {
             let recipients: Vec<_> = recipients.iter().map(Recipient::for_mail).collect();
             let planned = plan(&notification.notice, settings, &recipients, now);
             deliveries

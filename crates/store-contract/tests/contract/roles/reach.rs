@@ -6,6 +6,7 @@ use deskbell_domain::conversation::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{CustomerTexts, MailAudience, SenderKind};
+use deskbell_domain::recipient::MailWhen;
 use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::TokenHash;
@@ -192,7 +193,9 @@ async fn texts_to_customers_hold_back_no_alert(db: Db) {
 
 async fn whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it(db: Db) {
     let at = Services::of(db).await;
-    let owner = recipient(&at.db, Owner, 1);
+    let mut owner = recipient(&at.db, Owner, 1);
+    (owner.email, owner.email_when) = (Some("sam@example.com".to_owned()), MailWhen::IfTextFails);
+    at.notifier.announce_mail(Some(MailAudience::Everybody), at.db.now()).await.unwrap();
     at.admin.add_recipient(&owner, &at.db.entry("recipient.add")).await.unwrap();
     let called = at.answered("020 7946 0001").await.conversation_id;
     let unanswered = started(&at.db, "Hello").await.conversation_id;
@@ -218,7 +221,7 @@ async fn whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it(db: D
     assert_eq!(at.admin.conversation_counts(UserId::mint(&at.db.clock)).await.unwrap().waiting, 2);
     let stored = at.admin.settings().await.unwrap();
     at.db.save_settings(&stored.settings, stored.version).await.unwrap();
-    at.notifier.look_again(at.db.now()).await.unwrap();
+    assert_eq!(at.notifier.look_again(at.db.now()).await.unwrap(), 0);
     assert_eq!(at.sent().await, [], "the desk has its time, whatever is saved meanwhile");
     at.db.advance_s(15 * 60);
     assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 020 7946 0003")]);
@@ -324,6 +327,13 @@ async fn an_address_gets_mails_until_its_owner_or_the_operator_ends_them(db: Db)
     assert_eq!(at.unreached(again).await, Some(DeliveryReason::Unsubscribed));
 
     let left_over = answered("anna@example.com").await;
+    assert!(
+        at.notifier.announce_mail(None, at.db.now()).await.unwrap(),
+        "another notifier has a mail server"
+    );
+    at.notifier.retry_refused_mails(at.db.now()).await.unwrap();
+    assert_eq!(at.unreached(left_over).await, None);
+    at.db.advance_s(120);
     at.notifier.announce_mail(None, at.db.now()).await.unwrap();
     assert_eq!(at.unreached(left_over).await, Some(DeliveryReason::MailOff));
 }
