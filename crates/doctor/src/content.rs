@@ -138,6 +138,24 @@ pub fn refusal(health: &NoticeHealth) -> Option<Check> {
     Some(check.with_remedy(error.remedy))
 }
 
+/// A chat's own number that has failed within a day, for a cause that does not pass.
+///
+/// # Errors
+/// When the database does not answer.
+pub async fn chat_numbers(store: &Store, now: Timestamp) -> StoreResult<Option<Check>> {
+    let failures = store.chat_number_failures(now.minus(Duration::from_secs(86_400))).await?;
+    Ok(failures.into_iter().find_map(|(number, code)| {
+        let error = known(code.try_into().ok()?).filter(|error| error.class.needs_human_action())?;
+        let title = format!(
+            "a text from {number} failed and went from the main number. {}",
+            error.title.trim_end_matches('.')
+        );
+        Some(Check::warning("Chat numbers", title).with_remedy(
+            "Mend that number at Twilio, or take it out of TWILIO_CHAT_NUMBERS. This note stays for a day.",
+        ))
+    }))
+}
+
 async fn notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
     let health = store.notice_health(now).await?;
     let late = health.oldest_due_at.map(|due_at| now.since(due_at).as_secs()).filter(|age| *age > LATE_S);
@@ -156,7 +174,12 @@ async fn notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
             .with_remedy("See `deskbell dead-letters list`, or Health in the panel, and replay them."),
     };
     let mails = crate::mails(store, &health, now).await?;
-    Ok(refusal(&health).into_iter().chain([notices, letters]).chain(mails).collect())
+    Ok(refusal(&health)
+        .into_iter()
+        .chain([notices, letters])
+        .chain(mails)
+        .chain(chat_numbers(store, now).await?)
+        .collect())
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ mod addresses;
 mod content;
 mod mail;
 
-pub use content::{late_remedy, refusal};
+pub use content::{chat_numbers, late_remedy, refusal};
 pub use mail::mails;
 
 use std::time::Duration;

@@ -17,7 +17,13 @@ const LATE: Duration = Duration::from_secs(60);
 pub(crate) async fn server(account: &Account) -> Check {
     let Account { server, from, .. } = account;
     let Err(error) = async { Mailer::new(account.clone(), TIMEOUT)?.check().await }.await else {
-        return Check::ok(SERVER, format!("{server} takes mails from {}", from.email));
+        return Check::ok(
+            SERVER,
+            format!(
+                "{server} takes mails from {}; a test notification shows whether they arrive",
+                from.email
+            ),
+        );
     };
     let title = format!("{server}: {}", error.detail.trim_end_matches('.'));
     let remedy = match error.failure {
@@ -25,6 +31,18 @@ pub(crate) async fn server(account: &Account) -> Check {
         Failure::Address => {
             return Check::warning(SERVER, title)
                 .with_remedy("Replies would be lost: set MAIL_REPLY_TO to a mailbox that somebody reads.");
+        }
+        _ if error.detail.contains("cannot be read") => {
+            "Let ?ca= in MAIL_URL name a PEM file with your authority's certificate."
+        }
+        _ if error.detail.contains("CaUsedAsEndEntity") => {
+            "The server shows an authority's certificate as its own. Give it one with CA:FALSE that names its host."
+        }
+        _ if error.detail.contains("STARTTLS") && error.detail.contains("530") => {
+            "The server wants encryption: use ?tls=required in MAIL_URL."
+        }
+        _ if error.detail.contains("authentication mechanism") => {
+            "The server offers no password login on this connection. Try ?tls=required in MAIL_URL, or its port 587."
         }
         _ if error.detail.contains("certificate") => {
             "Use the host that its certificate names. For an authority of your own, add ?ca=FILE to MAIL_URL."
@@ -51,12 +69,29 @@ pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> Stor
         return Ok(None);
     }
     let missing = store.recipients_missing_mails().await?;
-    let title = match health.oldest_mail_due_at.map(|due_at| now.since(due_at)) {
-        Some(age) if age >= LATE => format!("a mail has waited for {} min", age.as_secs() / 60),
-        _ if !missing.is_empty() => format!("the latest mail to {} did not get out", missing.join(", ")),
-        _ => return Ok(Some(Check::ok(MAILS, "no mail is overdue"))),
+    let (title, remedy, is_alert) = if !missing.is_empty() {
+        let title = format!("the latest mail to {} did not get out", missing.join(", "));
+        (
+            title,
+            "The log of Mobile Notifications has the mail server's words. Mend the address or MAIL_URL, then send a test.",
+            true,
+        )
+    } else if let Some((mail, refusal)) = store.late_mail(now.minus(LATE)).await? {
+        let why = refusal.map(|words| format!(": {}", words.trim_end_matches('.'))).unwrap_or_default();
+        let title = format!("a mail has waited for {} min{why}", now.since(mail.due_at).as_secs() / 60);
+        (
+            title,
+            "It is tried again by itself. If this lasts, look at the mail server and at MAIL_URL.",
+            !mail.is_to_customer(),
+        )
+    } else {
+        return Ok(Some(Check::ok(MAILS, "no mail is overdue")));
     };
     // Without texts, mails are all that rings.
-    let check = if health.is_dry_run { Check::failed(MAILS, title) } else { Check::warning(MAILS, title) };
-    Ok(Some(check.with_remedy("The log of Mobile Notifications has the mail server's words. Mend the address or MAIL_URL, then send a test.")))
+    let check = if is_alert && health.is_dry_run {
+        Check::failed(MAILS, title)
+    } else {
+        Check::warning(MAILS, title)
+    };
+    Ok(Some(check.with_remedy(remedy)))
 }

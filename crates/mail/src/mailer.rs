@@ -57,7 +57,11 @@ pub struct SendError {
 
 impl SendError {
     fn new(failure: Failure, detail: impl fmt::Display) -> Self {
-        let detail = detail.to_string().replace(char::is_control, " ");
+        let detail = detail
+            .to_string()
+            .replace(char::is_control, " ")
+            .replace("Connection error: ", "")
+            .replace("internal client error: ", "");
         let words: Vec<&str> =
             detail.split_whitespace().map(|word| if word.contains('@') { "…" } else { word }).collect();
         Self { failure, detail: words.join(" ").chars().take(DETAIL_CHARS_MAX).collect() }
@@ -186,7 +190,11 @@ impl Mailer {
 fn tls(server: &Server) -> Result<TlsParameters, Box<dyn std::error::Error>> {
     let mut tls = TlsParameters::builder(server.host.clone());
     if let Some(file) = &server.ca_file {
-        tls = tls.add_root_certificate(Certificate::from_pem(&std::fs::read(file)?)?);
+        let pem = std::fs::read_to_string(file).map_err(|error| format!("{file}: {error}"))?;
+        if !pem.contains("BEGIN CERTIFICATE") {
+            return Err(format!("{file} holds none").into());
+        }
+        tls = tls.add_root_certificate(Certificate::from_pem(pem.as_bytes())?);
     }
     Ok(tls.build()?)
 }

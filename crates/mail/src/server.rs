@@ -57,7 +57,7 @@ impl FromStr for Server {
         let mut encryption = match (url.scheme(), url.port()) {
             ("smtps", Some(STARTTLS_PORT)) => Encryption::StartTls,
             ("smtps", _) | ("smtp", Some(TLS_PORT)) => Encryption::Tls,
-            ("smtp", _) if is_local => Encryption::None,
+            ("smtp", _) if is_local && !url.query_pairs().any(|(name, _)| name == "ca") => Encryption::None,
             ("smtp", _) => Encryption::StartTls,
             _ => return Err(UrlError),
         };
@@ -102,6 +102,7 @@ mod tests {
             ("smtps://mail.example:587", 587, Encryption::StartTls),
             ("smtp://relay:25?tls=none", 25, Encryption::None),
             ("smtp://[::1]:25", 25, Encryption::None),
+            ("smtp://localhost?ca=ca.pem", 587, Encryption::StartTls),
             ("smtp://localhost?tls=required", 587, Encryption::StartTls),
         ] {
             let server: Server = url.parse().unwrap();

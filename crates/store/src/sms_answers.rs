@@ -23,6 +23,11 @@ pub struct SettleAnswer<'a> {
 }
 
 impl Store {
+    /// Chats' own numbers from which a text failed that the main number then got through, with the provider's codes; latest first.
+    pub async fn chat_number_failures(&self, since: Timestamp) -> StoreResult<Vec<(String, i32)>> {
+        read!(self, |conn, queries| queries::chat_numbers::failures(conn, since))
+    }
+
     /// The ids of the first SMS that nobody has looked at yet.
     pub async fn new_sms_answers(&self, limit: i64) -> StoreResult<Vec<String>> {
         read!(self, |conn, queries| queries::sms_answers::new(conn, limit))

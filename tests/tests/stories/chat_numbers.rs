@@ -56,6 +56,11 @@ async fn a_wrong_number_loses_no_alert(deskbell: &mut Deployment) {
     deskbell.website.begin(Opening::saying("Hello")).await;
     assert_eq!(deskbell.first_text(OWNER).await.from.as_deref(), Some(SENDER));
     assert_eq!(deskbell.database().count("sender_budgets WHERE circuit_until IS NOT NULL").await, 0);
+    let admin = deskbell.admin().await;
+    eventually("Health names it", SOON, async || {
+        admin.get("/api/v1/health").await.to_string().contains(NOT_OURS).then_some(())
+    })
+    .await;
     let said = String::from_utf8(deskbell.deskbell(&["doctor"]).stdout).expect("it is text");
     assert!(said.contains(NOT_OURS) && said.contains("TWILIO_CHAT_NUMBERS"), "{said}");
 }

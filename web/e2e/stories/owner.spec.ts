@@ -163,7 +163,7 @@ test("a link that was used elsewhere is replaced by text, at one tap", async ({ 
   await phone.goto(link);
   await expect(phone.getByRole("heading", { name: "This link has been used" })).toBeVisible();
   await expectFitForAPhone(phone);
-  await phone.getByRole("button", { name: "Text me a new link" }).click();
+  await phone.getByRole("button", { name: "Send me a new link" }).click();
   await expect(phone.getByRole("heading", { name: "A new link is on its way" })).toBeVisible();
   await expectFitForAPhone(phone);
   await phone.goto(await linkIn(stage, "Your new link to the chat"));

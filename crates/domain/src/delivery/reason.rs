@@ -198,15 +198,15 @@ impl DeliveryReason {
             }
             Self::RecipientRemoved => ("The recipient has been taken off the list.", NOTHING),
             Self::Answered => ("The customer had been answered, or the chat closed.", NOTHING),
-            Self::Overtaken => ("Another text to the same phone tells of this chat.", NOTHING),
-            Self::ManyChats => ("Texted just before: the next text tells of all who still wait.", NOTHING),
+            Self::Overtaken => ("Another message to them tells of this chat.", NOTHING),
+            Self::ManyChats => ("Told just before: the next message tells of all who still wait.", NOTHING),
             Self::DailyCap => ("The daily limit of texts is reached.", "Raise it, or this is sent tomorrow."),
             Self::TooOld => (
                 "It had become too old to be worth sending.",
                 "See whether the customer was answered, and on the page Health why nothing was sent for so long.",
             ),
             Self::NotSent => ("The provider could not be reached; nothing was sent.", AGAIN),
-            Self::RateLimited => ("The provider asked to slow down.", AGAIN),
+            Self::RateLimited => ("The provider asked to try again later.", AGAIN),
             Self::Configuration => (
                 "The provider's account or its settings are not right.",
                 "Correct them; `deskbell doctor` helps to find out what is wrong.",

@@ -12,10 +12,12 @@ use super::Conn;
 use super::texts::DueText;
 use crate::notices::ClaimRequest;
 use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, recipient_id, used_at};
+use crate::schema::{attempts, deliveries};
 use crate::types::{MaybeSqlUuid, SqlTimestamp, SqlUuid};
 
 /// Old threads stay on phones, so a number gets another customer only after this time without a text.
 const REST: Duration = Duration::from_secs(14 * 86_400);
+const FAILURES_MAX: i64 = 100;
 
 /// The number from which a granted text is sent; none for the main one. Runs under the sender's lock.
 pub(super) async fn assign(
@@ -85,5 +87,18 @@ pub(super) async fn revoke_of_recipient(conn: &mut Conn, phone: RecipientId) -> 
     diesel::update(chat_numbers.filter(recipient_id.eq(SqlUuid::from(phone))))
         .set(conversation_id.eq(None::<SqlUuid>))
         .execute(conn)
+        .await
+}
+
+pub(crate) async fn failures(conn: &mut Conn, since: Timestamp) -> QueryResult<Vec<(String, i32)>> {
+    attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::started_at.gt(SqlTimestamp(since)))
+        .filter(attempts::chat_number.is_not_null().and(attempts::code.is_not_null()))
+        .filter(deliveries::state.eq_any(["sent", "delivered"]).and(deliveries::attempts.eq(2)))
+        .order(attempts::started_at.desc())
+        .limit(FAILURES_MAX)
+        .select((attempts::chat_number.assume_not_null(), attempts::code.assume_not_null()))
+        .load(conn)
         .await
 }

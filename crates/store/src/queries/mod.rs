@@ -27,7 +27,7 @@ pub(crate) mod audited;
 pub(crate) mod blocking;
 pub(crate) mod budgets;
 pub(crate) mod changes;
-mod chat_numbers;
+pub(crate) mod chat_numbers;
 pub(crate) mod chats;
 pub(crate) mod circumstances;
 pub(crate) mod claim;

@@ -26,7 +26,7 @@ pub enum SendError {
         reason: String,
     },
     /// Twilio took nothing because of a rate (429). Safe to repeat, later.
-    #[error("Twilio asked to slow down (code {code:?})")]
+    #[error("Twilio asked to slow down (code {})", shown(*.code))]
     RateLimited {
         /// How long Twilio asks to wait, at most an hour.
         retry_after: Option<Duration>,
@@ -36,7 +36,7 @@ pub enum SendError {
         class: ErrorClass,
     },
     /// Twilio refused the request (4xx): nothing was sent, and the same request will be refused again.
-    #[error("Twilio refused the request (HTTP {status}, code {code:?})")]
+    #[error("Twilio refused the request (HTTP {status}, code {})", shown(*.code))]
     Rejected {
         /// HTTP status.
         status: u16,
@@ -78,7 +78,7 @@ impl SendError {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
     /// Twilio answered with an error.
-    #[error("Twilio answered HTTP {status} (code {code:?})")]
+    #[error("Twilio answered HTTP {status} (code {})", shown(*.code))]
     Api {
         /// HTTP status.
         status: u16,
@@ -201,6 +201,10 @@ fn mask_numbers(text: &str) -> String {
         masked.extend(&run[hidden..]);
     }
     masked
+}
+
+fn shown(code: Option<u32>) -> String {
+    code.map_or_else(|| "none".to_owned(), |code| code.to_string())
 }
 
 #[cfg(test)]

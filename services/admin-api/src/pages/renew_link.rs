@@ -48,7 +48,7 @@ async fn answer(
     let recipients = state.store.recipients().await.map_err(store_problem)?;
     let recipient = recipients.iter().find(|recipient| recipient.id == link.recipient_id);
     let Some(recipient) = recipient.filter(|_| link.revoked_at.is_none()) else { return Ok(revoked()) };
-    if recipient.disabled_reason.is_some() {
+    if recipient.disabled_reason.is_some() && recipient.mailed_at().is_none() {
         return Ok(not_texted());
     }
     if state.store.event_name(request_id).await.map_err(store_problem)?.is_some() {
@@ -75,7 +75,10 @@ fn on_its_way(recipient: &Recipient) -> HttpResponse {
         "A new link is on its way",
         &html! {
             h1 { "A new link is on its way" }
-            p { "It comes by text to " span.number { (recipient.phone.masked()) } " within a few seconds. You can close this page." }
+            p {
+                "It comes by text to " span.number { (recipient.phone.masked()) }
+                @if recipient.mailed_at().is_some() { " or by mail" } " within a few seconds. You can close this page."
+            }
             p { a href="/" { "Open full inbox" } " (asks for your login)" }
         },
     )

@@ -131,7 +131,7 @@ pub(super) fn revoked() -> HttpResponse {
     error_page(
         StatusCode::GONE,
         "This link was withdrawn",
-        "Somebody of the company has withdrawn it, or the number it was sent to has changed.",
+        "Somebody of the company has withdrawn it, or the number or address it was sent to has changed.",
         "Tap the link in the latest text, or log in to the inbox.",
     )
 }
@@ -146,7 +146,7 @@ fn renewable(state: &AppState, token: &LinkToken, title: &str, why: &str) -> Htt
             p { (why) }
             form method="post" action=(format_args!("/r/{}/renew", token.reveal())) {
                 input type="hidden" name="request_id" value=(EventId::mint(&*state.clock));
-                button.big type="submit" { "Text me a new link" }
+                button.big type="submit" { "Send me a new link" }
             }
             p { a href="/" { "Open full inbox" } " (asks for your login)" }
         },

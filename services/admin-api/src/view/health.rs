@@ -28,6 +28,7 @@ enum Part {
     Broker,
     Sms,
     Mail,
+    ChatNumbers,
     Notices,
     DeadLetters,
     Settings,
@@ -241,6 +242,10 @@ impl HealthFacts<'_> {
 impl HealthItem {
     pub(crate) fn of_mail(check: &Check) -> Self {
         of_check(Part::Mail, check)
+    }
+
+    pub(crate) fn of_chat_numbers(check: &Check) -> Self {
+        of_check(Part::ChatNumbers, check)
     }
 }
 

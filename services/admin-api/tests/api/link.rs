@@ -62,7 +62,7 @@ async fn it_opens_once(app: TestApp) {
     assert_ne!(*cookie, texted.link.reveal());
     let again = app.anonymous().submit(&texted.path(), &[]).await;
     assert_eq!(again.status, 410);
-    assert!(again.text.contains("has been used") && again.text.contains("Text me a new link"), "{again:?}");
+    assert!(again.text.contains("has been used") && again.text.contains("Send me a new link"), "{again:?}");
     assert_eq!(app.anonymous().get(&texted.path()).await.status, 410);
 
     // Where it was opened, the same link leads to the chat for as long as it is good.
@@ -363,10 +363,10 @@ async fn an_answer_that_cannot_be_sent_is_not_lost(app: TestApp) {
     assert_eq!((broken.status, broken.header("content-type")), (400, "text/html; charset=utf-8"));
 }
 
-/// Presses "Text me a new link" on the page that a link shows.
+/// Presses "Send me a new link" on the page that a link shows.
 async fn renewed(app: &TestApp, texted: &Texted) -> (Answer, Vec<(String, String)>) {
     let page = app.anonymous().get(&texted.path()).await;
-    assert!(page.status == 410 && page.text.contains("Text me a new link"), "{page:?}");
+    assert!(page.status == 410 && page.text.contains("Send me a new link"), "{page:?}");
     let request_id = page.text.split("name=\"request_id\" value=\"").nth(1).unwrap();
     let fields = vec![("request_id".to_owned(), request_id.split('"').next().unwrap().to_owned())];
     (renew(app, texted, &fields).await, fields)

@@ -63,6 +63,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let services = state.site.doctor.services(&state.store, now).await;
     let is_missing = services.as_ref().is_some_and(|services| services.status == Status::Failed);
     let mails = deskbell_doctor::mails(&state.store, &notices, now).await.map_err(store_problem)?;
+    let chat_numbers = deskbell_doctor::chat_numbers(&state.store, now).await.map_err(store_problem)?;
     let is_late = late.is_some()
         || unrecorded.is_some()
         || mails.as_ref().is_some_and(|mails| mails.status == Status::Failed);
@@ -91,6 +92,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .in_words()
         .into_iter()
         .chain(mails.as_ref().map(HealthItem::of_mail))
+        .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
         .collect(),
     }))
 }
