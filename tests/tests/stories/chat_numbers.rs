@@ -49,6 +49,12 @@ async fn a_thread_outlasts_an_outage_and_ends_with_the_links(deskbell: &mut Depl
         deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("has no chat now"))
     })
     .await;
+    deskbell.twilio.receive(sms(OWNER, "1")).await.expect("the stand-in takes it");
+    deskbell.twilio.receive(sms(OWNER, "Ada: 80")).await.expect("the stand-in takes it");
+    eventually("Ben does not read it", SOON, async || {
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("was that for Ben?"))
+    })
+    .await;
     reads(&chat, &["Hello", "At ten"]).await;
 }
 

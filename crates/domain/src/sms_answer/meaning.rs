@@ -26,7 +26,7 @@ const LETTERS_PER_SECOND: u64 = 5;
 pub struct Phone<'a> {
     /// The chats that the links in its texts open.
     pub known: &'a [KnownChat],
-    /// In a chat's own thread: the phone's other chats, which cannot be written to from there.
+    /// The chats that it shows in any thread, whether or not they can be written to from this one.
     pub others: &'a [KnownChat],
     /// For whom its words are, as it was asked last.
     pub choice: Option<&'a Choice>,
@@ -106,6 +106,7 @@ impl Phone<'_> {
         };
         let is_told_of_others = self.here().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
         Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
+            Some(chosen) if is_told_of_others && is_open => self.ask(&[*chosen], None),
             _ if is_told_of_others => self.ask(&[], None),
             Some(chosen) => Meaning::Chosen(*chosen),
             // What was for a customer who is not there any more is for nobody else.
@@ -200,7 +201,8 @@ impl Phone<'_> {
         let meant = self.meant();
         let one = match meant[..] {
             [one] => Some(one),
-            _ => self.in_conversation(),
+            // "Not reached" is no answer of the customer, and ends no question.
+            _ => self.in_conversation().filter(|chat| chat.waits || self.open_question(JUST_NOW).is_none()),
         };
         let is_automatic = self.is_doubtful(words)
             || one.is_some_and(|one| {
@@ -216,7 +218,7 @@ impl Phone<'_> {
                 if !one.is_over
                     && !is_automatic
                     && named.iter().all(|id| *id == one.id)
-                    && !self.names_another_thread(words, one) =>
+                    && !self.names_another(words, one) =>
             {
                 self.for_one(one.id, words, false)
             }
@@ -239,7 +241,7 @@ impl Phone<'_> {
         }
     }
 
-    fn names_another_thread(&self, words: &str, own: &KnownChat) -> bool {
+    fn names_another(&self, words: &str, own: &KnownChat) -> bool {
         let named = Phone { known: self.others, ..*self }.named_in(words);
         let is_namesake = |other: &KnownChat| own.name.as_deref().is_some_and(|name| other.is_called(name));
         self.others.iter().any(|other| other.id != own.id && named.contains(&other.id) && !is_namesake(other))

@@ -5,8 +5,10 @@ use crate::sms;
 
 /// So many letters of a name tell it, in a text on the road.
 const TELLING_LETTERS: usize = 3;
+/// How the names of all begin who have only texted: "Phone 0199".
+const TEXTER: &str = "phone";
 /// Names that are words as well.
-const WORDS: [&str; 4] = ["the", "will", "may", "mark"];
+const WORDS: [&str; 5] = [TEXTER, "the", "will", "may", "mark"];
 
 /// How well words fit a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,7 +42,8 @@ fn fit_one(words: &str, name: &str) -> Option<Fit> {
 pub(super) fn begins_with_first_name(words: &str, name: &str) -> bool {
     let words = fold_text(words);
     let first = words.split_whitespace().find(|word| !matches!(*word, "to" | "for"));
-    sms::as_sent(name).iter().any(|name| fold_text(name).split_whitespace().next() == first)
+    words.trim() != TEXTER
+        && sms::as_sent(name).iter().any(|name| fold_text(name).split_whitespace().next() == first)
 }
 
 /// Whether words are a question to somebody of this name: "Leo, can you take this one?"
@@ -69,4 +72,16 @@ pub(super) fn may_be_addressed(words: &str, name: &str) -> bool {
     };
     strsim::osa_distance(&typed.trim().to_lowercase(), &first.to_lowercase())
         <= usize::from(first.chars().count() > 2)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn whoever_has_only_texted_is_named_by_their_digits() {
+        let name = crate::reaching::name_of_texter("+14155550199");
+        assert!(!begins_with_first_name("Phone", &name) && !is_in("I phone you", &name));
+        assert!(begins_with_first_name("Phone 0199", &name) && is_in("that was for 0199", &name));
+    }
 }

@@ -85,7 +85,14 @@ impl Road {
 
     fn phone(&self) -> Phone<'_> {
         let (known, choice) = (&self.known[..], self.choice.as_ref());
-        Phone { known, choice, waiting: &self.waiting, colleagues: &self.colleagues, now: self.clock.now() }
+        Phone {
+            others: &[],
+            known,
+            choice,
+            waiting: &self.waiting,
+            colleagues: &self.colleagues,
+            now: self.clock.now(),
+        }
     }
 
     fn writes<'w>(&self, body: &'w str) -> Meaning<'w> {
@@ -620,4 +627,20 @@ fn whoever_is_chosen_for_one_text_may_read_of_others_in_it() {
         road.waiting = vec![words];
         assert_eq!(road.phone().keeps(road.clock.now(), words, &Meaning::Chosen(anna)), goes, "{words}");
     }
+}
+
+#[test]
+fn an_open_question_outlasts_the_texts_that_come_after_it() {
+    let (mut road, [anna, dan]) = Road::of(["Anna", "Dan"]);
+    road.answered(anna);
+    road.answered(dan);
+    road.asked(&[anna, dan]);
+    road.waiting.push("Is that ok");
+    road.told_again(dan);
+    road.chat(dan).waits = false;
+    assert_eq!(road.offers("and parking please"), [(1, anna), (2, dan)], "after \"not reached\"");
+
+    road.chat(anna).thread = Thread::Elsewhere;
+    let carl = road.told_of("Carl");
+    assert_eq!(road.offers("1"), [(1, anna), (2, dan), (3, carl)]);
 }

@@ -33,8 +33,27 @@ pub(super) async fn of(
 ) -> QueryResult<Vec<KnownChat>> {
     let told = match chat_number {
         Some(number) => told_in_thread(conn, phone, number, at).await?,
-        None => told_chats(conn, phone, at).await?,
+        None => told_chats(conn, phone, at, false).await?,
     };
+    describe(conn, phone, &told, at).await
+}
+
+/// Also those whose links were withdrawn: the phone still shows their names.
+pub(super) async fn shown_on(
+    conn: &mut Conn,
+    phone: RecipientId,
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
+    let told = told_chats(conn, phone, at, true).await?;
+    describe(conn, phone, &told, at).await
+}
+
+async fn describe(
+    conn: &mut Conn,
+    phone: RecipientId,
+    told: &HashMap<SqlUuid, Told>,
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
     let answered: Vec<(SqlUuid, MaybeSqlTimestamp)> = messages::table
         .filter(messages::conversation_id.eq_any(told.keys().copied()))
         .filter(messages::recipient_id.eq(SqlUuid::from(phone)))
@@ -127,12 +146,13 @@ async fn told_chats(
     conn: &mut Conn,
     phone: RecipientId,
     at: Timestamp,
+    with_withdrawn: bool,
 ) -> QueryResult<HashMap<SqlUuid, Told>> {
     let texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String, bool)> = links::table
         .inner_join(attempts::table.on(attempts::id.eq(links::attempt_id)))
         .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))
         .filter(links::recipient_id.eq(SqlUuid::from(phone)))
-        .filter(links::revoked_at.is_null())
+        .filter(links::revoked_at.is_null().or(with_withdrawn.into_sql::<diesel::sql_types::Bool>()))
         .filter(links::expires_at.gt(SqlTimestamp(at)))
         .filter(attempts::started_at.le(SqlTimestamp(at)))
         .filter(deliveries::provider.ne(MAIL))

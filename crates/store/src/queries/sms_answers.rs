@@ -99,14 +99,8 @@ async fn act(
     let waiting = waiting(conn, sms).await?;
     let choice = choice(conn, sms, &known, &waiting).await?;
     let words: Vec<&str> = waiting.iter().map(|waiting| &*waiting.body).collect();
-    let people = recipients::list(conn).await?;
-    let others = people.into_iter().filter(|person| person.id != sender.id);
-    let colleagues: Vec<String> = others.map(|person| person.name).collect();
-    let others = if sms.chat_number.is_some() {
-        known_chats::of(conn, sender.id, None, now).await?
-    } else {
-        Vec::new()
-    };
+    let colleagues = colleagues(conn, sender.id).await?;
+    let others = known_chats::shown_on(conn, sender.id, now).await?;
     let phone = Phone {
         known: &known,
         others: &others,
@@ -164,6 +158,11 @@ async fn act(
         is_last_answered: false,
         is_in_thread: sms.chat_number.is_some(),
     })
+}
+
+async fn colleagues(conn: &mut Conn, sender: RecipientId) -> QueryResult<Vec<String>> {
+    let others = recipients::list(conn).await?.into_iter().filter(|person| person.id != sender);
+    Ok(others.map(|person| person.name).collect())
 }
 
 /// What the sender wrote before this SMS in the same thread and nobody got yet, in order.

@@ -18,7 +18,7 @@ pub(super) fn of<'a>(
     clock: &CompanyClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
     const NO_MORE: &str =
-        "many texts from you: for 10 minutes you are not asked or told who gets them. Use the links";
+        "many texts from you: further ones may reach nobody, without a word. Use the links for 10 minutes";
     match (outcome(answer, names, clock), answer.is_last_answered) {
         (receipt, false) => receipt,
         (Some((chat, receipt)), true) => Some((chat, format!("{NO_MORE}. This one: {receipt}"))),
@@ -76,7 +76,8 @@ fn outcome<'a>(
         SettledAnswer::Picture => (None, "not sent, customers cannot see pictures. All chats:".to_owned()),
     };
     if answer.left > 0 {
-        receipt.push_str(". What you wrote before was not sent");
+        let end = receipt.strip_suffix(". All chats:").unwrap_or(&receipt).len();
+        receipt.insert_str(end, ". What you wrote before was not sent");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
 }
