@@ -68,6 +68,7 @@ pub(super) fn meant_by(variable: &str, keys: &[String]) -> Option<String> {
     match &*written {
         // Login shells set it, to the user's mailbox.
         "MAIL" => return None,
+        "TWILIO_NUMBER" | "TWILIO_FROM_NUMBER" => return Some("twilio.phone_number".to_owned()),
         "SMTP_URL" | "SMTP_HOST" => return Some("mail.url".to_owned()),
         _ => {}
     }
