@@ -335,7 +335,7 @@ async fn what_was_not_read_is_not_put_aside(app: TestApp) {
         assert!(shown["waiting_since"].is_string(), "{verb}: {shown}");
     }
     let page = client.get(&chat.page("")).await.text;
-    assert_eq!(page.matches("name=\"seen\" value=\"1\"").count(), 3, "{page}");
+    assert_eq!(page.matches("name=\"seen\" value=\"1\"").count(), 4, "{page}");
     assert_eq!(client.submit(&chat.page("/close"), &[]).await.status, 400);
     assert_eq!(agent.post(&chat.path("/end-wait"), json!({})).await.status, 400);
     agent.post(&chat.path("/close"), json!({})).await.ok(200);
