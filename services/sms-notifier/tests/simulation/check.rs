@@ -122,7 +122,11 @@ fn one_for_each(deliveries: &[Delivery], event_id: EventId, world: &World) -> Re
 
 /// Tells how many texts to the customer were tried.
 fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Result<usize, String> {
-    let texts = || deliveries.iter().filter(|delivery| delivery.is_to_customer());
+    let texts = || deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerAnswer);
+    let receipts = deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerReceipt).count();
+    if receipts > messages.iter().filter(|message| message.by_text.is_some()).count() {
+        return Err(format!("{receipts} receipts are more than the customer has sent texts"));
+    }
     let written = messages.iter().filter(|message| message.author == Author::Agent).count();
     let following =
         texts().filter(|text| !text.is_mail()).flat_map(|text| text.facts.0.preview.lines()).count();

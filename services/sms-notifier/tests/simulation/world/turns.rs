@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use deskbell_bus::Event;
 use deskbell_domain::notice::NoticeType;
+use deskbell_domain::token::TokenHash;
 use deskbell_domain::token::VisitorToken;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::v1::{self, ChatEvent, Envelope};
 use deskbell_relay::forward;
 use deskbell_sms_notifier::consumer::{acknowledge, gather, take_up};
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::reach::InboundText;
 use deskbell_store::{PendingEvent, StartConversation, Visitor};
 use futures_util::FutureExt as _;
 
@@ -25,6 +27,9 @@ impl World {
         let bytes = self.new_chat(kind, event_id, conversation_id, message_id);
         let raise = PendingEvent { event_id, name: kind.as_str(), encode: Arc::new(move |_| bytes.clone()) };
         let token_hash = VisitorToken::generate(&mut *self.rng.lock().unwrap()).hash();
+        let phone = format!("+44740012345{}", self.started.len());
+        let is_by_text = self.days_pass && self.started.len() % 2 == 1;
+        let token_hash = if is_by_text { TokenHash::NONE } else { token_hash };
         let command = StartConversation {
             conversation_id,
             message_id,
@@ -32,7 +37,7 @@ impl World {
             token_hash,
             body: "Water is leaking".to_owned(),
             visitor: Visitor {
-                phone: Some(format!("+44740012345{}", self.started.len())),
+                phone: Some(phone.clone()),
                 email: Some(format!("customer{}@example.com", self.started.len())),
                 ..Visitor::default()
             },
@@ -44,7 +49,16 @@ impl World {
             urgent: is_urgent,
             raise: raise.clone(),
         };
+        let text = InboundText {
+            id: command.client_message_id,
+            phone,
+            body: command.body.clone(),
+            received_at: command.now,
+        };
         self.store.start_conversation(command).await.unwrap();
+        if is_by_text {
+            self.store.settle_text(&text, conversation_id, clock.now()).await.unwrap();
+        }
         self.started.push(Chat { event_id, conversation_id, stranger: false });
         if self.days_pass {
             let waits = vec![(clock.now(), None)];
