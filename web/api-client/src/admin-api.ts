@@ -2274,7 +2274,7 @@ export interface components {
          * @description A part of the system.
          * @enum {string}
          */
-        Part: "database" | "broker" | "sms" | "mail" | "notices" | "dead_letters" | "settings" | "services";
+        Part: "database" | "broker" | "sms" | "mail" | "chat_numbers" | "notices" | "dead_letters" | "settings" | "services";
         /** @description A passkey, as its user sees it. */
         Passkey: {
             created_at: components["schemas"]["Timestamp"];

@@ -32,6 +32,7 @@ const PARTS: Readonly<Record<string, string>> = {
   database: "Database",
   broker: "Message broker",
   sms: "Text messages",
+  chat_numbers: "Chat numbers",
   notices: "Waiting notices",
   dead_letters: "Messages set aside",
   settings: "Settings",

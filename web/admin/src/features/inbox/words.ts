@@ -72,7 +72,7 @@ const KINDS: Record<string, string> = {
   recipient_unreachable: ": somebody gets no texts any more",
   customer_answer: " to the customer",
   customer_receipt: " to the customer: “We have it”",
-  customer_unreached: ": call the customer, the answer did not reach them",
+  customer_unreached: ": the answer did not reach the customer",
 };
 
 /** The heading over deliveries of one kind. */
@@ -105,7 +105,7 @@ export function outcomeOf(delivery: Delivery): Outcome {
       const later = goesOutAt(delivery);
       return {
         who,
-        text: `${later ? `goes out ${exactTime(later)}` : "queued"}${why}`,
+        text: `${later ? `goes out ${exactTime(later)} if still needed` : "queued"}${why}`,
         remedy,
         tone: "plain",
       };
