@@ -26,7 +26,8 @@ pub(super) fn unlink(text: &str) -> String {
 
 /// Whether the character joins its neighbours to something like an address.
 fn binds(text: &str, at: usize, before: char, c: char, after: char) -> bool {
-    let between_digits = before.is_numeric() && after.is_numeric();
+    // Roman numerals are numeric and letters too: browsers read `ⅽⅾ.ⅽⅽ` as `cd.cc`.
+    let between_digits = [before, after].iter().all(|c| c.is_numeric() && !c.is_alphabetic());
     match c {
         '.' if after == ' ' || after == '.' => false,
         '.' if between_digits => dots_of_digit_run(text, at) >= IPV4_DOTS,
@@ -95,6 +96,7 @@ pub(super) mod tests {
             ("Wait... what?", "Wait... what?"),
             ("Note: this", "Note: this"),
             ("вода.рф 見evil.com 例え.テスト", "вода. рф 見evil. com 例え. テスト"),
+            ("ⅽⅾ.ⅽⅽ 1.〇", "ⅽⅾ. ⅽⅽ 1. 〇"),
             ("١٠:٣٠", "١٠:٣٠"),
         ] {
             assert_eq!(unlink(from), to);
@@ -113,7 +115,7 @@ pub(super) mod tests {
 
     proptest! {
         #[test]
-        fn nothing_clickable_is_left(text in "[a-c0-2.:/@ éÑвا見-]{0,40}|[a ]?([0-9]{1,2}[.]){2,5}[0-9a]{1,2}") {
+        fn nothing_clickable_is_left(text in "[a-c0-2.:/@ éÑвا見ⅽ-]{0,40}|[a ]?([0-9]{1,2}[.]){2,5}[0-9a]{1,2}") {
             let unlinked = unlink(&text);
             prop_assert!(!looks_like_a_link(&unlinked), "{unlinked}");
             prop_assert_eq!(unlink(&unlinked), unlinked.clone());
