@@ -120,7 +120,7 @@ test("a text to a customer is never taken for an alert to a colleague", async ({
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log.getByText("Text to the customer")).toHaveCount(3);
-  await expect(log).toContainText("call the customer");
+  await expect(log).toContainText("the answer did not reach the customer");
   await expect(log).toContainText("Customer: not sent");
 
   await page.goto(`${server.url}/notifications`);
