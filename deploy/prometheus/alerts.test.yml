@@ -8,6 +8,7 @@ tests:
     input_series:
       - { series: 'notices_oldest_due_seconds{job="sms-notifier", instance="a"}', values: "0x5 6x20" }
       - { series: 'notices_oldest_due_seconds{job="sms-notifier", instance="b"}', values: "0x5 6x20" }
+      - { series: 'mails_oldest_due_seconds{job="sms-notifier", instance="a"}', values: "300x5 960x20" }
       - { series: 'sms_circuit_open{job="sms-notifier", instance="a"}', values: "0x5 1x20" }
       - { series: 'notices_over_cap{job="sms-notifier", instance="a"}', values: "0x5 7x20" }
       - { series: 'recipients_none_reachable{job="sms-notifier", instance="a"}', values: "0x5 1x20" }
@@ -25,6 +26,14 @@ tests:
             exp_annotations:
               summary: An SMS has been due for 6s and was not sent
               action: Is sms-notifier up, is its circuit open (the panel says why), does Twilio answer?
+      - { eval_time: 20s, alertname: MailIsLate, exp_alerts: [] }
+      - eval_time: 50s
+        alertname: MailIsLate
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: A mail has been due for 16m 0s and was not sent
+              action: Health in the panel has the mail server's words; deskbell doctor tries its login.
       - { eval_time: 30s, alertname: SmsCircuitIsOpen, exp_alerts: [] }
       - eval_time: 50s
         alertname: SmsCircuitIsOpen

@@ -12,6 +12,14 @@ groups:
           summary: An SMS has been due for {{ $value | humanizeDuration }} and was not sent
           action: Is sms-notifier up, is its circuit open (the panel says why), does Twilio answer?
 
+      # Greylisting holds a first mail back for some minutes.
+      - alert: MailIsLate
+        expr: max(mails_oldest_due_seconds) > 900
+        labels: { severity: ticket }
+        annotations:
+          summary: A mail has been due for {{ $value | humanizeDuration }} and was not sent
+          action: Health in the panel has the mail server's words; deskbell doctor tries its login.
+
       - alert: SmsCircuitIsOpen
         expr: max(sms_circuit_open) == 1
         for: 15s
