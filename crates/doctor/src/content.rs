@@ -3,12 +3,14 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::phone::Country;
 use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_store::model::site::Installation;
 use deskbell_store::{Store, StoreError, StoreResult};
 use deskbell_twilio::{ErrorClass, known};
 
 use crate::Check;
+use crate::customers::{self, CUSTOMERS};
 
 /// Websites that have not loaded the chat for longer are passed over.
 const SEEN_LATELY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -22,13 +24,15 @@ const TIMES: &str = "Times in texts";
 const NOTICES: &str = "Notices";
 const DEAD_LETTERS: &str = "Dead letters";
 
-pub(crate) async fn checks(store: &Store, now: Timestamp) -> Vec<Check> {
+pub(crate) async fn checks(store: &Store, default_country: Country, now: Timestamp) -> Vec<Check> {
     let mut checks = vec![
         recipients(store).await.unwrap_or_else(|error| hidden(RECIPIENTS, &error)),
         users(store).await.unwrap_or_else(|error| hidden(USERS, &error)),
         websites(store, now).await.unwrap_or_else(|error| hidden(WEBSITES, &error)),
     ];
     checks.extend(time_zone(store).await.unwrap_or_else(|error| Some(hidden(TIMES, &error))));
+    let customers = customers::check(store, default_country).await;
+    checks.extend(customers.unwrap_or_else(|error| Some(hidden(CUSTOMERS, &error))));
     checks.extend(notices(store, now).await.unwrap_or_else(|error| vec![hidden(NOTICES, &error)]));
     checks
 }

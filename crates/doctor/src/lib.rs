@@ -5,6 +5,7 @@
 mod account;
 mod addresses;
 mod content;
+mod customers;
 mod mail;
 
 pub use content::{chat_numbers, late_remedy, refusal};
@@ -13,6 +14,7 @@ pub use mail::mails;
 use std::time::Duration;
 
 use deskbell_bus::Bus;
+use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_runtime::Settings;
@@ -82,6 +84,7 @@ pub struct Doctor {
     sms: Result<SmsProviderSettings, String>,
     mail: Option<deskbell_mail::Account>,
     public: PublicSettings,
+    default_country: Country,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
     knows_account: bool,
@@ -95,6 +98,7 @@ impl Doctor {
             sms: settings.sms_provider().map_err(|error| error.to_string()),
             mail: settings.mail.account(),
             public: settings.public.clone(),
+            default_country: settings.notifications.default_country(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
             knows_account: true,
@@ -242,7 +246,7 @@ impl Doctor {
 
     /// What the database holds. A service's own database user may not see all of it, which is no fault.
     pub async fn content(&self, store: &Store, now: Timestamp) -> Vec<Check> {
-        content::checks(store, now).await
+        content::checks(store, self.default_country, now).await
     }
 }
 
