@@ -22,7 +22,7 @@ use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
 pub use automatic::is_automatic;
-pub use label::{label, same_beginning};
+pub use label::{label, quoted, same_beginning};
 pub use meaning::Phone;
 
 /// What a text message says.

@@ -1,5 +1,6 @@
 //! What recipients answer by SMS: kept when it comes in, settled by the rules of `deskbell_domain::sms_answer`.
 
+use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
 
 use crate::backend::{Store, change, read};
@@ -16,6 +17,8 @@ pub type DescribeAnswer<'a> =
 pub struct SettleAnswer<'a> {
     /// The clock.
     pub clock: &'a dyn Clock,
+    /// For a company that has not said where it is.
+    pub default_country: Country,
     /// Until when the event is leased to whoever settles it.
     pub lease_until: Timestamp,
     /// What follows.

@@ -46,6 +46,7 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     let clock = CompanyClock::new(&settings, state.site.default_country, state.now());
     let how = SettleAnswer {
         clock: &*state.clock,
+        default_country: state.site.default_country,
         lease_until: state.lease_until(),
         describe: &|answer| describe(state, &names, &clock, answer),
     };

@@ -103,6 +103,11 @@ fn nobody_is_woken_who_does_not_wait_for_it() {
     let late = answered_at(march("28T22:00:00"));
     assert_eq!(sent_at(late), march("29T07:00:00"));
     assert_eq!(sent_at(answered_at(march("29T05:00:00"))), march("29T07:00:00"));
+    let at_the_last_moment = answered_at(march("28T20:59:45"));
+    assert_eq!(
+        at_the_last_moment.held_until(&company_in("GB"), at_the_last_moment.last_at),
+        Some(march("29T07:00:00"))
+    );
     for awake in [
         UnseenAnswers { is_urgent: true, ..late },
         UnseenAnswers { asked_at: march("28T20:30:00"), ..late },

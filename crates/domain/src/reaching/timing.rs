@@ -62,12 +62,25 @@ pub struct UnseenAnswers {
 impl UnseenAnswers {
     /// When to look at them again; none if it is time to send them.
     pub fn wait_until(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
-        let (after_last, after_first) = self.whereabouts.grace();
-        let due_at = self.last_at.plus(after_last).min(self.first_at.plus(after_first));
+        let due_at = self.due_at();
         if due_at > now && !self.last_at.is_ahead_of(now) {
             let may_leave = self.whereabouts == Whereabouts::OnWebsite;
             return Some(if may_leave { due_at.min(now.plus(PRESENCE_GAP)) } else { due_at });
         }
+        self.morning_after(settings, now)
+    }
+
+    /// The morning for which their text will wait, if it falls due at night.
+    pub fn held_until(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
+        self.morning_after(settings, self.due_at().max(now))
+    }
+
+    fn due_at(&self) -> Timestamp {
+        let (after_last, after_first) = self.whereabouts.grace();
+        self.last_at.plus(after_last).min(self.first_at.plus(after_first))
+    }
+
+    fn morning_after(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
         let may_sleep = self.can_be_texted && !self.is_urgent && now.since(self.asked_at) > AWAKE;
         end_of_night(settings, now).filter(|_| may_sleep)
     }

@@ -9,6 +9,7 @@ use crate::notice::{AnswerFacts, NoticeFacts, NoticeKind, NoticeType};
 use crate::phone::{PhoneNumber, dialled};
 use crate::planning::{ChatSince, look_again};
 use crate::recipient::Recipient;
+use crate::sms_answer::quoted;
 use crate::time::Timestamp;
 
 /// For so long whoever answered at a desk can see to it there, and in an emergency.
@@ -30,6 +31,8 @@ pub struct Unreached<'a> {
     pub is_urgent: bool,
     /// The customer's name.
     pub name: Option<&'a str>,
+    /// With what they began the chat, by which those without a name are told apart.
+    pub first_words: &'a str,
     /// Their number, as they typed it.
     pub phone: Option<&'a str>,
     /// Whether they left a mail address.
@@ -50,7 +53,7 @@ impl Unreached<'_> {
         let tells_others = remedy.is_some() && settings.types.contains(&NoticeType::CustomerReply);
         let facts = NoticeFacts {
             business_name: settings.business_name.clone(),
-            customer_name: Some(self.name.unwrap_or("the customer").to_owned()),
+            customer_name: Some(self.name.map_or_else(|| quoted(self.first_words), str::to_owned)),
             preview: remedy.unwrap_or_else(|| "no number to call. It waits on the website.".to_owned()),
             is_in_conversation: self.is_urgent || (author.is_some() && now.since(self.answered_at) < AWAKE),
             answer: Some(AnswerFacts { seq: self.seq, ..AnswerFacts::default() }),

@@ -7,6 +7,8 @@ use crate::fold::fold_text;
 const NAME_CHARS: usize = 14;
 /// How much is shown of words, and of a name beside them.
 const BESIDE_CHARS: usize = 10;
+/// How much is shown of words where nobody else is listed.
+const ALONE_CHARS: usize = 40;
 
 /// A customer among others: by name; by what they wrote last if they gave none, and by both if somebody else is called the same.
 pub fn label(name: Option<&str>, last_words: Option<&str>, has_namesake: bool) -> String {
@@ -17,6 +19,12 @@ pub fn label(name: Option<&str>, last_words: Option<&str>, has_namesake: bool) -
         (Some(name), _) => first(name, NAME_CHARS),
         (None, words) => words.unwrap_or_else(|| "the customer".to_owned()),
     }
+}
+
+/// A customer alone, by their words.
+pub fn quoted(words: &str) -> String {
+    let words: String = single_line(words.trim_end_matches('.')).take(ALONE_CHARS).collect();
+    format!("\"{}\"", words.trim_end())
 }
 
 /// How many bytes these words begin with alike, to the end of a word; none if one of them is no more than that.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::EventId;
 use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::phone::Country;
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_store::model::conversation::WaitingCustomer;
@@ -63,7 +64,12 @@ pub async fn settle(db: &Db, store: &Store, sid: &str) -> Option<SettledAnswer> 
 
 async fn settled(db: &Db, store: &Store, sid: &str) -> Option<SmsAnswer> {
     let describe = |_: &SmsAnswer| (Some(event(db, "answer_receipt")), Some(db.entry("test")));
-    let how = SettleAnswer { clock: &db.clock, lease_until: db.now(), describe: &describe };
+    let how = SettleAnswer {
+        clock: &db.clock,
+        default_country: Country::default(),
+        lease_until: db.now(),
+        describe: &describe,
+    };
     store.settle_sms_answer(sid, &how).await.unwrap().map(|(answer, _)| answer)
 }
 
@@ -205,7 +211,12 @@ async fn a_machine_that_answers_every_text_is_answered_no_more(db: Db) {
         let sid = format!("SM{number}");
         keep(&db, &db.store, &person, &sid, &format!("Ticket {number}: we are closed")).await;
         let describe = |_: &SmsAnswer| (Some(event(&db, "answer_receipt")), None);
-        let how = SettleAnswer { clock: &db.clock, lease_until: db.now(), describe: &describe };
+        let how = SettleAnswer {
+            clock: &db.clock,
+            default_country: Country::default(),
+            lease_until: db.now(),
+            describe: &describe,
+        };
         let (_, receipt) = db.store.settle_sms_answer(&sid, &how).await.unwrap().unwrap();
         told += usize::from(receipt.is_some());
     }

@@ -54,6 +54,8 @@ pub enum SettledAnswer {
         is_confirmed: bool,
         /// What a colleague has answered just before.
         before: Option<Message>,
+        /// The morning for which the text to the customer waits, unless its sender was told of that just now.
+        held_until: Option<Timestamp>,
     },
     /// Its sender has the chat now, or somebody else had it before.
     Taken {

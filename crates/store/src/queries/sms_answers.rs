@@ -11,7 +11,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, changes, chats, events, known_chats, live, recipients, waits};
+use super::{Conn, admin, changes, chats, events, known_chats, live, recipients, unseen_answers, waits};
 use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow, TextedCustomer};
@@ -214,7 +214,7 @@ async fn send(
     how: &SettleAnswer<'_>,
     is_confirmed: bool,
 ) -> QueryResult<SettledAnswer> {
-    let before = answered_before(conn, id, sender).await?;
+    let last_answer = last_answer(conn, id).await?;
     let told_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.told_at);
     let unknown = match (chats::find(conn, id).await?, told_at) {
         (Some(chat), Some(told_at)) => waits::unknown_to_phone(conn, &chat, told_at).await?,
@@ -238,21 +238,19 @@ async fn send(
         waits::go_on(conn, unknown, how.clock.now()).await?;
     }
 
-    let customer = customer(conn, known, id).await?;
-    Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Sent {
-        customer,
-        messages,
-        is_confirmed,
-        before,
-    }))
+    let Some(customer) = customer(conn, known, id).await? else { return Ok(SettledAnswer::NoChat) };
+    let (chat, now) = (&customer.conversation, how.clock.now());
+    let goes_on = last_answer
+        .as_ref()
+        .is_some_and(|last| last.recipient_id == Some(sender) && now.since(last.created_at) < LATELY);
+    let held_until =
+        if goes_on { None } else { unseen_answers::held_until(conn, chat, now, how.default_country).await? };
+    let before = last_answer.filter(|last| last.recipient_id != Some(sender));
+    Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, held_until })
 }
 
-/// What a colleague has answered to the customer's last words: the sender may not know of it.
-async fn answered_before(
-    conn: &mut Conn,
-    id: ConversationId,
-    sender: RecipientId,
-) -> QueryResult<Option<Message>> {
+/// What was answered last, unless the customer has written since.
+async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(SqlUuid::from(id)))
         .order(messages::seq.desc())
@@ -260,7 +258,7 @@ async fn answered_before(
         .first(conn)
         .await
         .optional()?;
-    Ok(last.filter(|last| last.author == Author::Agent && last.recipient_id != Some(sender)))
+    Ok(last.filter(|last| last.author == Author::Agent))
 }
 
 async fn take(

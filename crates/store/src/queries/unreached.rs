@@ -124,6 +124,7 @@ pub(super) async fn tell(
     let Some(answer) = chats::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
         return Ok(());
     };
+    let first = chats::messages(conn, chat.id, 0, 1).await?.messages.pop();
     let setup = reach::setup(conn, default_country).await?;
     let (now, event_id) = (clock.now(), EventId::mint(clock));
     let unreached = Unreached {
@@ -132,6 +133,7 @@ pub(super) async fn tell(
         by_phone: answer.recipient_id,
         is_urgent: chat.is_urgent(now),
         name: chat.name.as_deref(),
+        first_words: first.as_ref().map_or("", |first| &first.body),
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
     };

@@ -103,6 +103,27 @@ pub(crate) async fn look(
     .await
 }
 
+/// The morning for which the text with an answer that was just written will wait.
+pub(super) async fn held_until(
+    conn: &mut Conn,
+    chat: &Conversation,
+    now: Timestamp,
+    default_country: Country,
+) -> QueryResult<Option<Timestamp>> {
+    let setup = reach::setup(conn, default_country).await?;
+    let to = reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?;
+    let (whereabouts, _, asked_at) = whereabouts(conn, chat.id, now).await?;
+    let answer = UnseenAnswers {
+        first_at: now,
+        last_at: now,
+        whereabouts,
+        asked_at,
+        is_urgent: chat.is_urgent(now),
+        can_be_texted: to.is_ok_and(|to| to.via == Via::Text),
+    };
+    Ok(answer.held_until(&setup.settings, now))
+}
+
 async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {
     messages::table
         .filter(messages::conversation_id.eq(SqlUuid::from(id)))

@@ -8,7 +8,7 @@ use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer, TextedCustomer
 
 use crate::view::user::Names;
 
-/// How much is shown of a colleague's answer, or of one customer's words.
+/// How much is shown of a colleague's answer.
 const ANSWER_CHARS: usize = 40;
 
 /// What the sender is told, and of which chat; nothing where the customer simply reads it.
@@ -39,15 +39,24 @@ fn outcome<'a>(
         }
         // All that was left is what they mean.
         SettledAnswer::Refused => return Some((None, "nobody gets what you wrote. All chats:".to_owned())),
-        SettledAnswer::Sent { is_confirmed: false, before: None, .. } if answer.left == 0 => {
+        SettledAnswer::Sent { is_confirmed: false, before: None, held_until: None, .. }
+            if answer.left == 0 =>
+        {
             return None;
         }
-        SettledAnswer::Sent { customer, messages, before, .. } => {
+        SettledAnswer::Sent { customer, messages, before, held_until, .. } => {
             let how_many =
                 if messages.len() > 1 { format!("{} texts ", messages.len()) } else { String::new() };
             let before = before.as_ref().map_or_else(String::new, |message| after(message, names));
-
-            (Some(customer), format!("{how_many}sent to {}{before}", whole(customer)))
+            let sent = match held_until {
+                Some(at) => format!(
+                    "it is night, so {} gets your text at {}{before}. To send it now:",
+                    whole(customer),
+                    clock.since(*at)
+                ),
+                None => format!("{how_many}sent to {}{before}", whole(customer)),
+            };
+            (Some(customer), sent)
         }
         SettledAnswer::Taken { customer, by } => {
             let who = match by {
@@ -76,7 +85,8 @@ fn outcome<'a>(
         SettledAnswer::Picture => (None, "not sent, customers cannot see pictures. All chats:".to_owned()),
     };
     if answer.left > 0 {
-        let end = receipt.strip_suffix(". All chats:").unwrap_or(&receipt).len();
+        // What leads to the link stays beside it.
+        let end = receipt.rfind(". ").filter(|_| receipt.ends_with(':')).unwrap_or(receipt.len());
         receipt.insert_str(end, ". What you wrote before was not sent");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
@@ -153,13 +163,10 @@ fn label(customer: &TextedCustomer) -> String {
 
 /// A customer alone: there is room for the whole name.
 fn whole(customer: &TextedCustomer) -> String {
-    let words = customer
-        .last_words
-        .as_ref()
-        .map(|(words, _)| single_line(words.trim_end_matches('.')).take(ANSWER_CHARS).collect::<String>());
+    let words = customer.last_words.as_ref().map(|(words, _)| sms_answer::quoted(words));
     match (&customer.conversation.name, words) {
-        (Some(name), Some(words)) if customer.has_namesake => format!("{name} (\"{words}\")"),
+        (Some(name), Some(words)) if customer.has_namesake => format!("{name} ({words})"),
         (Some(name), _) => name.clone(),
-        (None, words) => words.map_or_else(|| label(customer), |words| format!("\"{words}\"")),
+        (None, words) => words.unwrap_or_else(|| label(customer)),
     }
 }

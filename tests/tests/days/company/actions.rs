@@ -50,7 +50,9 @@ impl Company {
         } else {
             // Two of a name are told apart by a number here, and by nothing else.
             let name = customer.trim_end_matches(char::is_numeric);
-            let chat = self.deskbell.website.begin(Opening::saying(words).by(name)).await;
+            let opening = Opening::saying(words);
+            let opening = if name == "Somebody" { opening } else { opening.by(name) };
+            let chat = self.deskbell.website.begin(opening).await;
             self.chats.insert(customer.to_owned(), chat);
         }
     }
