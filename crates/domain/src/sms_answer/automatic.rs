@@ -17,8 +17,13 @@ const OBJECTIONS: [&str; 4] = ["Disliked ", "Questioned ", "👎", "Reacted 👎
 
 const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '‘', '’', '\''];
 /// What iPhones answer for somebody who drives, or is not to be disturbed; nobody else writes that.
-const CERTAIN: [&str; 3] =
-    ["Driving Focus turned on", "Do Not Disturb While Driving turned on", "I'm not receiving notifications"];
+const CERTAIN: [&str; 3] = [
+    "with Driving Focus turned on",
+    "with Do Not Disturb While Driving turned on",
+    "I'm not receiving notifications. If this is urgent",
+];
+/// Most words that a phone writes around a text that somebody likes.
+const REACTION_WORDS_MAX: usize = 5;
 
 /// What phones in cars and answering services write. People may, too, so they are asked.
 #[rustfmt::skip]
@@ -47,19 +52,44 @@ const OF_STRANGERS: &[&str] = &[
 /// A phone that answers by itself does so within this time of being texted.
 const AT_ONCE: Duration = Duration::from_secs(20);
 
-/// Whether a customer's phone has written this by itself, so long after it was texted. "I'm out of office until five, come
-/// then" takes a person longer, and no phone tells of an emergency. Whoever objects to an answer needs another.
+/// Whether a customer's phone has written this by itself, so long after it was texted. In doubt it was the customer: a text that
+/// rings in vain costs less than one that is missed. Whoever objects to an answer needs another.
 pub fn is_automatic(words: &str, settings: &NotificationSettings, after: Duration) -> bool {
-    if is_nothing(words, &settings.business_name) {
-        return !OBJECTIONS.iter().any(|objection| words.starts_with(objection));
+    if is_reaction(words, &settings.business_name) {
+        let own = around_quotation(words);
+        // Phones quote all of our text, or mark where they cut it. People quote what they mean.
+        let is_whole = ["/c/", "STOP", "…", "..."].iter().any(|end| words.contains(end))
+            || REACTIONS.iter().any(|reaction| words.starts_with(reaction));
+        return is_whole
+            && urgency_of(&own, false, settings).is_none()
+            && !own.trim_end_matches('.').contains(['.', ',', '!', ':', '?', '؟'])
+            && own.split_whitespace().count() <= REACTION_WORDS_MAX
+            && !OBJECTIONS.iter().any(|objection| words.starts_with(objection));
     }
-    after <= AT_ONCE && says(words, LIKELY) && urgency_of(words, false, settings).is_none()
+    is_certain(words) || (after <= AT_ONCE && says(words, LIKELY) && says_no_more(words))
+}
+
+/// "I'm driving back, please cancel" has words that no phone uses.
+fn says_no_more(words: &str) -> bool {
+    let of_phones = fold_text(&LIKELY.join(" "));
+    fold_text(words).split_whitespace().all(|word| of_phones.contains(&format!(" {word} ")))
+}
+
+/// What stands before the first quotation mark and behind the last. Apostrophes do not count.
+fn around_quotation(words: &str) -> String {
+    let is_mark = |c: char| QUOTES.contains(&c) && !matches!(c, '\'' | '’');
+    let (before, rest) = words.split_once(is_mark).unwrap_or((words, ""));
+    format!("{before} {}", rest.rsplit(is_mark).next().unwrap_or(rest))
 }
 
 /// Whether nobody has written it, or only that they like a text.
 pub(super) fn is_nothing(words: &str, company: &str) -> bool {
+    is_certain(words) || is_reaction(words, company)
+}
+
+fn is_certain(words: &str) -> bool {
     let straight = words.replace('’', "'");
-    CERTAIN.iter().any(|automatic| straight.contains(automatic)) || is_reaction(words, company)
+    CERTAIN.iter().any(|automatic| straight.contains(automatic))
 }
 
 /// Whether it may be a machine's.
