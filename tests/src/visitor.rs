@@ -183,6 +183,11 @@ impl Chat {
         self.give(&json!({ "email": email })).await["mails_to"].take()
     }
 
+    /// Gives a name after the chat has begun.
+    pub async fn give_name(&self, name: &str) {
+        self.give(&json!({ "name": name })).await;
+    }
+
     async fn give(&self, contact: &Value) -> Value {
         let url = format!("{}/api/v1/conversations/{}/contact", self.website.url, self.id);
         let request = self.website.http.put(url).bearer_auth(&self.token).json(contact);

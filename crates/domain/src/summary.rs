@@ -4,14 +4,18 @@ use std::time::Duration;
 
 use crate::company_clock::CompanyClock;
 use crate::notice::{NoticeFacts, NoticeKind};
+use crate::sms_answer::label;
 use crate::time::Timestamp;
+
+/// Among more customers, the words of those without a name would crowd out the names.
+const QUOTED_MAX: usize = 3;
 
 /// What one text says of several customers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
     /// How many they are.
     pub customers: usize,
-    /// Their names, as far as they gave one; whoever has waited for longest comes first.
+    /// Their names, or else their first words; whoever has waited for longest comes first.
     pub names: Vec<String>,
     /// Since when that one has waited, as the company says times.
     pub longest_since: String,
@@ -31,11 +35,15 @@ impl Summary {
         let since = |(facts, planned_at): &(&NoticeFacts, Timestamp)| {
             planned_at.minus(Duration::from_secs(facts.waiting_s))
         };
+        let name = |facts: &NoticeFacts| {
+            let words = || (notices.len() <= QUOTED_MAX).then(|| label(None, Some(&facts.preview), true));
+            facts.customer_name.clone().or_else(words)
+        };
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
         Self {
             customers: waiting.len(),
-            names: waiting.iter().filter_map(|(facts, _)| facts.customer_name.clone()).collect(),
+            names: waiting.iter().filter_map(|(facts, _)| name(facts)).collect(),
             latest: waiting.last().map_or_else(Default::default, |(facts, _)| {
                 (facts.customer_name.clone(), facts.preview.clone())
             }),
@@ -69,7 +77,7 @@ mod tests {
         );
         let summary = Summary::of(&notices, &clock);
         assert_eq!((summary.customers, &*summary.longest_since), (3, "21:40 UTC"));
-        assert_eq!(summary.names, ["Ben", "Ada"]);
+        assert_eq!(summary.names, ["Ben", "Ada", "\"Hello\""]);
         assert_eq!(summary.latest, (None, "Hello".to_owned()));
     }
 

@@ -10,12 +10,12 @@ const BESIDE_CHARS: usize = 10;
 /// How much is shown of words where nobody else is listed.
 const ALONE_CHARS: usize = 40;
 
-/// A customer among others: by name; by what they wrote last if they gave none, and by both if somebody else is called the same.
-pub fn label(name: Option<&str>, last_words: Option<&str>, has_namesake: bool) -> String {
+/// A customer among others: by name; by what they wrote last if they gave none, and by both if the name does not tell.
+pub fn label(name: Option<&str>, last_words: Option<&str>, needs_words: bool) -> String {
     let first = |text, chars| single_line(text).take(chars).collect::<String>();
     let words = last_words.map(|words| format!("\"{}\"", first(words, BESIDE_CHARS).trim_end()));
     match (name, words) {
-        (Some(name), Some(words)) if has_namesake => format!("{} ({words})", first(name, BESIDE_CHARS)),
+        (Some(name), Some(words)) if needs_words => format!("{} ({words})", first(name, BESIDE_CHARS)),
         (Some(name), _) => first(name, NAME_CHARS),
         (None, words) => words.unwrap_or_else(|| "the customer".to_owned()),
     }

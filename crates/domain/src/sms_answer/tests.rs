@@ -504,12 +504,12 @@ fn a_choice_that_a_wrong_clock_has_dated_does_not_hold() {
 
 #[test]
 fn customers_are_told_apart_by_what_a_text_shows_of_them() {
-    for (name, words, has_namesake, called) in [
+    for (name, words, needs_words, called) in [
         (Some("María Fernández-Gómez"), "My boiler\nis cold", false, "María Fernánde"),
         (Some("María Fernández-Gómez"), "My boiler\nis cold", true, "María Fern (\"My boiler\")"),
         (None, "  tap\n\ndrips a lot", false, "\"tap drips\""),
     ] {
-        assert_eq!(label(name, Some(words), has_namesake), called);
+        assert_eq!(label(name, Some(words), needs_words), called);
     }
 }
 

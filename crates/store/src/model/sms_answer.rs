@@ -88,10 +88,10 @@ pub enum SettledAnswer {
 pub struct TextedCustomer {
     /// Their chat.
     pub conversation: Conversation,
-    /// What they wrote last, and when.
+    /// The last of their words that the phone was told, and when they were written.
     pub last_words: Option<(String, Timestamp)>,
-    /// Whether the phone was told of somebody else with that name.
-    pub has_namesake: bool,
+    /// Whether their name does not tell them: the phone was never told it, or of somebody else who has it too.
+    pub needs_words: bool,
 }
 
 /// An SMS of a recipient, with what became of it.

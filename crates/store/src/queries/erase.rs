@@ -92,7 +92,7 @@ async fn labels(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<Vec<String>>
     let labels = said.iter().flat_map(|(name, words)| {
         let alone = words.chars().take(WORDS_ALONE_CHARS).collect::<String>();
         let [unique, shared] =
-            [false, true].map(|has_namesake| label(name.as_deref(), Some(words), has_namesake));
+            [false, true].map(|needs_words| label(name.as_deref(), Some(words), needs_words));
         [unique, shared, format!("\"{alone}\"")]
     });
     Ok(labels.collect::<HashSet<_>>().into_iter().collect())

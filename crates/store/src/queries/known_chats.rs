@@ -3,19 +3,20 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversation::{Author, ConversationStatus};
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::sms_answer::{KnownChat, Thread};
-use deskbell_domain::{RecipientId, Timestamp};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, chat_numbers, inbox, recipients};
+use super::{Conn, chat_numbers, chats, inbox, recipients};
 use crate::model::conversation::Assignee;
 use crate::model::delivery::MAIL;
+use crate::model::sms_answer::TextedCustomer;
 use crate::schema::{attempts, deliveries, link_chats, links, messages};
-use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
+use crate::types::{MaybeSqlTimestamp, SqlJson, SqlTimestamp, SqlUuid};
 
 /// Whoever has answered within this time talks with the customer, whoever else does.
 const TALKS: Duration = Duration::from_secs(2 * 3_600);
@@ -97,6 +98,56 @@ async fn describe(
         });
     }
     Ok(known)
+}
+
+pub(super) async fn customer(
+    conn: &mut Conn,
+    known: &[KnownChat],
+    id: ConversationId,
+    phone: RecipientId,
+) -> QueryResult<Option<TextedCustomer>> {
+    let Some(conversation) = chats::find(conn, id).await? else { return Ok(None) };
+    let told_at =
+        known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.told_at);
+    let last_words: Option<(String, SqlTimestamp)> = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .order((messages::created_at.gt(SqlTimestamp(told_at)), messages::seq.desc()))
+        .select((messages::body, messages::created_at))
+        .first(conn)
+        .await
+        .optional()?;
+    let needs_words = match &conversation.name {
+        Some(name) => {
+            known.iter().any(|chat| chat.id != id && chat.is_called(name))
+                || !was_told_name(conn, phone, id, name).await?
+        }
+        None => true,
+    };
+    Ok(Some(TextedCustomer {
+        needs_words,
+        last_words: last_words.map(|(words, at)| (words, at.0)),
+        conversation,
+    }))
+}
+
+/// Most customers write first and give their name afterwards.
+async fn was_told_name(
+    conn: &mut Conn,
+    phone: RecipientId,
+    id: ConversationId,
+    name: &str,
+) -> QueryResult<bool> {
+    let told: Vec<SqlJson> = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
+        .filter(deliveries::recipient_id.eq(SqlUuid::from(phone)))
+        .filter(deliveries::state.ne_all(NOT_RUNG).and(deliveries::state.ne("suppressed")))
+        .order(deliveries::created_at.desc())
+        .limit(TEXTS_MAX)
+        .select(deliveries::facts)
+        .load(conn)
+        .await?;
+    Ok(told.iter().any(|facts| facts.0["customer_name"] == name))
 }
 
 /// What a phone's texts told of a chat.

@@ -14,7 +14,7 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, admin, changes, chats, events, known_chats, live, recipients, unseen_answers, waits};
 use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
 use crate::model::event::OutboxEvent;
-use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow, TextedCustomer};
+use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow};
 use crate::schema::{messages, sms_answers, sms_choices};
 use crate::sms_answers::SettleAnswer;
 use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
@@ -134,7 +134,7 @@ async fn act(
             let asked = Choice { offered: question.offered.clone(), chosen: None, at: now };
             choose(conn, sms, &asked).await?;
             let has_words = question.words.is_some() || !going.is_empty();
-            ask(conn, &known, &question, has_words).await?
+            ask(conn, &known, &question, sender.id, has_words).await?
         }
         Meaning::For { chat, words, is_confirmed, .. } => {
             send(conn, &known, chat, (sender.id, &[words]), how, is_confirmed).await?
@@ -238,7 +238,9 @@ async fn send(
         waits::go_on(conn, unknown, how.clock.now()).await?;
     }
 
-    let Some(customer) = customer(conn, known, id).await? else { return Ok(SettledAnswer::NoChat) };
+    let Some(customer) = known_chats::customer(conn, known, id, sender).await? else {
+        return Ok(SettledAnswer::NoChat);
+    };
     let (chat, now) = (&customer.conversation, how.clock.now());
     let goes_on = last_answer
         .as_ref()
@@ -273,7 +275,7 @@ async fn take(
     if by.is_none() {
         note_read(conn, known, id).await?;
     }
-    let customer = customer(conn, known, id).await?;
+    let customer = known_chats::customer(conn, known, id, sender).await?;
     Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Taken { customer, by }))
 }
 
@@ -293,12 +295,15 @@ async fn ask(
     conn: &mut Conn,
     known: &[KnownChat],
     question: &Question<'_>,
+    sender: RecipientId,
     has_words: bool,
 ) -> QueryResult<SettledAnswer> {
     let mut offered = Vec::with_capacity(question.shown.len());
     for number in &question.shown {
         let id = question.offered[number - 1];
-        offered.extend(customer(conn, known, id).await?.map(|customer| (*number, customer)));
+        offered.extend(
+            known_chats::customer(conn, known, id, sender).await?.map(|customer| (*number, customer)),
+        );
     }
     Ok(SettledAnswer::Asked {
         offered,
@@ -306,30 +311,6 @@ async fn ask(
         wants_number_alone: question.wants_number_alone,
         is_dropped: question.wants_number_alone && question.words.is_none(),
     })
-}
-
-async fn customer(
-    conn: &mut Conn,
-    known: &[KnownChat],
-    id: ConversationId,
-) -> QueryResult<Option<TextedCustomer>> {
-    let Some(conversation) = chats::find(conn, id).await? else { return Ok(None) };
-    let last_words: Option<(String, SqlTimestamp)> = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
-        .filter(messages::author.eq(Author::Visitor.as_str()))
-        .order(messages::seq.desc())
-        .select((messages::body, messages::created_at))
-        .first(conn)
-        .await
-        .optional()?;
-    Ok(Some(TextedCustomer {
-        has_namesake: conversation
-            .name
-            .as_deref()
-            .is_some_and(|name| known.iter().any(|chat| chat.id != id && chat.is_called(name))),
-        last_words: last_words.map(|(words, at)| (words, at.0)),
-        conversation,
-    }))
 }
 
 /// Only the main number's question is stored. Under a chat's own number one is open while words wait, and has one answer.

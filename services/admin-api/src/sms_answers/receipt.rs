@@ -158,14 +158,14 @@ fn choices(offered: &[(usize, TextedCustomer)], clock: &CompanyClock) -> Vec<(us
 
 fn label(customer: &TextedCustomer) -> String {
     let last_words = customer.last_words.as_ref().map(|(words, _)| &**words);
-    sms_answer::label(customer.conversation.name.as_deref(), last_words, customer.has_namesake)
+    sms_answer::label(customer.conversation.name.as_deref(), last_words, customer.needs_words)
 }
 
 /// A customer alone: there is room for the whole name.
 fn whole(customer: &TextedCustomer) -> String {
     let words = customer.last_words.as_ref().map(|(words, _)| sms_answer::quoted(words));
     match (&customer.conversation.name, words) {
-        (Some(name), Some(words)) if customer.has_namesake => format!("{name} ({words})"),
+        (Some(name), Some(words)) if customer.needs_words => format!("{name} ({words})"),
         (Some(name), _) => name.clone(),
         (None, words) => words.unwrap_or_else(|| label(customer)),
     }

@@ -20,6 +20,7 @@ impl Company {
         match who.split(' ').collect::<Vec<_>>()[..] {
             [customer, "writes"] => self.write(customer, words).await,
             [customer, "leaves"] => self.leave(customer, words).await,
+            [customer, "is", "called"] => self.chats[customer].give_name(words).await,
             [customer, "has"] => drop(self.gone.insert(customer.to_owned(), words.replace(' ', ""))),
             [count, "strangers", "write"] => self.flood(count, words, false).await,
             [count, "strangers", "write,", "urgent"] => self.flood(count, words, true).await,
