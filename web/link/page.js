@@ -75,11 +75,12 @@ function show(page) {
   }
   document.title = page.title;
   const height = thread.scrollHeight;
+  for (const { id } of document.querySelectorAll("details[open]")) {
+    page.getElementById(id)?.setAttribute("open", "");
+  }
   for (const part of document.querySelectorAll("[data-live]")) {
     const fresh = page.getElementById(part.id);
-    if (!fresh) continue;
-    if (part.hasAttribute("open")) fresh.setAttribute("open", "");
-    if (!fresh.isEqualNode(part)) part.replaceWith(fresh);
+    if (fresh && !fresh.isEqualNode(part)) part.replaceWith(fresh);
   }
   // It counts from below: who reads further up goes on reading there.
   if (thread.scrollTop < 0) thread.scrollTop -= thread.scrollHeight - height;

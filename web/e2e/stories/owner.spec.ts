@@ -104,6 +104,12 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await visitor.say("The side door is open.");
   await expect(phone.getByText("The side door is open.")).toBeInViewport();
   await expectFitForAPhone(phone);
+  await phone.getByText("More", { exact: true }).click();
+  await phone.getByText("Spam?").click();
+  await visitor.say("And the gate.");
+  await expect(phone.getByText("And the gate.")).toBeAttached();
+  await expect(phone.getByRole("button", { name: "Block this chat" })).toBeInViewport();
+  await phone.getByText("More", { exact: true }).click();
 
   await page.getByRole("link", { name: "Live Chat" }).first().click();
   await page.getByRole("searchbox").fill(question.slice(0, 8));

@@ -168,6 +168,7 @@ impl Chat {
     /// An answer into a window that nobody looks at must not look delivered.
     fn away(&self) -> Markup {
         let ReachView { state, at, why, by, .. } = self.reach;
+        let morning = at.map(|at| self.clock.since(at)).unwrap_or_default();
         let at = at.map(|at| self.clock.show(at)).unwrap_or_default();
         let is_moving = match state {
             Some(state) => matches!(state, ReachState::Follows | ReachState::Sending | ReachState::Sent),
@@ -181,7 +182,7 @@ impl Chat {
                     Some(ReachState::Follows) if self.presence.online => {},
                     Some(ReachState::Follows) => { "A " (self.way()) " follows." },
                     Some(ReachState::Night) => {
-                        "It is night there: the text goes " (at) ". " (self.action("send-now", "Send now"))
+                        "It is night there: the text goes at " (morning) ". " (self.action("send-now", "Send now"))
                     },
                     Some(ReachState::Sending) => { "Sending by " (self.way()) "…" },
                     Some(ReachState::Sent) => { "Sent by " (self.way()) " " (at) },
@@ -326,9 +327,9 @@ impl Chat {
                 @if chat.status != ConversationStatus::Closed { (self.action("close", "Close the chat")) }
             }
             @if !chat.is_blocked {
-                details {
+                details id="spam" {
                     summary { "Spam?" }
-                    p { "A blocked chat rings nobody, not even in an emergency. Nor does a number that has texted in it." }
+                    p { "A blocked chat rings nobody, not even in an emergency. If it began by text, its number is blocked too." }
                     (self.action("block", "Block this chat"))
                 }
             }
