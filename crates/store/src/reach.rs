@@ -137,7 +137,7 @@ impl Store {
         read!(self, |conn, queries| queries::customer_texts::waiting(conn, limit))
     }
 
-    /// The chat that the sender of a text was last texted about, or began.
+    /// The chat that the sender of a text is talking in, or else was last texted about.
     pub async fn chat_of_text(&self, text: &InboundText) -> StoreResult<Option<TextedChat>> {
         read!(self, |conn, queries| queries::customer_texts::chat_of(conn, text))
     }

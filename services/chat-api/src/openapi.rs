@@ -112,8 +112,10 @@ pub(crate) struct ContactProblems;
 
 impl IntoResponses for ContactProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
-        let own =
-            problems(&[("409", "`too_many_corrections`: number and address were replaced three times")]);
+        let own = problems(&[(
+            "409",
+            "`too_many_corrections`: number and address were replaced three times, or the number has texted",
+        )]);
         MessageProblems::responses().into_iter().chain(own).collect()
     }
 }

@@ -98,13 +98,18 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
     let id = serde_json::from_value(listed["conversations"][0]["id"].clone()).expect("there is a chat");
     admin.answer_now(id, "Which one?").await;
     let own = deskbell.website.open_link(token_in(&deskbell.first_text(BORIS).await.body)).await;
-    assert_eq!(own.expect("it opens").read().await[0].1, "My tap drips");
+    let own = own.expect("it opens");
+    assert_eq!(own.read().await[0].1, "My tap drips");
 
     let curious = deskbell.website.begin(Opening::saying("Hello")).await;
     curious.give_number(BORIS).await;
     admin.answer_now(curious.id, "Hello?").await;
 
     reach_in(&admin, curious.id, "delivered").await;
+    deskbell.twilio.receive(sms(BORIS, "The one in the kitchen")).await.expect("the stand-in takes it");
+    eventually("it stands in his own chat", SOON, async || own.read().await.into_iter().nth(2)).await;
+    admin.post(&format!("/api/v1/conversations/{id}/close"), &json!({})).await;
+
     deskbell.twilio.receive(sms(BORIS, "The key is under the mat")).await.expect("the stand-in takes it");
     let shown =
         eventually("it stands in the chat", SOON, async || curious.read().await.into_iter().nth(2)).await;

@@ -99,7 +99,7 @@ export interface paths {
         put?: never;
         /**
          * Block a conversation
-         * @description It is closed, and what the visitor writes later is kept and rings nobody. A number that has texted in it is blocked too.
+         * @description It is closed, and what the visitor writes later is kept and rings nobody. If it began by text, that number is blocked too.
          *     Reopening, claiming, assigning or answering it undoes both.
          *
          *     For agents and admins.
@@ -1213,7 +1213,7 @@ export interface paths {
         get?: never;
         /**
          * Block a number
-         * @description The chats in which it has texted are blocked too. It begins no new one, and gets no texts.
+         * @description The chats that it began are blocked too. It begins no new one, and gets no texts.
          *
          *     For agents and admins.
          */

@@ -735,7 +735,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description `too_many_corrections`: number and address were replaced three times */
+            /** @description `too_many_corrections`: number and address were replaced three times, or the number has texted */
             409: {
                 headers: {
                     [name: string]: unknown;

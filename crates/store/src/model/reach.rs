@@ -121,7 +121,7 @@ pub struct ContactAuthor {
 pub enum ContactChanged {
     /// The conversation as it is now.
     Done(Box<Conversation>),
-    /// The visitor has corrected as much as they may.
+    /// The visitor has corrected as much as they may, or would replace a number that has texted.
     TooOften,
     /// There is no such conversation.
     NotFound,

@@ -1,5 +1,5 @@
-//! Chats and numbers that ring nobody. A chat is blocked together with the number that has texted in it. A number that was
-//! only typed is left alone: it may be anybody's.
+//! Chats and numbers that ring nobody. A chat is blocked together with the number that began it. A number that was
+//! typed is left alone, even if it has texted back: a spammer may type anybody's.
 
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -7,7 +7,7 @@ use diesel::dsl::exists;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, changes, reach};
+use super::{Conn, admin, changes};
 use crate::model::admin::AuditEntry;
 use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
@@ -91,24 +91,27 @@ async fn flag(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryRes
 }
 
 async fn texter(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
-    let texts = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
-        .filter(messages::via.is_not_null());
-    let confirmed = reach::row(id).filter(customer_reach::confirmed_at.is_not_null()).filter(exists(texts));
-    Ok(confirmed.select(customer_reach::phone).first(conn).await.optional()?.flatten())
+    let phone = begun_by_their_number().filter(customer_reach::conversation_id.eq(SqlUuid::from(id)));
+    Ok(phone.select(customer_reach::phone).first(conn).await.optional()?.flatten())
 }
 
 /// In the order in which conversations are locked.
 async fn chats_of(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
-    let texts = messages::table
-        .filter(messages::conversation_id.eq(customer_reach::conversation_id))
-        .filter(messages::via.is_not_null());
-    let ids: Vec<SqlUuid> = customer_reach::table
+    let ids: Vec<SqlUuid> = begun_by_their_number()
         .filter(customer_reach::phone.eq(phone))
-        .filter(customer_reach::confirmed_at.is_not_null().and(exists(texts)))
         .order(customer_reach::conversation_id)
         .select(customer_reach::conversation_id)
         .load(conn)
         .await?;
     Ok(ids.into_iter().map(Into::into).collect())
+}
+
+#[diesel::dsl::auto_type(no_type_alias)]
+fn begun_by_their_number() -> _ {
+    let first_text = messages::table
+        .filter(messages::conversation_id.eq(customer_reach::conversation_id))
+        .filter(messages::seq.eq(1i64).and(messages::via.is_not_null()));
+    customer_reach::table
+        .filter(customer_reach::corrections.eq(0i32).and(customer_reach::confirmed_at.is_not_null()))
+        .filter(diesel::dsl::exists(first_text))
 }

@@ -14,7 +14,7 @@ use super::{Conn, admin, reach, unreached, visitor_keys};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
 use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow};
-use crate::schema::{conversations, customer_reach};
+use crate::schema::{conversations, customer_reach, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
 
 /// With more, a visitor could have each answer sent to another stranger.
@@ -30,7 +30,7 @@ pub(crate) async fn change_by_visitor(
         let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(ContactChanged::NotFound) };
         let corrections =
             row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
-        if corrections > CORRECTIONS_MAX {
+        if corrections > CORRECTIONS_MAX || (replaces_phone(&chat, change) && has_texted(conn, id).await?) {
             return Ok(ContactChanged::TooOften);
         }
         let consent = change.phone.clone().flatten().zip(author.consent).map(|(phone, sentence)| {
@@ -63,6 +63,14 @@ pub(crate) async fn change_by_company(
     .await
 }
 
+/// Whoever has texted is owed the answer, and may not be the one at the window.
+async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
+    let texts = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::via.is_not_null());
+    diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
+}
+
 /// The same number, written in another way, replaces nothing.
 fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
     let number = |typed: &Option<String>| dialled(typed.as_deref()?, change.country);
@@ -92,7 +100,10 @@ pub(super) async fn write(
         && row.told_seq == chat.last_seq
         && chat.seen_by_visitor < row.told_seq
         && chat.status != ConversationStatus::Closed;
-    let went_astray = |bound: &Option<String>| chat.is_unreached() || (is_unseen && bound.is_some());
+    let sent_to = visitor_keys::last_sent_to(conn, chat.id).await?;
+    let went_astray = |bound: &Option<String>| {
+        chat.is_unreached() || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
+    };
     if (replaces || is_first_number) && went_astray(&row.phone) {
         unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
     } else if (replaces_email(chat, change) || is_first_address) && went_astray(&row.email) {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversation::TextPrivacy;
+use deskbell_domain::conversation::{ConversationStatus, TextPrivacy};
 use deskbell_domain::reaching::message_of_text;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::token::TokenHash;
@@ -19,6 +19,9 @@ use crate::types::{SqlTimestamp, SqlUuid};
 
 /// A text that comes later than this after ours begins a new chat.
 const GOES_ON_FOR: Duration = Duration::from_secs(30 * 86_400);
+/// A chat in which a phone has texted, or whose link it has opened, keeps that phone's texts for so long. Otherwise whoever
+/// typed the number into another chat and got an answer would take them over.
+const KEEPS_FOR: Duration = Duration::from_secs(2 * 86_400);
 
 /// False if it says nothing, or is not a customer's.
 pub(super) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
@@ -52,11 +55,19 @@ pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<
     let heard = conversations::table
         .filter(conversations::id.eq(customer_reach::conversation_id))
         .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]));
+    let open = conversations::table
+        .filter(conversations::id.eq(customer_reach::conversation_id))
+        .filter(conversations::status.ne(ConversationStatus::Closed.as_str()));
+    let is_running = customer_reach::confirmed_at
+        .is_not_null()
+        .and(customer_reach::confirmed_at.gt(SqlTimestamp(text.received_at.minus(KEEPS_FOR))))
+        .and(diesel::dsl::exists(open));
     let latest: Option<ReachRow> = customer_reach::table
         .filter(customer_reach::phone.eq(&text.phone))
         .filter(customer_reach::texted_at.gt(SqlTimestamp(text.received_at.minus(GOES_ON_FOR))))
         .filter(diesel::dsl::exists(heard))
         .order((
+            is_running.desc(),
             customer_reach::confirmed_at.is_not_null().or(was_sent).desc(),
             is_later,
             customer_reach::texted_at.desc(),

@@ -44,6 +44,14 @@ async fn add(
     diesel::insert_into(keys::table).values(key).execute(conn).await.map(drop)
 }
 
+/// The number or address that got the latest link.
+pub(super) async fn last_sent_to(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
+    let links = keys::table
+        .filter(keys::conversation_id.eq(SqlUuid::from(id)))
+        .filter(keys::link_expires_at.is_not_null());
+    links.order(keys::link_expires_at.desc()).select(keys::phone).first(conn).await.optional()
+}
+
 pub(super) async fn opens(conn: &mut Conn, id: ConversationId, key: TokenHash) -> QueryResult<bool> {
     let key = keys::table.find(key.as_bytes().to_vec()).filter(keys::link_expires_at.is_null());
     diesel::select(diesel::dsl::exists(key.filter(keys::conversation_id.eq(SqlUuid::from(id)))))

@@ -13,7 +13,7 @@ use crate::state::AppState;
 
 /// Block a number
 ///
-/// The chats in which it has texted are blocked too. It begins no new one, and gets no texts.
+/// The chats that it began are blocked too. It begins no new one, and gets no texts.
 #[utoipa::path(put, path = "/api/v1/silenced/{number}", operation_id = "block_number", tag = "conversations",
     params(("number" = String, Path, description = "Without + it is a number of the company's country.")),
     responses((status = 204, description = "Blocked."))

@@ -13,7 +13,7 @@ use crate::view::conversation::ConversationView;
 
 /// Block a conversation
 ///
-/// It is closed, and what the visitor writes later is kept and rings nobody. A number that has texted in it is blocked too.
+/// It is closed, and what the visitor writes later is kept and rings nobody. If it began by text, that number is blocked too.
 /// Reopening, claiming, assigning or answering it undoes both.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/block", operation_id = "block_conversation", tag = "conversations",
     params(("id" = Uuid, Path)), responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
