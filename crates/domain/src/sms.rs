@@ -9,7 +9,7 @@ mod text;
 mod transliterate;
 mod unlink;
 
-pub use customer::{CustomerText, receipt};
+pub use customer::{CustomerText, fits_a_text, receipt};
 pub(crate) use direction::LEFT_TO_RIGHT;
 pub use mail::MailText;
 pub use segments::{Encoding, SegmentCount, count};

@@ -21,7 +21,7 @@ const AWAKE: Duration = Duration::from_secs(30 * 60);
 /// An answer that has not reached its customer.
 #[derive(Clone, Copy, Debug)]
 pub struct Unreached<'a> {
-    /// Its number in the chat.
+    /// The chat's mark for it. The notice is dropped once the chat has another.
     pub seq: i64,
     /// When it was written.
     pub answered_at: Timestamp,

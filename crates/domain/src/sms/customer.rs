@@ -93,6 +93,12 @@ impl CustomerText<'_> {
     }
 }
 
+/// Whether answers leave room for the company's name, our words and the link, at their usual lengths.
+pub fn fits_a_text(answers: &str) -> bool {
+    let answers = SmsText::new(faithful(answers));
+    answers.segments() <= if gsm7::is_gsm7(answers.body()) { 2 } else { 1 }
+}
+
 /// "We have it": the only text to a customer that no person has written.
 pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
     let [received, call] = match &*language(locale) {

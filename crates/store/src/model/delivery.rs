@@ -129,6 +129,17 @@ impl Delivery {
         NoticeKind::TO_CUSTOMERS.contains(&self.kind)
     }
 
+    /// Whether it is certain that nobody has got it, or will.
+    pub fn has_reached_nobody(&self) -> bool {
+        match self.state {
+            DeliveryState::Suppressed => self.attempts == 0,
+            DeliveryState::Failed | DeliveryState::Undelivered => {
+                self.resend != Some(Resend::PossibleDuplicate)
+            }
+            _ => false,
+        }
+    }
+
     /// Mails and texts are counted and compared apart.
     pub fn is_mail(&self) -> bool {
         self.provider == MAIL

@@ -7,7 +7,7 @@ use diesel::dsl::{Eq, Filter};
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, admin, blocking, chats, recipients, users};
+use super::{Conn, admin, blocking, chats, recipients, unreached, users};
 use crate::model::conversation::{Assignee, Changed, ConversationChange};
 use crate::schema::conversations::{self as table, dsl};
 use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
@@ -229,6 +229,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation
     if held.status == ConversationStatus::Closed {
         return Ok(0);
     }
+    unreached::seen_to(conn, id).await?;
     diesel::update(row(id))
         .set((
             dsl::status.eq("open"),
@@ -244,7 +245,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation
 
 /// Since when the customer waits, and whether it is urgent, stays: whoever reopens it finds it as it was.
 pub(super) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
-    diesel::update(row(id))
+    let closed = diesel::update(row(id))
         .set((
             dsl::status.eq("closed"),
             dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
@@ -254,7 +255,9 @@ pub(super) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
             dsl::closed_at.eq(Some(SqlTimestamp(now))),
         ))
         .execute(conn)
-        .await
+        .await?;
+    unreached::seen_to(conn, id).await?;
+    Ok(closed)
 }
 
 async fn reopen(

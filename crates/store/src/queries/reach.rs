@@ -178,7 +178,8 @@ fn progress(chat: &Conversation, row: &ReachRow, texts: &[Delivery]) -> Option<R
         return row.unreached_reason.map(ReachProgress::Unreached);
     }
     if let Some(at) = row.look_at {
-        return (chat.seen_by_visitor < chat.last_seq).then_some(ReachProgress::Waiting(at));
+        return (chat.seen_by_visitor < chat.last_seq && !chat.is_blocked)
+            .then_some(ReachProgress::Waiting(at));
     }
     let text = texts.iter().find(|text| Some(text.id) == row.delivery_id)?;
     let via = if text.is_mail() { Via::Mail } else { Via::Text };

@@ -8,7 +8,7 @@ use deskbell_domain::notice::{NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Texting, Unreached};
 use deskbell_domain::recipient::Recipient;
-use deskbell_domain::{Clock, DeliveryId, EventId};
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -54,13 +54,20 @@ pub(crate) async fn follow_up(
         let is_worth_reopening =
             (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.0.preview);
         let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
-        if is_over || chat.is_blocked || chat.seen_by_visitor >= seq || chat.is_unreached() {
+        // Whoever is at the window may not be the one who has texted.
+        let is_owed_a_text =
+            chat.last_seq == seq && text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
+        let is_seen = chat.seen_by_visitor >= seq && !is_owed_a_text;
+        if is_over || chat.is_blocked || is_seen || chat.is_unreached() {
             return Ok(());
         }
         if mail_instead(conn, &chat, text, clock, default_country).await? {
             return Ok(());
         }
-        mark(conn, &chat, seq, reason).await?;
+        // The mark counts while it is above what was seen.
+        let unreached_seq = seq.max(chat.seen_by_visitor + 1);
+        mark(conn, &chat, unreached_seq, reason).await?;
+        let chat = Conversation { unreached_seq, ..chat };
         tell(conn, &chat, seq, clock, default_country).await
     })
     .await
@@ -111,6 +118,12 @@ pub(super) async fn mark(
     diesel::update(reach::row(chat.id)).set((reason, is_untold)).execute(conn).await.map(drop)
 }
 
+/// What was not reached stays where it is from now on. For a chat that is locked.
+pub(super) async fn seen_to(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
+    let cleared = customer_reach::unreached_reason.eq(None::<&str>);
+    diesel::update(reach::row(id)).set(cleared).execute(conn).await.map(drop)
+}
+
 /// Plans the notices. They are dropped when they are due if somebody has seen to the chat by then.
 pub(super) async fn tell(
     conn: &mut Conn,
@@ -128,7 +141,7 @@ pub(super) async fn tell(
     let setup = reach::setup(conn, default_country).await?;
     let (now, event_id) = (clock.now(), EventId::mint(clock));
     let unreached = Unreached {
-        seq,
+        seq: chat.unreached_seq,
         answered_at: answer.created_at,
         by_phone: answer.recipient_id,
         is_urgent: chat.is_urgent(now),

@@ -4,9 +4,9 @@ use deskbell_domain::conversation::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::{Destination, TRIED_FOR, UnseenAnswers, Whereabouts};
+use deskbell_domain::reaching::{Destination, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts};
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{Clock, ConversationId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, Timestamp, sms};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -14,8 +14,9 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, admin, customer_receipts, presence, reach, unreached};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
-use crate::model::reach::TextingSetup;
-use crate::schema::{customer_reach, messages};
+use crate::model::delivery::Delivery;
+use crate::model::reach::{ReachRow, TextingSetup};
+use crate::schema::{customer_reach, deliveries, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Most answers and characters in one mail; a text is cut much sooner. The link leads to all of it.
@@ -67,7 +68,7 @@ pub(crate) async fn look(
         let seen = if answers_a_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
         let answers = answers_after(conn, id, row.told_seq.max(seen)).await?;
         let mut again_at = None;
-        if let ([first, ..], [.., last]) = (&answers[..], &answers[..]) {
+        if let ([first, ..], [.., last], false) = (&answers[..], &answers[..], chat.is_blocked) {
             let setup = reach::setup(conn, default_country).await?;
             let is_stale = send_now.is_none() && row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
 
@@ -94,7 +95,8 @@ pub(crate) async fn look(
                     is_first: row.delivery_id.is_none() || row.phone.is_none(),
                     answers_a_text,
                 };
-                plan(conn, &chat, &answers, facts, to, &setup, clock).await?;
+                let words = words(missed(conn, &row, seen, now).await?, &answers);
+                plan(conn, &chat, &words, facts, to, &setup, clock).await?;
             }
         }
         reach::look_at(conn, id, again_at, now).await?;
@@ -136,6 +138,37 @@ async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .await
 }
 
+/// The latest text or mail, if it reached nobody shortly before, and nobody has seen to that.
+async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> QueryResult<Option<Delivery>> {
+    if row.unreached_reason.is_none() {
+        return Ok(None);
+    }
+    let latest: Option<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(row.conversation_id)))
+        .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
+        .order((deliveries::created_at.desc(), deliveries::id.desc()))
+        .select(Delivery::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+    // Until it is acknowledged, a mail may still go in its place.
+    Ok(latest.filter(|text| {
+        text.has_reached_nobody()
+            && text.acknowledged_at.is_some()
+            && text.reason != Some(DeliveryReason::TooOld)
+            && text.answer_seq() > seen
+            && now.since(text.created_at) < TEXT_VALIDITY
+    }))
+}
+
+/// What was missed goes along if there is room: "Did you get that?" is of no use alone.
+fn words(missed: Option<Delivery>, answers: &[Message]) -> String {
+    let new: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
+    let missed = missed.map(|text| text.facts.0.preview).filter(|words| !new.contains(&words.as_str()));
+    let new = new.join("\n");
+    missed.map(|words| format!("{words}\n{new}")).filter(|all| sms::fits_a_text(all)).unwrap_or(new)
+}
+
 /// Also tells the number and the time of the customer's last message.
 async fn whereabouts(
     conn: &mut Conn,
@@ -163,7 +196,7 @@ async fn whereabouts(
 async fn plan(
     conn: &mut Conn,
     chat: &Conversation,
-    answers: &[Message],
+    words: &str,
     facts: AnswerFacts,
     to: Result<Destination, DeliveryReason>,
     setup: &TextingSetup,
@@ -174,10 +207,9 @@ async fn plan(
         .filter(customer_reach::phone.eq(phone))
         .filter(customer_reach::confirmed_at.is_not_null());
     let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
-    let words: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
     let seq = facts.seq;
     let facts = NoticeFacts {
-        preview: words.join("\n").chars().take(KEPT_CHARS).collect(),
+        preview: words.chars().take(KEPT_CHARS).collect(),
         answer: Some(AnswerFacts { is_confirmed, ..facts }),
         ..NoticeFacts::default()
     };

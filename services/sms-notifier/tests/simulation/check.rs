@@ -127,11 +127,15 @@ fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Re
     if receipts > messages.iter().filter(|message| message.by_text.is_some()).count() {
         return Err(format!("{receipts} receipts are more than the customer has sent texts"));
     }
-    let written = messages.iter().filter(|message| message.author == Author::Agent).count();
-    let following =
-        texts().filter(|text| !text.is_mail()).flat_map(|text| text.facts.0.preview.lines()).count();
-    if following != written {
-        return Err(format!("{following} answers follow a customer who got {written}"));
+    for answer in messages.iter().filter(|message| message.author == Author::Agent) {
+        let its = || texts().filter(|text| text.facts.0.preview.lines().any(|line| line == answer.body));
+        let (planned, live) =
+            (its().count(), its().filter(|text| !text.is_mail() && !text.has_reached_nobody()).count());
+        if planned == 0 || live > 1 {
+            return Err(format!(
+                "{answer:?} stands in {planned} deliveries, of which {live} texts may arrive"
+            ));
+        }
     }
     for mail in texts().filter(|mail| mail.is_mail()) {
         let same: Vec<_> = texts().filter(|other| other.id != mail.id && other.facts == mail.facts).collect();

@@ -26,6 +26,9 @@ use crate::transitions::rejected;
 
 on_both_databases![
     an_answer_goes_once_and_to_one_number,
+    what_reached_nobody_goes_along_with_the_next_answer,
+    what_is_seen_to_or_too_long_does_not_go_along,
+    a_mail_stays_sent_when_the_number_is_corrected,
     what_has_changed_by_the_claim_counts,
     texts_to_customers_hold_back_no_alert,
     whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it,
@@ -100,6 +103,13 @@ impl Services {
         Ask::default().of(&self.db, &self.notifier).await.attempts
     }
 
+    async fn mailed(&self) -> Vec<ClaimedAttempt> {
+        Ask { sender: "mail", providers: &["mail"], ..Ask::default() }
+            .of(&self.db, &self.notifier)
+            .await
+            .attempts
+    }
+
     async fn unreached(&self, id: ConversationId) -> Option<DeliveryReason> {
         self.look().await;
         let chat = self.admin.conversation(id).await.unwrap().unwrap();
@@ -145,6 +155,55 @@ async fn an_answer_goes_once_and_to_one_number(db: Db) {
         );
     }
     assert_eq!(at.db.words("SELECT consent_phone AS value FROM customer_reach").await, ["+44 7400 123457"]);
+}
+
+async fn what_reached_nobody_goes_along_with_the_next_answer(db: Db) {
+    let at = Services::of(db).await;
+    for (later_s, next, texted) in [
+        (60, "Did you get that?", "At ten\nDid you get that?"),
+        (60, "At ten", "At ten"),
+        (86_400, "Shall we come?", "Shall we come?"),
+    ] {
+        let chat = at.answered("020 7946 0001").await;
+        at.db.advance_s(later_s);
+        at.db.store.append_message(crate::drafts::append(&at.db, &chat, "Hello?")).await.unwrap();
+        at.give(chat.conversation_id, BORIS).await;
+        at.answer(&chat, next).await;
+        assert_eq!(told(&at.sent().await), [(BORIS, texted)]);
+    }
+}
+
+async fn what_is_seen_to_or_too_long_does_not_go_along(db: Db) {
+    let at = Services::of(db).await;
+    let (called, long) = (at.answered("020 7946 0001").await, at.answered("020 7946 0002").await);
+    let done = ConversationChange::EndWait { seen: 2 };
+    at.admin
+        .change_conversation(called.conversation_id, done, &at.db.entry("conversation.end_wait"))
+        .await
+        .unwrap();
+    at.answer(&long, &"And so on. ".repeat(40)).await;
+    for chat in [called, long] {
+        at.give(chat.conversation_id, BORIS).await;
+        at.answer(&chat, "At eleven").await;
+        assert_eq!(told(&at.sent().await), [(BORIS, "At eleven")]);
+    }
+}
+
+async fn a_mail_stays_sent_when_the_number_is_corrected(db: Db) {
+    let at = Services::of(db).await;
+    at.notifier.announce_mail(Some(MailAudience::Everybody), at.db.now()).await.unwrap();
+    let id = at.answered(BORIS).await.conversation_id;
+    let refused = rejected(&at.db, at.sent().await[0].attempt_id, 21_602, Rejection::Request);
+    let address =
+        ContactChange { email: Some(Some("boris@example.com".to_owned())), ..ContactChange::default() };
+    at.admin.edit_contact(id, &address, &at.db.entry("conversation.edit_contact")).await.unwrap();
+    at.notifier.apply(SENDER, &[refused]).await.unwrap();
+    at.db.advance_s(1);
+    at.look().await;
+    assert_eq!(told(&at.mailed().await), [("boris@example.com", "At ten")]);
+
+    at.give(id, OTHER).await;
+    assert_eq!(at.unreached(id).await, None);
 }
 
 async fn what_has_changed_by_the_claim_counts(db: Db) {
@@ -311,18 +370,15 @@ async fn an_address_gets_mails_until_its_owner_or_the_operator_ends_them(db: Db)
         at.answer(&chat, "At ten").await;
         chat.conversation_id
     };
-    let mailed = async || {
-        Ask { sender: "mail", providers: &["mail"], ..Ask::default() }.of(&at.db, &at.notifier).await.attempts
-    };
 
     let mistyped = answered("Boris@example.com").await;
     assert_eq!(at.sent().await, [], "it is not for the sender of texts");
-    let sent = mailed().await;
+    let sent = at.mailed().await;
     assert_eq!(told(&sent), [("boris@example.com", "At ten")]);
     let again = answered("boris@example.com").await;
     let link = TokenHash::from_bytes(link_hash(&sent[0].delivery));
     at.chat.decline_customer_link(link, Silence::NotTheirs, at.db.now()).await.unwrap();
-    assert_eq!(mailed().await, []);
+    assert_eq!(at.mailed().await, []);
     assert_eq!(at.unreached(mistyped).await, Some(DeliveryReason::WrongAddress));
     assert_eq!(at.unreached(again).await, Some(DeliveryReason::Unsubscribed));
 

@@ -101,7 +101,7 @@ impl World {
             client_message_id: ClientMessageId::mint(clock),
             author_id: None,
             recipient_id: self.recipients.get(number).map(|recipient| recipient.id),
-            body: "On my way".to_owned(),
+            body: format!("On my way, {}", self.talks[&id].messages),
             now,
         };
         self.store.reply(&reply).await.unwrap();

@@ -1,11 +1,18 @@
 //! Whoever texts the company: their receipt, and blocking them.
 
+use deskbell_store::AppendMessage;
+
 use super::*;
 
 on_both_databases![
     a_receipt_goes_once_a_day_to_whoever_still_waits,
-    a_chat_is_blocked_with_the_number_that_has_texted_in_it,
+    a_chat_is_blocked_with_the_number_that_began_it,
     a_number_that_was_only_typed_is_not_blocked,
+    whoever_asks_who_this_is_is_not_blocked,
+    no_answer_follows_a_chat_that_was_blocked_meanwhile,
+    typing_a_number_takes_no_texts_from_its_running_chat,
+    a_number_that_has_texted_is_not_the_visitors_to_replace,
+    an_answer_to_a_text_is_not_reached_whatever_a_window_has_shown,
 ];
 
 impl Services {
@@ -27,6 +34,17 @@ impl Services {
         self.chat.settle_text(&text, into, self.db.now()).await.unwrap();
         self.look().await;
         found.map(|chat| chat.id)
+    }
+
+    /// Boris's number is typed on the website and texted, and he texts back.
+    async fn going_on_by_text(&self) -> StartConversation {
+        let chat = self.answered(BORIS).await;
+        self.sent().await;
+        let words = crate::drafts::append(&self.db, &chat, "Who is this?");
+        let words = AppendMessage { by_text: Some(TextPrivacy::Withheld), ..words };
+        self.db.store.append_message(words).await.unwrap();
+        self.text(BORIS, "Who is this?", chat.conversation_id).await;
+        chat
     }
 
     async fn change(&self, id: ConversationId, change: ConversationChange) {
@@ -59,7 +77,7 @@ async fn a_receipt_goes_once_a_day_to_whoever_still_waits(db: Db) {
     assert_eq!(told(&at.sent().await), [(OTHER, "At ten")]);
 }
 
-async fn a_chat_is_blocked_with_the_number_that_has_texted_in_it(db: Db) {
+async fn a_chat_is_blocked_with_the_number_that_began_it(db: Db) {
     let at = Services::of(db).await;
     let chat = at.begun_by_text(BORIS).await;
     let (id, entry) = (chat.conversation_id, || at.db.entry("number.block"));
@@ -91,4 +109,58 @@ async fn a_number_that_was_only_typed_is_not_blocked(db: Db) {
 
     let own = started(&at.db, "My tap drips").await.conversation_id;
     assert_eq!(at.text(BORIS, "My tap drips", own).await, None);
+}
+
+async fn whoever_asks_who_this_is_is_not_blocked(db: Db) {
+    let at = Services::of(db).await;
+    let id = at.going_on_by_text().await.conversation_id;
+    at.change(id, ConversationChange::Block).await;
+    assert_eq!(at.blocked(id).await, (true, false));
+
+    let own = started(&at.db, "A pipe has burst").await.conversation_id;
+    assert_eq!(at.text(BORIS, "A pipe has burst", own).await, None);
+}
+
+async fn typing_a_number_takes_no_texts_from_its_running_chat(db: Db) {
+    let at = Services::of(db).await;
+    let own = at.going_on_by_text().await.conversation_id;
+    let typed = at.answered(BORIS).await.conversation_id;
+    assert_eq!(told(&at.sent().await), [(BORIS, "At ten")]);
+    assert_eq!(at.text(BORIS, "12 Elm Street", own).await, Some(own));
+
+    at.db.advance_s(2 * 86_400);
+    assert_eq!(at.text(BORIS, "Now about the tap", typed).await, Some(typed));
+}
+
+async fn a_number_that_has_texted_is_not_the_visitors_to_replace(db: Db) {
+    let at = Services::of(db).await;
+    let id = at.going_on_by_text().await.conversation_id;
+    assert_eq!(at.give(id, OTHER).await, ContactChanged::TooOften);
+    assert!(matches!(at.give(id, "+44 7400 123456").await, ContactChanged::Done(_)));
+}
+
+async fn an_answer_to_a_text_is_not_reached_whatever_a_window_has_shown(db: Db) {
+    let at = Services::of(db).await;
+    let owner = recipient(&at.db, Owner, 1);
+    at.admin.add_recipient(&owner, &at.db.entry("recipient.add")).await.unwrap();
+    let chat = at.going_on_by_text().await;
+    at.answer(&chat, "The plumber").await;
+    at.chat.mark_seen(chat.conversation_id, Author::Visitor, 4).await.unwrap();
+    let refused = rejected(&at.db, at.sent().await[0].attempt_id, 21_602, Rejection::Request);
+    at.notifier.apply(SENDER, &[refused]).await.unwrap();
+
+    assert!(at.unreached(chat.conversation_id).await.is_some());
+    at.db.advance_s(15 * 60);
+    assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 07400 123456")]);
+}
+
+async fn no_answer_follows_a_chat_that_was_blocked_meanwhile(db: Db) {
+    let at = Services::of(db).await;
+    let chat = started(&at.db, "Cheap watches").await;
+    at.give(chat.conversation_id, BORIS).await;
+    at.admin.reply(&reply(&at.db, &chat, None, "No, thanks")).await.unwrap();
+    at.change(chat.conversation_id, ConversationChange::Block).await;
+    at.db.advance_s(30);
+    at.look().await;
+    assert_eq!(at.sent().await, []);
 }
