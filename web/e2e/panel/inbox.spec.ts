@@ -112,6 +112,13 @@ test("every page says that texts are switched off", async ({ page, server, desk 
   await expect(page.getByText("Nobody gets a text when a customer writes.")).toBeHidden();
 });
 
+test("every page says that alerts do not get through", async ({ page, server, desk }) => {
+  officeOf(desk).words.push({ part: "mail", status: "alarm", title: "A mail has waited for 3 min." });
+  await page.goto(server.url);
+  await page.getByRole("link", { name: "See why" }).click();
+  await expect(page.getByText("A mail has waited for 3 min.")).toBeVisible();
+});
+
 test("who was told, and how it ended, stands in the chat in plain words", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);

@@ -73,6 +73,8 @@ test("a customer who was not reached is to be called, until that is done", async
   await expect(alert.getByRole("link", { name: "Mail" })).toHaveAttribute("href", "mailto:boris@example.org");
   await alert.getByRole("button", { name: "Done" }).click();
   await expect(alert).toBeHidden();
+  desk.change(id, { reach: { ...NO_TEXTS, state: null } });
+  await expect(page.getByRole("log")).toContainText("Not seen");
   await expect(row).toContainText("I can be there at four.");
   await expect(chatOf(page)).toContainText("has left the website. (415) 555-0101 gets no texts.");
 });

@@ -221,4 +221,8 @@ test("a number that customers can text has a QR code of its own", async ({ page,
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download QR code for texts" }).click();
   expect((await download).suggestedFilename()).toBe("text-us-qr-code.png");
+  await expect(page.getByText("gets no answer by text")).toBeHidden();
+  officeOf(desk).settings.needs_text_terms = true;
+  await page.reload();
+  await expect(page.getByText("gets no answer by text")).toBeVisible();
 });

@@ -247,7 +247,7 @@ impl DeliveryReason {
                 "See that the phone is on and has a signal, then send it a test notification.",
             ),
             Self::Seen => ("The customer has read it in the chat.", NOTHING),
-            Self::NoNumber => ("The customer left no number.", "Write to them, if they left an address."),
+            Self::NoNumber => ("The customer left no number.", "They see the answer when they come back."),
             Self::NotTextable => ("This is not a mobile number.", CALL),
             Self::Country => (
                 "Numbers of this country are not texted.",
@@ -270,7 +270,7 @@ impl DeliveryReason {
             ),
             Self::BadAddress => ("This address cannot receive mail.", "Correct the address."),
             Self::WrongAddress => ("The address was missing or wrong.", "Answer again once it is right."),
-            Self::Unsubscribed => ("The customer wants no mails.", CALL),
+            Self::Unsubscribed => ("The customer wants no mails.", "Reach them another way."),
             Self::Blocked => ("This number is blocked.", "Unblock it under Mobile Notifications."),
             Self::KeptForAnswers => ("The rest of today's limit is kept for answers.", NOTHING),
             Self::ChatNumberFailed => (

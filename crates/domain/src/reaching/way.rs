@@ -68,7 +68,7 @@ impl Texting<'_> {
             self.number(phone).and_then(|number| unless_silenced(Via::Text, number.as_e164().to_owned()));
         let mail = self.mailbox(email).and_then(|address| unless_silenced(Via::Mail, address));
         match (&text, &mail) {
-            (_, Err(DeliveryReason::MailOff)) => text,
+            (Err(DeliveryReason::NoNumber), _) if email.is_none() => text,
             (Err(_), Ok(_)) | (Err(DeliveryReason::NoNumber), _) => mail,
             _ => text,
         }

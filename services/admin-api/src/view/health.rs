@@ -134,11 +134,11 @@ impl HealthFacts<'_> {
     fn of_sending(self) -> HealthItem {
         if self.notices.is_nobody_reachable {
             return HealthItem {
-                title: "Texts reach nobody, so nobody hears of customers.".to_owned(),
+                title: "Texts reach nobody on your list.".to_owned(),
                 ..alarm(
                     Part::Sms,
-                    "Add a number to the recipients in Mobile Notifications, and confirm it. What is wrong with those \
-                     you have stands there.",
+                    "Mobile Notifications says what is wrong with each recipient. Whoever has answered STOP sends START. \
+                     Or add a number there, and confirm it.",
                 )
             };
         }

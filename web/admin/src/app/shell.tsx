@@ -3,6 +3,7 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, Outlet, useNavigate } from "@tanstack/react-router";
 import { api } from "../api/client.ts";
 import { useCompanyZone } from "../features/business/company-zone.ts";
+import { healthQuery } from "../features/health/queries.ts";
 import { settingsQuery } from "../features/notifications/data.ts";
 import { LiveProvider } from "../live/provider.tsx";
 import { Avatar } from "../ui/avatar.tsx";
@@ -19,6 +20,7 @@ import { WaitingCount } from "./waiting-count.tsx";
 import { WhoIsThere } from "./who-is-there.tsx";
 
 const AT_THE_BOTTOM = 3;
+const HEALTH_EVERY_MS = 60_000;
 
 export function Shell() {
   const me = useMe();
@@ -49,7 +51,7 @@ export function Shell() {
       </nav>
       <div className={styles.side}>
         <LiveProvider key={me.id} userId={me.id}>
-          <TextsOff />
+          <NobodyIsTold />
           <AlertQuestion />
           <div id="content" className={styles.content} tabIndex={-1}>
             <OverDialogs value={<WhoIsThere />}>
@@ -64,12 +66,20 @@ export function Shell() {
 }
 
 /** Chats arrive all the same, so that nobody would notice. */
-function TextsOff() {
+function NobodyIsTold() {
   const { data: settings } = useQuery(settingsQuery);
-  if (!settings || settings.enabled) return null;
+  const { data: health } = useQuery({ ...healthQuery, refetchInterval: HEALTH_EVERY_MS });
+  if (settings?.enabled === false)
+    return (
+      <p className={styles.off}>
+        Nobody gets a text when a customer writes. <Link to="/notifications">Switch texts on</Link>
+      </p>
+    );
+  if (!health?.words.some(({ part, status }) => status === "alarm" && (part === "sms" || part === "mail")))
+    return null;
   return (
     <p className={styles.off}>
-      Nobody gets a text when a customer writes. <Link to="/notifications">Switch texts on</Link>
+      Alerts about new chats do not get through. <Link to="/health">See why</Link>
     </p>
   );
 }

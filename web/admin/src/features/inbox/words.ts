@@ -47,7 +47,7 @@ export function progressOf({ reach, visitor_left_at }: Conversation): string {
     case "not_reached":
       return "Not reached";
     default:
-      return "Sent";
+      return visitor_left_at ? "Not seen" : "Sent";
   }
 }
 
@@ -98,7 +98,8 @@ export function outcomeOf(delivery: Delivery): Outcome {
     : `${recipient?.name ?? "Nobody"}${byMail ? ", by mail" : ""}`;
   const at = exactTime(updated_at);
   const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
-  const remedy = explanation?.remedy ?? null;
+  // What to do about a phone that fails is written for recipients. Of a customer, "Not reached" says it.
+  const remedy = isForCustomer(delivery) && step === "failed" ? null : (explanation?.remedy ?? null);
   const plain = (text: string): Outcome => ({ who, text, remedy: null, tone: "plain" });
   switch (step) {
     case "queued": {

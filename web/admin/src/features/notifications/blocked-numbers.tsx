@@ -41,7 +41,7 @@ export function BlockedNumbers() {
     block.mutate(typed.trim());
   };
   return (
-    <Card title="Blocked numbers" text="Texts from these numbers ring nobody.">
+    <Card title="Blocked numbers" text="These numbers ring nobody and get no texts.">
       {error && <Notice kind="bad">{error.message}</Notice>}
       <form className={styles.form} onSubmit={submit} noValidate>
         <TextField

@@ -1,9 +1,11 @@
 /** The chat as a page of its own: a link, its HTML and a QR code. Another code begins a text to the company. */
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";
 import { Card } from "../../ui/card.tsx";
 import { CopyBox } from "../../ui/copy.tsx";
-import { sendersQuery } from "../notifications/data.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { sendersQuery, settingsQuery } from "../notifications/data.ts";
 import { readable } from "../notifications/words.ts";
 import { QrCode, saveQrCode } from "../profile/qr-code.tsx";
 import { PageIsLocal } from "./local-only.tsx";
@@ -46,6 +48,26 @@ export function OwnPage() {
           </div>
         )}
       </div>
+      {number && <TextsUnanswered />}
     </Card>
+  );
+}
+
+function TextsUnanswered() {
+  const { data: settings } = useQuery(settingsQuery);
+  const texts = settings?.customer_texts;
+  if (!texts) return null;
+  const lacksTerms = settings.needs_text_terms && !(texts.terms_url && texts.privacy_url);
+  if (settings.enabled && texts.enabled && texts.daily_cap_segments > 0 && !lacksTerms) return null;
+  return (
+    <Notice kind="warning">
+      <p>
+        <strong>Whoever texts you gets no answer by text yet.</strong> Before you print “Text us”, set up{" "}
+        <Link to="/notifications" hash="customers">
+          Texts to customers
+        </Link>
+        .
+      </p>
+    </Notice>
   );
 }

@@ -44,12 +44,7 @@ export function Details({ conversation, actions }: Props) {
         <Edit conversation={conversation} actions={actions} />
       </div>
       <ul className={styles.reach}>
-        <Reach
-          icon="phone"
-          href={phone_uri}
-          text={phone}
-          hint={conversation.reach.can_text ? "Unread answers go here by text" : conversation.reach.why}
-        />
+        <Reach icon="phone" href={phone_uri} text={phone} hint={phoneHint(conversation)} />
         <Reach icon="mail" href={email_uri} text={email} />
         <Reach icon="globe" href={webAddress(page_url)} text={page_url?.replace(/^https?:\/\//, "")} />
       </ul>
@@ -66,6 +61,12 @@ export function Details({ conversation, actions }: Props) {
       <Privacy conversation={conversation} actions={actions} />
     </div>
   );
+}
+
+/** While the customer is not reached, `why` tells of the last answer and not of the number. */
+function phoneHint({ reach }: Conversation): string | null | undefined {
+  if (reach.state === "not_reached") return null;
+  return reach.can_text ? "Unread answers go here by text" : reach.why;
 }
 
 function Edit({ conversation, actions }: Props) {

@@ -49,7 +49,7 @@ function statusOf(
 ): ReactNode {
   const mailed = recipients.filter((one) => one.verified && takesMail(one, senders)).length;
   if (!enabled)
-    return `Nobody is texted${mailed > 0 ? " or mailed" : ""}, whatever happens. Chats still arrive in Live Chat.`;
+    return `Nobody is texted${mailed > 0 ? " or mailed" : ""}, whatever happens. No answer follows a customer. Chats still arrive in Live Chat.`;
   if (recipients.length === 0) return "Nobody is texted yet: add yourself below.";
   const count = reached(recipients).length;
   if (mailed > 0 && types.length > 0 && (count === 0 || !senders?.can_text))
