@@ -118,7 +118,12 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
     .getByRole("link")
     .first()
     .click();
-  await expect(bubbles(page)).toHaveText([question, "I am there in an hour.", "The side door is open."]);
+  await expect(bubbles(page)).toHaveText([
+    question,
+    "I am there in an hour.",
+    "The side door is open.",
+    "And the gate.",
+  ]);
   await expect(page.getByRole("log")).toContainText(/delivered/i, { timeout: SMS_TIMEOUT_MS });
   expect(complaints).toEqual([]);
   await visitorsContext.close();
