@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use deskbell_domain::quick_reply::QuickReplies;
+use deskbell_domain::search::Hit;
 use deskbell_domain::{ConversationId, Timestamp, UserId};
 
 use crate::backend::{Store, change, read};
@@ -14,15 +15,19 @@ use crate::model::user::Colleague;
 use crate::types::SqlUuid;
 
 impl Store {
-    /// A page of conversations. What is searched for in messages is found by its words where the database has an index
-    /// of them (PostgreSQL: all words, the last one by its beginning), otherwise as it is written, in the conversations
-    /// with the latest messages only (SQLite).
+    /// A page of conversations. Messages are searched in the 2,000 latest conversations; on PostgreSQL in the others too, by
+    /// whole words with their accents.
     pub async fn conversations(
         &self,
         filter: &ConversationFilter,
         limit: u16,
     ) -> StoreResult<Vec<Conversation>> {
         read!(self, |conn, queries| queries::inbox::list(conn, filter, limit))
+    }
+
+    /// Where a text that was searched for stands in a conversation's messages or notes.
+    pub async fn search_hit(&self, id: ConversationId, text: &str) -> StoreResult<Option<Hit>> {
+        read!(self, |conn, queries| queries::search::hit(conn, id, text))
     }
 
     /// Those of the conversations that there are, in no order.

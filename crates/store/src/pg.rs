@@ -68,12 +68,24 @@ macro_rules! insert_rows {
     };
 }
 
+/// Whether a text, written before it, matches a pattern.
+pub(crate) const MATCHES_SQL: &str = "~";
+
+/// The pattern of texts that contain one of each of these characters, in a row.
+pub(crate) fn containing(letters: &[Vec<char>]) -> String {
+    let escaped = |c: &char| if c.is_ascii_punctuation() { format!("\\{c}") } else { c.to_string() };
+    letters
+        .iter()
+        .flat_map(|any| ["[".to_owned(), any.iter().map(escaped).collect(), "]".to_owned()])
+        .collect()
+}
+
 /// Conversations in which all words of a text were written, the last of them perhaps not to its end; around the text.
-pub(crate) const MESSAGE_SEARCH_SQL: (&str, &str) = (
+pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = Some((
     "conversations.id IN (SELECT conversation_id FROM messages WHERE to_tsvector('simple', body) \
      @@ to_tsquery('simple', nullif(plainto_tsquery('simple', ",
     ")::text, '') || ':*'))",
-);
+));
 
 /// Takes room on the database's disk for a moment: a sort that does not fit into its memory. A row that is written again needs none.
 pub(crate) const NEED_ROOM_SQL: &[&str] = &[

@@ -83,13 +83,21 @@ macro_rules! insert_rows {
     }};
 }
 
-/// Conversations in which a text was written, among the 2,000 with the latest messages: SQLite reads all of what was
-/// written in them, so there is a bound on how many. Around the text.
-pub(crate) const MESSAGE_SEARCH_SQL: (&str, &str) = (
-    "conversations.id IN (SELECT conversation_id FROM messages WHERE conversation_id IN \
-     (SELECT id FROM conversations ORDER BY last_message_at DESC, id DESC LIMIT 2000) AND instr(lower(body), lower(",
-    ")) > 0)",
-);
+/// Whether a text, written before it, matches a pattern.
+pub(crate) const MATCHES_SQL: &str = "GLOB";
+
+/// The pattern of texts that contain one of each of these characters, in a row.
+pub(crate) fn containing(letters: &[Vec<char>]) -> String {
+    let class = |any: &Vec<char>| match any[..] {
+        // In brackets it would mean "none of".
+        ['^'] => "^".to_owned(),
+        _ => format!("[{}]", String::from_iter(any)),
+    };
+    format!("*{}*", letters.iter().map(class).collect::<String>())
+}
+
+/// There is no index of words.
+pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = None;
 
 /// Every change needs room for its log.
 pub(crate) const NEED_ROOM_SQL: &[&str] = &[];

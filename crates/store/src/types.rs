@@ -44,9 +44,6 @@ pub mod sql {
 
     #[diesel::declare_sql_function]
     extern "SQL" {
-        /// In small letters: all that the database's locale knows, or only those of ASCII (SQLite).
-        fn lower<T: diesel::sql_types::SqlType + diesel::sql_types::SingleValue>(text: T) -> T;
-
         /// The value, or the other one where there is none.
         fn coalesce(
             value: diesel::sql_types::Nullable<diesel::sql_types::Text>,

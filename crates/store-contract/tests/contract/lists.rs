@@ -13,7 +13,7 @@ on_both_databases![
     a_list_can_be_of_one_status,
     the_latest_message_moves_a_conversation_up,
     a_search_takes_wildcards_as_text,
-    a_search_does_not_care_for_capitals,
+    a_search_cares_for_neither_capitals_nor_accents,
 ];
 
 async fn found(db: &Db, filter: ConversationFilter) -> Vec<ConversationId> {
@@ -100,9 +100,30 @@ async fn a_search_takes_wildcards_as_text(db: Db) {
     assert_eq!(search(&db, "151/23").await.len(), 4);
 }
 
-async fn a_search_does_not_care_for_capitals(db: Db) {
+async fn a_search_cares_for_neither_capitals_nor_accents(db: Db) {
     let zoe = visited_by(&db, "Zoë Smith", "Zoe.Smith@example.com").await;
     for text in ["smith", "SMITH", "zOE.sMITH", "Zoë"] {
         assert_eq!(search(&db, text).await, [zoe], "{text}");
+    }
+    for (written, typed) in [
+        ("José", "jose"),
+        ("Renee", "RENÉE"),
+        ("Émile Müller", "emile muller"),
+        ("Hauptstraße", "strasse"),
+        ("Strassburg", "straßb"),
+        ("Łukasz Søren", "lukasz soren"),
+        ("Nguyễn", "nguyen"),
+        ("O’Neill", "o'neill"),
+        ("Ольга", "ольга"),
+        ("أحمد", "احمد"),
+        ("田中さん", "田中"),
+        ("a [b]^-c *?", "[b]^-c *?"),
+    ] {
+        let named = visited_by(&db, written, "").await;
+        db.advance_s(1);
+        let said = started(&db, &format!("Ask for {written}.")).await.conversation_id;
+        assert_eq!(search(&db, typed).await, [said, named], "{written}");
+        assert!(db.store.search_hit(said, typed).await.unwrap().is_some(), "{written}");
+        assert_eq!(db.store.search_hit(named, typed).await.unwrap(), None);
     }
 }

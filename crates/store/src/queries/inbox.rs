@@ -4,17 +4,17 @@ use deskbell_domain::{ConversationId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
 use diesel::prelude::*;
-use diesel::sql_types::{Bool, Nullable, Text};
+use diesel::sql_types::Bool;
 use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
-use super::super::MESSAGE_SEARCH_SQL;
+use super::search::SearchIn;
 use super::{Conn, recipients};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
 use crate::schema::{conversations, messages};
-use crate::types::sql::{Instant, lower, substr};
+use crate::types::sql::{Instant, substr};
 use crate::types::{MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
 /// Most characters of a preview.
@@ -26,32 +26,6 @@ const NEEDS_ANSWER: &str = "conversations.waiting_since IS NOT NULL AND conversa
 /// Whose customer has been answered, but not reached.
 const ONLY_UNREACHED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \
     AND conversations.waiting_since IS NULL AND conversations.status <> 'closed'";
-
-/// A telephone number without what people put between its digits.
-const BARE_PHONE_LIKE: &str = "replace(replace(replace(replace(replace(replace(conversations.phone, ' ', ''), '-', ''), \
-    '(', ''), ')', ''), '.', ''), '/', '') LIKE ";
-/// So many digits at its end tell a number, with its country or without.
-const TELLING_DIGITS: usize = 9;
-/// Fewer may be a house or a year.
-const DIGITS_MIN: usize = 4;
-
-/// The pattern of a telephone number, however it is written; one that nothing has for all else.
-fn bare_phone(text: &str) -> String {
-    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
-    if digits.len() < DIGITS_MIN || text.chars().any(char::is_alphabetic) {
-        return String::new();
-    }
-    format!("%{}%", &digits[digits.len().saturating_sub(TELLING_DIGITS)..])
-}
-
-/// What is searched for a text.
-#[derive(Clone, Copy)]
-enum SearchIn {
-    /// In what is known of the customer.
-    Customer,
-    /// In what was written.
-    Messages,
-}
 
 /// Why a customer waits.
 #[derive(Clone, Copy)]
@@ -76,7 +50,7 @@ pub(crate) async fn list(
     limit: u16,
 ) -> QueryResult<Vec<Conversation>> {
     let searches = match &filter.text {
-        Some(text) => vec![Some((SearchIn::Customer, text)), Some((SearchIn::Messages, text))],
+        Some(text) => SearchIn::ALL.into_iter().map(|place| Some((place, text))).collect(),
         None => vec![None],
     };
     let is_of_waiting = filter.needs_answer == Some(true) || filter.order == ConversationOrder::Waiting;
@@ -128,26 +102,10 @@ async fn page(
             .filter(conversations::waiting_since.is_not_null())
             .filter(conversations::status.eq_any(["waiting", "open"]));
     }
-    query = match search {
-        Some((SearchIn::Customer, text)) => {
-            let escaped = text.replace('\\', "\\\\").replace('%', "\\%").replace('_', "\\_");
-            let pattern = format!("%{escaped}%");
-            // SQLite's LIKE ignores case and PostgreSQL's does not.
-            query.filter(
-                lower(conversations::name)
-                    .like(lower(pattern.clone()))
-                    .escape('\\')
-                    .or(lower(conversations::email).like(lower(pattern.clone())).escape('\\'))
-                    .or(conversations::phone.like(pattern).escape('\\'))
-                    .or(sql::<Nullable<Bool>>(BARE_PHONE_LIKE).bind::<Text, _>(bare_phone(text))),
-            )
-        }
-        Some((SearchIn::Messages, text)) => {
-            let (before, behind) = MESSAGE_SEARCH_SQL;
-            query.filter(sql::<Bool>(before).bind::<Text, _>(text.clone()).sql(behind))
-        }
-        None => query,
-    };
+    if let Some((place, text)) = search {
+        let Some(condition) = place.condition(text) else { return Ok(Vec::new()) };
+        query = query.filter(condition);
+    }
     let since = || sql::<Instant>(wait.unwrap_or(Wait::Unanswered).sql().1);
     // The first condition on a place is implied by the second, but only with it does an index lead there.
     query = match (filter.order, filter.after) {

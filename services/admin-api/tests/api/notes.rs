@@ -37,7 +37,23 @@ async fn what_is_no_note_is_refused(app: TestApp) {
     agent.get(&nowhere).await.assert_problem(404, "conversation_not_found");
 }
 
+async fn a_search_finds_notes_and_shows_where(app: TestApp) {
+    let ada = app.agent("Ada").await;
+    let (noted, _said) = (app.chat("Maria", "Hello").await, app.chat("Tom", "My Boiler hums").await);
+    let note = json!({ "client_note_id": Uuid::new_v4(), "body": "Old bóiler, bring parts" });
+    ada.post(&noted.path("/notes"), note).await.ok(201);
+    let found = ada.get("/api/v1/conversations?q=boiler").await.ok(200);
+    let hits: Vec<_> = found["conversations"].as_array().unwrap().iter().map(|chat| &chat["hit"]).collect();
+    assert_eq!(
+        json!(hits),
+        json!([
+            { "in_note": false, "before": "My ", "found": "Boiler", "after": " hums" },
+            { "in_note": true, "before": "Old ", "found": "bóiler", "after": ", bring parts" },
+        ])
+    );
+}
+
 on_each_database! {
-    a_note_is_stored_once_and_stands_in_the_timeline,
+    a_search_finds_notes_and_shows_where, a_note_is_stored_once_and_stands_in_the_timeline,
     what_is_no_note_is_refused,
 }

@@ -31,7 +31,8 @@ pub(crate) struct ListConversations {
     assignee: Option<String>,
     /// `true`: only urgent ones.
     urgent: Option<bool>,
-    /// Only those whose customer's name, mail address or phone contains this, or in whose messages it was written.
+    /// Only those whose customer's name, mail address or phone contains this, or a message or a note. Capitals and
+    /// accents do not matter.
     #[validate(length(max = 100))]
     q: Option<String>,
     /// `waiting` goes with `needs_answer=true` only.
@@ -79,10 +80,16 @@ pub(crate) async fn handle(
     let rows = state.store.conversations(&filter, limit_plus_one(limit)).await.map_err(store_problem)?;
     let (rows, next_cursor) = split_page(rows, limit, |last| place_cursor(filter.order.place(last)));
     let names = Names::read(&state.store).await?;
-    let conversations =
+    let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
+    let mut conversations =
         ConversationView::all(&state.store, rows, &names, state.now(), state.site.default_country)
             .await
             .map_err(store_problem)?;
+    if let Some(text) = &filter.text {
+        for (conversation, id) in conversations.iter_mut().zip(ids) {
+            conversation.hit = state.store.search_hit(id, text).await.map_err(store_problem)?;
+        }
+    }
     Ok(Json(ConversationPage { conversations, next_cursor }))
 }
 

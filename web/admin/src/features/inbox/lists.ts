@@ -94,7 +94,8 @@ function insert(pages: ConversationPage[], filter: Filter, conversation: Convers
 }
 
 function replaced(pages: Pages, conversation: Conversation): Pages {
-  const replace = (one: Conversation) => (one.id === conversation.id ? conversation : one);
+  const replace = (one: Conversation) =>
+    one.id === conversation.id ? { ...conversation, ...(one.hit && { hit: one.hit }) } : one;
   return {
     ...pages,
     pages: pages.pages.map((page) => ({ ...page, conversations: page.conversations.map(replace) })),

@@ -154,7 +154,7 @@ function Instead({ inbox }: { inbox: Inbox }) {
   if (inbox.q)
     return (
       <Empty title="Nothing found" icon="search">
-        <p>No name, number, address or message contains “{inbox.q}”.</p>
+        <p>No name, number, address, message or note contains “{inbox.q}”.</p>
         <Button onClick={() => void navigate({ to: ".", search: ({ view }) => ({ ...(view && { view }) }) })}>
           Clear the search
         </Button>

@@ -1,0 +1,127 @@
+//! Searching chats as people type: without regard to capitals and accents, in any database and locale.
+
+use std::ops::RangeInclusive;
+
+use serde::Serialize;
+use unicode_normalization::char::{decompose_canonical, is_combining_mark};
+
+/// Latin, Greek, Cyrillic and Arabic with their accented letters, and the signs for quoting.
+const SPELT_IN_SEVERAL_WAYS: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
+/// Characters that are shown before and after what was found; a row of the list shows about 40.
+const AROUND: (usize, usize) = (16, 80);
+
+/// A text to search for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Search(Vec<char>);
+
+/// Where a text was found. All of it is to be shown as text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct Hit {
+    /// Whether it stands in a note, and not in a message.
+    pub in_note: bool,
+    /// A few words before it.
+    pub before: String,
+    /// What was found, as it is written there.
+    pub found: String,
+    /// The words after it.
+    pub after: String,
+}
+
+impl Search {
+    /// For what somebody has typed.
+    pub fn new(text: &str) -> Self {
+        Self(letters(text).map(|(_, letter)| letter).collect())
+    }
+
+    /// For each letter, the characters that count as it. They are for a text in which "ß" is written "ss".
+    pub fn spellings(&self) -> Vec<Vec<char>> {
+        let mut all: Vec<Vec<char>> = self.0.iter().map(|letter| vec![*letter]).collect();
+        for written in SPELT_IN_SEVERAL_WAYS.into_iter().flatten() {
+            let letter = plain(written);
+            for spellings in all.iter_mut().filter(|known| known[0] == letter && letter != written) {
+                spellings.push(written);
+            }
+        }
+        all
+    }
+
+    /// Its longest word, if it has several.
+    pub fn longest_word(&self) -> Option<Self> {
+        let word = self.0.split(|letter| !letter.is_alphanumeric()).max_by_key(|word| word.len())?;
+        (word.len() < self.0.len()).then(|| Self(word.to_vec()))
+    }
+
+    /// Its first place in a message or note.
+    pub fn hit(&self, text: &str, in_note: bool) -> Option<Hit> {
+        let (places, written): (Vec<usize>, Vec<char>) = letters(text).unzip();
+        let first = written.windows(self.0.len().max(1)).position(|part| part == self.0)?;
+        let (from, last) = (places[first], places[first + self.0.len() - 1]);
+        let to = places[first..].iter().copied().find(|place| *place > last).unwrap_or(text.len());
+        let before = match text[..from].char_indices().rev().nth(AROUND.0) {
+            Some((cut, _)) => {
+                let words = &text[cut..from];
+                format!("…{}", words.split_once(' ').map_or(words, |(_, whole)| whole))
+            }
+            None => text[..from].to_owned(),
+        };
+        let after = text[to..].chars().take(AROUND.1).collect();
+        Some(Hit { in_note, before, found: text[from..to].to_owned(), after })
+    }
+}
+
+/// The plain letters of a text, each with the byte at which it is written.
+fn letters(text: &str) -> impl Iterator<Item = (usize, char)> {
+    let is_accent = |written: char| is_combining_mark(written) && written <= '\u{36f}';
+    text.char_indices().filter(move |(_, written)| !is_accent(*written)).flat_map(|(place, written)| {
+        let (letter, times) = if written == 'ß' { ('s', 2) } else { (plain(written), 1) };
+        std::iter::repeat_n((place, letter), times)
+    })
+}
+
+fn plain(written: char) -> char {
+    if !SPELT_IN_SEVERAL_WAYS.iter().any(|range| range.contains(&written)) {
+        return written;
+    }
+    let mut base = None;
+    decompose_canonical(written, |part| base = base.or(Some(part)));
+    match base.and_then(|base| base.to_lowercase().next()).unwrap_or(written) {
+        // Unicode does not take these apart.
+        'ø' => 'o',
+        'ł' => 'l',
+        'đ' => 'd',
+        'ı' => 'i',
+        'ς' => 'σ',
+        '‘' | '’' => '\'',
+        '“' | '”' => '"',
+        letter => letter,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(search: &str, text: &str) -> Option<String> {
+        let hit = Search::new(search).hit(text, false)?;
+        Some(format!("{}[{}]{}", hit.before, hit.found, hit.after))
+    }
+
+    #[test]
+    fn a_hit_shows_the_words_as_they_were_written() {
+        for (search, text, expected) in [
+            ("jose", "Ask for JOSÉ, please", "Ask for [JOSÉ], please"),
+            ("josé", "Jose\u{301} is in", "[Jose\u{301}] is in"),
+            ("strasse 1", "Hauptstraße 12", "Haupt[straße 1]2"),
+            ("stras", "Straße", "[Straß]e"),
+            (
+                "key",
+                "We are out all day, but the spare key is under the mat",
+                "…but the spare [key] is under the mat",
+            ),
+        ] {
+            assert_eq!(shown(search, text).as_deref(), Some(expected));
+        }
+        assert_eq!([shown("jose", "Josh"), shown("\u{301}", "José")], [None, None]);
+    }
+}
