@@ -1,6 +1,9 @@
 //! Files for browsers that are part of the program (`deskbell_embed` puts them there): answered in the smallest form that
 //! the client understands, or not at all when it has them already.
 
+use std::fmt::Display;
+
+use actix_web::body::MessageBody;
 use actix_web::http::header::{
     self, AcceptEncoding, ContentEncoding, Encoding, EntityTag, Header as _, IfNoneMatch,
 };
@@ -17,21 +20,21 @@ pub struct WebFiles {
     pub files: &'static [WebFile],
 }
 
-/// A file, with what was compressed at build time.
+/// A file, with what was compressed beforehand.
 #[derive(Debug)]
-pub struct WebFile {
+pub struct WebFile<Body = &'static [u8], Tag = &'static str> {
     /// Its path from the folder's root, beginning with `/`.
     pub path: &'static str,
     /// Its media type.
     pub media_type: &'static str,
     /// Differs when the content does.
-    pub tag: &'static str,
+    pub tag: Tag,
     /// The content.
-    pub plain: &'static [u8],
+    pub plain: Body,
     /// The content in Brotli.
-    pub brotli: Option<&'static [u8]>,
+    pub brotli: Option<Body>,
     /// The content in gzip.
-    pub gzip: Option<&'static [u8]>,
+    pub gzip: Option<Body>,
 }
 
 impl WebFiles {
@@ -49,7 +52,7 @@ impl WebFiles {
     }
 }
 
-impl WebFile {
+impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
     /// Answers with the file, to be kept by the client as `cached` says.
     pub fn answer(&self, request: &HttpRequest, cached: &'static str) -> HttpResponse {
         let (coding, content) = self.chosen_for(request);
@@ -70,15 +73,15 @@ impl WebFile {
         if coding != ContentEncoding::Identity {
             response.insert_header((header::CONTENT_ENCODING, coding.as_str()));
         }
-        response.content_type(self.media_type).body(content)
+        response.content_type(self.media_type).body(content.clone())
     }
 
     /// The smallest form that the client understands.
-    fn chosen_for(&self, request: &HttpRequest) -> (ContentEncoding, &'static [u8]) {
+    fn chosen_for(&self, request: &HttpRequest) -> (ContentEncoding, &Body) {
         let forms = [
-            (ContentEncoding::Brotli, self.brotli),
-            (ContentEncoding::Gzip, self.gzip),
-            (ContentEncoding::Identity, Some(self.plain)),
+            (ContentEncoding::Brotli, self.brotli.as_ref()),
+            (ContentEncoding::Gzip, self.gzip.as_ref()),
+            (ContentEncoding::Identity, Some(&self.plain)),
         ];
         let accepted = AcceptEncoding::parse(request).ok();
         let understood = |coding: ContentEncoding| {
@@ -90,6 +93,6 @@ impl WebFile {
             .into_iter()
             .filter(|(coding, _)| *coding == ContentEncoding::Identity || understood(*coding))
             .find_map(|(coding, content)| Some((coding, content?)))
-            .unwrap_or((ContentEncoding::Identity, self.plain))
+            .unwrap_or((ContentEncoding::Identity, &self.plain))
     }
 }

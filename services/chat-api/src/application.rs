@@ -14,9 +14,11 @@ use crate::answer_time::AnswerTime;
 use crate::background::Background;
 use crate::business_hours::BusinessHours;
 use crate::chat_page::BasePath;
+use crate::front_page::PanelUrl;
 use crate::installations::Installations;
 use crate::limits::Limits;
 use crate::live::{Live, VisitorPresence};
+use crate::loader::Loader;
 use crate::networks::Networks;
 use crate::readiness::probes;
 use crate::routes::Routes;
@@ -95,7 +97,8 @@ impl Application {
             probes: probes.clone(),
             origins,
             strict_transport: StrictTransport::at(&settings.public.chat_url),
-            demo: web_files::demo_is_shown(settings),
+            loader: Data::new(Loader::at(settings.public.chat_url.as_str())),
+            demo: web_files::demo_is_shown(settings).then(|| PanelUrl(settings.public.admin_url.to_string())),
             base_path: BasePath(settings.public.chat_url.path().trim_end_matches('/').to_owned()),
         };
         let server = bind(&listener(settings), drained, move |config| routes.configure(config))?;

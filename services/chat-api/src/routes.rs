@@ -9,6 +9,8 @@ use crate::endpoints::{
     change_contact, decline_link, follow_conversation, list_messages, open_link, send_message, show_contact,
     show_widget, start_conversation,
 };
+use crate::front_page::{self, PanelUrl};
+use crate::loader::{self, Loader};
 use crate::state::AppState;
 use crate::web_files;
 
@@ -33,8 +35,9 @@ pub(crate) struct Routes {
     pub(crate) probes: Probes,
     pub(crate) origins: Origins,
     pub(crate) strict_transport: StrictTransport,
-    /// Whether there is a demo page.
-    pub(crate) demo: bool,
+    pub(crate) loader: Data<Loader>,
+    /// Set where there is a demo page.
+    pub(crate) demo: Option<PanelUrl>,
     pub(crate) base_path: BasePath,
 }
 
@@ -43,17 +46,28 @@ impl Routes {
         self.probes.configure(config);
         config
             .service(
-                resource("/widget.js").route(get().to(web_files::loader)).route(head().to(web_files::loader)),
+                resource("/widget.js")
+                    .app_data(self.loader.clone())
+                    .route(get().to(loader::handle))
+                    .route(head().to(loader::handle)),
+            )
+            .service(
+                resource("/deskbell-react.tgz")
+                    .route(get().to(web_files::react_package))
+                    .route(head().to(web_files::react_package)),
             )
             .service(
                 resource("/widget/{file}").route(get().to(web_files::part)).route(head().to(web_files::part)),
             );
-        let page = resource(["/chat", "/chat/", "/c/{token:.*}"]).app_data(Data::new(self.base_path.clone()));
+        config.app_data(Data::new(self.base_path.clone()));
+        let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);
         config.service(page.route(get().to(chat_page::handle)).route(head().to(chat_page::handle)));
         config.service(
             resource("/chat/{file}").route(get().to(web_files::of_page)).route(head().to(web_files::of_page)),
         );
-        if self.demo {
+        if let Some(panel) = &self.demo {
+            let front = resource("/").app_data(Data::new(panel.clone()));
+            config.service(front.route(get().to(front_page::handle)).route(head().to(front_page::handle)));
             for path in ["/demo", "/demo/{file}"] {
                 config.service(
                     resource(path).route(get().to(web_files::of_page)).route(head().to(web_files::of_page)),

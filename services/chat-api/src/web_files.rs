@@ -1,18 +1,13 @@
-//! The files that browsers load: the chat's loader, its window, and the demo page. They are part of the program.
+//! The files that browsers load: the chat's window, its pages, and the React component. They are part of the program.
 
 use actix_web::http::header::{self, HeaderName, HeaderValue};
-use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_http::{ClientIp, WebFile, WebFiles};
+use deskbell_http::{WebFile, WebFiles};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{DemoPage, Reach};
 
-use crate::state::AppState;
-
 pub(crate) static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
 
-/// Websites name the loader for years, so it is asked for anew soon.
-const LOADER_CACHED: &str = "public, max-age=300";
 /// A name that holds a hash of the content never means anything else.
 const HASHED_CACHED: &str = "public, max-age=31536000, immutable";
 /// What a name stands for only until the next release.
@@ -27,10 +22,9 @@ pub(crate) const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; sty
 
 const RESOURCE_POLICY: HeaderName = HeaderName::from_static("cross-origin-resource-policy");
 
-/// `GET /widget.js`: what a website's one line loads.
-pub(crate) async fn loader(state: Data<AppState>, client: ClientIp, request: HttpRequest) -> HttpResponse {
-    state.installations.note(request.headers(), client.network());
-    for_websites(&request, request.path(), LOADER_CACHED)
+/// `GET /deskbell-react.tgz`: the React component, as `npm install` takes it.
+pub(crate) async fn react_package(request: HttpRequest) -> HttpResponse {
+    FILES.answer(&request, request.path(), STAND_IN_CACHED)
 }
 
 /// `GET /widget/{file}`: what the loader loads.
@@ -39,9 +33,9 @@ pub(crate) async fn part(request: HttpRequest) -> HttpResponse {
     if FILES.find(path).is_none()
         && let Some(part) = current_version_of(&FILES, path)
     {
-        return for_websites(&request, part, STAND_IN_CACHED);
+        return for_websites(FILES.answer(&request, part, STAND_IN_CACHED));
     }
-    for_websites(&request, path, HASHED_CACHED)
+    for_websites(FILES.answer(&request, path, HASHED_CACHED))
 }
 
 /// A page that was loaded before a new release asks for parts of the release before. The new ones will do: a window
@@ -76,8 +70,7 @@ pub(crate) fn demo_is_shown(settings: &Settings) -> bool {
 }
 
 /// A file that pages of any website may load; modules are loaded with CORS.
-fn for_websites(request: &HttpRequest, path: &str, cached: &'static str) -> HttpResponse {
-    let mut response = FILES.answer(request, path, cached);
+pub(crate) fn for_websites(mut response: HttpResponse) -> HttpResponse {
     let headers = response.headers_mut();
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
     headers.insert(RESOURCE_POLICY, HeaderValue::from_static("cross-origin"));

@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo, Socket } from "node:net";
 import { extname } from "node:path";
 import { WebSocketServer } from "ws";
+import type { Served, Settings } from "../../widget/src/contract.ts";
 import { FakeChat } from "./chat.ts";
 
 const DIST = new URL("../../widget/dist/", import.meta.url);
@@ -52,6 +53,8 @@ export class FakeServer {
     phone: "(415) 555-0100",
     phone_uri: "tel:+14155550100",
   };
+  /** What the panel has set. */
+  look: Settings = { colour: "#0b5c8a" };
   #pages = new Map<string, Page>();
   #server = createServer((request, response) => void this.#answer(request, response));
   #connections = new Set<Socket>();
@@ -83,6 +86,11 @@ export class FakeServer {
     this.#pages.set(path, { html, headers });
   }
 
+  async loader(): Promise<string> {
+    const served: Served = { src: `${this.url}/widget.js`, ...this.look };
+    return (await readFile(new URL("widget.js", DIST), "utf8")).replace("__SERVED__", JSON.stringify(served));
+  }
+
   /** Like `kill -9`: nothing is said, nothing answers. */
   die(): void {
     this.down = true;
@@ -108,6 +116,8 @@ export class FakeServer {
     const page = this.#pages.get(pathname);
     if (page)
       return void response.writeHead(200, { "Content-Type": TYPES[".html"], ...page.headers }).end(page.html);
+    if (pathname === "/widget.js")
+      return void response.writeHead(200, { "Content-Type": TYPES[".js"] }).end(await this.loader());
     await this.#file(response, pathname === "/demo" ? "/demo/index.html" : pathname);
   }
 

@@ -117,7 +117,7 @@ async fn it_is_told_where_the_chat_was_seen(app: TestApp) {
 }
 
 #[tokio::test]
-async fn the_snippet_names_the_chats_address_and_look() {
+async fn the_snippet_names_the_chats_address_and_nothing_that_would_go_stale() {
     let app = TestApp::with(Database::sqlite(), &[("PUBLIC_CHAT_URL", "https://chat.bright.example/")]).await;
     let admin = app.admin().await;
     let mut site = read(&admin).await;
@@ -125,10 +125,10 @@ async fn the_snippet_names_the_chats_address_and_look() {
     site["emergency_phone"] = "24/7 (415) 555-2671".into();
     admin.put(PATH, site).await.ok(200);
     let snippet = app.agent("Ada").await.get("/api/v1/site/snippet").await.ok(200);
+    assert_eq!(snippet["html"], "<script src=\"https://chat.bright.example/widget.js\" async></script>");
     assert_eq!(
-        snippet["html"],
-        "<script src=\"https://chat.bright.example/widget.js\" data-colour=\"#aa3300\" \
-         data-fallback-url=\"tel:+14155552671\" async></script>"
+        snippet["react_install"],
+        "curl -fO https://chat.bright.example/deskbell-react.tgz\nnpm install ./deskbell-react.tgz"
     );
     assert!(
         snippet["react"]

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::site::SiteSettings;
+use deskbell_domain::site::{SiteSettings, WidgetLook, WidgetPosition};
 use deskbell_domain::{Clock as _, EventId};
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::OutboxEvent;
@@ -67,6 +67,36 @@ async fn a_website_of_the_panels_list_may_write_from_now_on(app: TestApp) {
         app.call(Method::POST, "/api/v1/conversations", &headers, body()).await.status == 403
     })
     .await;
+}
+
+#[tokio::test]
+async fn the_loader_carries_what_the_panel_has_set() {
+    let app = TestApp::with(Database::sqlite(), &[("PUBLIC_CHAT_URL", "https://example.com/chat/")]).await;
+    let before = asked(&app, "/widget.js", &[]).await;
+    assert!(before.text.contains(r#""src":"https://example.com/chat/widget.js""#), "{}", before.text);
+    let mut site =
+        SiteSettings { emergency_phone: Some("(415) 555-2671".to_owned()), ..SiteSettings::default() };
+    site.widget = WidgetLook {
+        colour: "#aa3300".to_owned(),
+        position: WidgetPosition::Left,
+        locale: Some("es".to_owned()),
+        ..site.widget
+    };
+    save(&app, &site).await;
+    let known = [("if-none-match", before.headers["etag"].to_str().unwrap())];
+    wait_until("a browser that has the old one gets the new", LONG_ENOUGH, || async {
+        asked(&app, "/widget.js", &known).await.status == 200
+    })
+    .await;
+    let after = asked(&app, "/widget.js", &[]).await.text;
+    for set in [
+        r##""colour":"#aa3300""##,
+        r#""position":"left""#,
+        r#""locale":"es""#,
+        r#""fallbackUrl":"tel:+14155552671""#,
+    ] {
+        assert!(after.contains(set), "{set}");
+    }
 }
 
 async fn seen(app: &TestApp, count: usize) -> Vec<Installation> {

@@ -58,13 +58,15 @@ async fn browsers_are_told_of_https_where_the_whole_host_has_it() {
 #[tokio::test]
 async fn each_coding_is_a_file_of_its_own() {
     let app = TestApp::on_sqlite().await;
-    let plain = asked(&app, "/widget.js", &[("accept-encoding", "identity")]).await;
+    let loader = asked(&app, "/widget.js", &[("accept-encoding", "gzip, br")]).await;
+    assert_eq!(loader.headers["content-encoding"], "gzip");
+    let plain = asked(&app, "/demo", &[("accept-encoding", "identity")]).await;
     for accepted in ["br;q=0, gzip;q=0", "zstd"] {
-        let answer = asked(&app, "/widget.js", &[("accept-encoding", accepted)]).await;
+        let answer = asked(&app, "/demo", &[("accept-encoding", accepted)]).await;
         assert_eq!(answer.headers["etag"], plain.headers["etag"], "{accepted}");
     }
     for (accepted, coding) in [("gzip, deflate, br", "br"), ("gzip", "gzip")] {
-        let answer = asked(&app, "/widget.js", &[("accept-encoding", accepted)]).await;
+        let answer = asked(&app, "/demo", &[("accept-encoding", accepted)]).await;
         assert_eq!(answer.status, 200);
         // A program that was built without the web has nothing compressed.
         if let Some(given) = answer.headers.get("content-encoding") {
@@ -81,6 +83,8 @@ async fn the_demo_page_is_shown_here_and_hidden_in_production() {
     assert_eq!((page.status, page.text.contains("/widget.js")), (200, true));
     let policy = page.headers["content-security-policy"].to_str().unwrap().to_owned();
     assert!(policy.starts_with("default-src 'none'; script-src 'self';"), "{policy}");
+    let front = asked(&app, "/", &[]).await.text;
+    assert!(front.contains("href=\"/demo\"") && front.contains("href=\"http://localhost:8081/\""), "{front}");
     assert_eq!(asked(&app, "/demo/demo.css", &[]).await.headers["content-type"], "text/css; charset=utf-8");
 
     for (url, demo, status) in [
@@ -91,7 +95,9 @@ async fn the_demo_page_is_shown_here_and_hidden_in_production() {
     ] {
         let settings = [("PUBLIC_CHAT_URL", url), ("DESKBELL__CHAT_API__DEMO", demo)];
         let app = TestApp::with(Database::sqlite(), &settings).await;
-        assert_eq!(asked(&app, "/demo", &[]).await.status, status, "{url} {demo}");
+        for path in ["/demo", "/"] {
+            assert_eq!(asked(&app, path, &[]).await.status, status, "{url} {demo} {path}");
+        }
     }
 }
 

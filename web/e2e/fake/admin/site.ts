@@ -16,8 +16,9 @@ export const SITE = [
     const { chatUrl } = officeOf(desk);
     const attributes = `src="${chatUrl}/widget.js"`;
     return ok({
-      html: `<script ${attributes} data-colour="#0f6b66" async></script>`,
-      react: `import { DeskbellChat } from "@deskbell/react";\n\n<DeskbellChat ${attributes} colour="#0f6b66" />`,
+      html: `<script ${attributes} async></script>`,
+      react: `import { DeskbellChat } from "@deskbell/react";\n\n<DeskbellChat ${attributes} />`,
+      react_install: `curl -fO ${chatUrl}/deskbell-react.tgz\nnpm install ./deskbell-react.tgz`,
       page_url: `${chatUrl}/chat`,
       local_only: new URL(chatUrl).hostname === "localhost",
     });

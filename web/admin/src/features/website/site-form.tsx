@@ -54,7 +54,10 @@ export function SiteForm({ site, edited }: { site: Site; edited: Edited }) {
         disabled={!canWrite}
         aria-label="How the chat looks and where it may be"
       >
-        <Card title="Look">
+        <Card
+          title="Look"
+          text="Your website follows within five minutes. If its line has data-colour or data-position, those win: remove them there."
+        >
           <div className={styles.look}>
             <div className={styles.form}>
               <ColourField

@@ -28,9 +28,12 @@ export function Snippet() {
           <TabPanel id="html">
             <Steps text="Paste this once, before the end of the page's body. In a site builder it goes into the field for “custom code”, on every page." />
             <CopyBox text={data.html} what="the snippet" />
+            <Steps text="If a speed plugin copies or joins scripts, tell it to leave widget.js alone. A copy works, but keeps the old look until the plugin's cache is cleared." />
           </TabPanel>
           <TabPanel id="react">
-            <Steps text="Put this into the layout that every page has, such as app/layout.tsx." />
+            <Steps text="Run this in your project, and commit the file that it downloads." />
+            <CopyBox text={data.react_install} what="the commands" />
+            <Steps text="Then put this into the layout that every page has, such as app/layout.tsx." />
             <CopyBox text={data.react} what="the snippet" />
           </TabPanel>
         </Tabs>

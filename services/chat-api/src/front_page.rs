@@ -1,0 +1,43 @@
+//! `GET /`, where there is a demo page: the first address that whoever has just started Deskbell tries.
+
+use actix_web::HttpResponse;
+use actix_web::http::header::{self, ContentType};
+use actix_web::web::Data;
+use maud::{DOCTYPE, html};
+
+use crate::chat_page::BasePath;
+use crate::web_files::PAGE_POLICY;
+
+/// `PUBLIC_ADMIN_URL`.
+#[derive(Clone)]
+pub(crate) struct PanelUrl(pub(crate) String);
+
+pub(crate) async fn handle(base: Data<BasePath>, panel: Data<PanelUrl>) -> HttpResponse {
+    let base = &base.0;
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta name="robots" content="noindex";
+                title { "Deskbell" }
+                link rel="icon" href={ (base) "/chat/icon.svg" };
+                link rel="stylesheet" href={ (base) "/chat/page.css" };
+            }
+            body {
+                main.front {
+                    h1 { "Deskbell is running" }
+                    a href={ (base) "/demo" } { "Open the demo website" }
+                    p { "Write in its chat, as a customer would." }
+                    a href=(panel.0) { "Open the panel" }
+                    p { "Answer there, and choose whose phones are texted." }
+                }
+            }
+        }
+    };
+    HttpResponse::Ok()
+        .content_type(ContentType::html())
+        .insert_header((header::CONTENT_SECURITY_POLICY, PAGE_POLICY))
+        .body(page.into_string())
+}

@@ -1,0 +1,81 @@
+//! `GET /widget.js`: what a website's one line loads, with what the panel has set.
+
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::io::Write as _;
+use std::sync::{Mutex, PoisonError};
+
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use bytes::Bytes;
+use deskbell_domain::phone::tel_uri;
+use deskbell_http::{ClientIp, WebFile};
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use serde_json::json;
+
+use crate::state::AppState;
+use crate::web_files::{FILES, for_websites};
+
+/// Websites name the loader for years, so it is asked for anew soon.
+const CACHED: &str = "public, max-age=300";
+/// Stands for the settings in the built file: `Served` in `web/widget/src/contract.ts`.
+const PLACEHOLDER: &str = "__SERVED__";
+
+pub(crate) struct Loader {
+    /// Its public address, by which a copy of it finds the server.
+    src: String,
+    /// The file that was made last, and the settings in it.
+    made: Mutex<Option<(String, WebFile<Bytes, u64>)>>,
+}
+
+impl Loader {
+    pub(crate) fn at(chat_url: &str) -> Self {
+        Self { src: format!("{}/widget.js", chat_url.trim_end_matches('/')), made: Mutex::default() }
+    }
+
+    fn served(&self, state: &AppState) -> String {
+        let site = state.settings.site();
+        let country = state.settings.current().country.unwrap_or(state.default_country);
+        let mut served =
+            json!({ "src": self.src, "colour": site.widget.colour, "position": site.widget.position });
+        let phone = site.emergency_phone.as_deref().and_then(|phone| tel_uri(phone, country));
+        for (name, value) in [("locale", site.widget.locale.clone()), ("fallbackUrl", phone)] {
+            if let Some(value) = value {
+                served[name] = value.into();
+            }
+        }
+        // Some paste the script into their page, where `</script>` would end it.
+        served.to_string().replace('<', "\\u003c")
+    }
+}
+
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    loader: Data<Loader>,
+    client: ClientIp,
+    request: HttpRequest,
+) -> HttpResponse {
+    state.installations.note(request.headers(), client.network());
+    let served = loader.served(&state);
+    let mut made = loader.made.lock().unwrap_or_else(PoisonError::into_inner);
+    made.take_if(|(known, _)| *known != served);
+    let (_, file) = made.get_or_insert_with(|| (served.clone(), filled_in(&served)));
+    for_websites(file.answer(&request, CACHED))
+}
+
+fn filled_in(served: &str) -> WebFile<Bytes, u64> {
+    let built = FILES.find("/widget.js").expect("the build has made sure of it");
+    let script = String::from_utf8_lossy(built.plain).replacen(PLACEHOLDER, served, 1);
+    let mut hasher = DefaultHasher::new();
+    script.hash(&mut hasher);
+    let mut gzip = GzEncoder::new(Vec::new(), Compression::best());
+    let gzip = gzip.write_all(script.as_bytes()).and_then(|()| gzip.finish()).ok();
+    WebFile {
+        path: built.path,
+        media_type: built.media_type,
+        tag: hasher.finish(),
+        plain: script.into(),
+        brotli: None,
+        gzip: gzip.map(Bytes::from),
+    }
+}
