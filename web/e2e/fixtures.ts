@@ -28,6 +28,12 @@ export class Visitor {
     await expect(this.panel).toBeVisible();
   }
 
+  /** With the window open, as it stays. */
+  async reload(): Promise<void> {
+    await this.page.reload();
+    await expect(this.panel).toBeVisible();
+  }
+
   /** Fills in the form and sends the first message. */
   async begin(
     body = "My sink is leaking, can you come today?",

@@ -61,16 +61,15 @@ test("a server that is killed and started again loses nothing and doubles nothin
   await expect(page.locator(".bubble")).toHaveText([/first/, "second", "third", "fourth"], {
     timeout: RETURN_TIMEOUT_MS,
   });
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(page.locator(".bubble")).toHaveText([/first/, "second", "third", "fourth"]);
 });
 
 test("a page that was loaded before the latest release has a chat, too", async ({ page, stage, visitor }) => {
   await page.route("**/widget.js", async (route) => {
     const answer = await route.fetch();
-    const loader = (await answer.text()).replace(/window-[0-9a-f]+/, "window-0123456789ab");
-    expect(loader).toContain("window-0123456789ab");
+    const loader = (await answer.text()).replace(/-[0-9a-f]{8}\.js/, "-0123456789ab.js");
+    expect(loader).toContain("-0123456789ab.js");
     await route.fulfill({ response: answer, body: loader });
   });
   await page.goto(`${stage.scene.chat}/demo`);
@@ -132,8 +131,7 @@ test("markup as name, message and address is stored and shown as the text it is"
   await visitor.say(PAYLOADS.join("\n"));
   const all = [...PAYLOADS, PAYLOADS.join("\n")];
   await expect(page.locator(".bubble")).toHaveCount(all.length);
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(page.locator(".bubble")).toHaveCount(all.length);
   expect(await visitor.bubbles()).toEqual(all);
   expect(await page.evaluate("'hit' in window")).toBe(false);

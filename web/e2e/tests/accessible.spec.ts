@@ -105,8 +105,7 @@ test("every message is announced once, whatever happens around it", async ({ pag
   await expectToHear(["Lee : Missed"]);
 
   server.chat.hold();
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   server.chat.release();
   await expect(page.locator(".bubble")).toHaveCount(4);
   await expectToHear([]);

@@ -156,8 +156,7 @@ test("details that the server refuses come back to the form with the message", a
   await page.locator("button.primary").click();
   await expect(page.locator("#phone-problem")).toHaveText("Please enter your full phone number.");
   await expect(page.locator("#body")).toHaveValue("Help");
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   for (const [field, typed] of [
     ["#name", "Maria"],
     ["#phone", "415 555 0000"],
@@ -188,7 +187,7 @@ test("a closed window counts what is unread", async ({ server, visitor, page }) 
   server.chat.agentSays("Are you there?");
   server.chat.agentSays("Hello?");
   await expect(visitor.button.locator("b")).toHaveText("2");
-  await expect(visitor.button).toHaveAccessibleName("2 new");
+  await expect(visitor.button).toHaveAccessibleName("Chat with us, 2 new");
   await visitor.open();
   await expect(visitor.button.locator("b")).toBeHidden();
   await page.keyboard.press("Escape");
@@ -228,8 +227,7 @@ test("unsent text and the conversation survive a reload", async ({ server, visit
   server.chat.agentSays("Which street?");
   await expect(visitor.log).toContainText("Which street?");
   await visitor.composer.fill("It is Dock Str");
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(visitor.composer).toHaveValue("It is Dock Str");
   await expect(page.locator(".bubble")).toHaveCount(2);
 });

@@ -101,8 +101,7 @@ for (const [what, arrays] of Object.entries(ARRAYS)) {
       "Hi",
     ]);
     expect(server.chat.log.length).toBe(3);
-    await page.reload();
-    await visitor.open();
+    await visitor.reload();
     await expect(page.locator(".bubble")).toHaveCount(3);
     await page.keyboard.press("Escape");
 

@@ -1,8 +1,8 @@
 import type { Locator } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
+import { PHONE } from "../website.ts";
 
 const TARGET_MIN_PX = 44;
-const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 
 interface Shift {
   value: number;
@@ -177,8 +177,7 @@ for (const width of [1280, 360])
     server.gate = new Promise((resolve) => {
       answer = resolve;
     });
-    await page.reload();
-    await visitor.open();
+    await visitor.reload();
     const field = await visitor.composer.boundingBox();
     answer();
     await expect(page.locator(".flag")).toBeVisible();

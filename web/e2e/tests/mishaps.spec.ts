@@ -94,8 +94,7 @@ test("where no live connection gets through, messages go by other ways and stay 
   await visitor.catchUpWith(server.chat);
   await expect(page.locator(".trouble")).toBeHidden();
   server.chat.agentSays("fourth");
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await visitor.catchUpWith(server.chat);
   expect((await visitor.bubbles()).sort()).toEqual(["first", "fourth", "second", "third"]);
 });
@@ -168,8 +167,7 @@ test("a reload while a message is on its way stores it once", async ({ server, v
   await visitor.say("second");
   await expect(page.locator(".bubble")).toHaveCount(2);
   server.down = false;
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(page.locator(".bubble")).toHaveText(["first", "second"]);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   expect(server.chat.log.length).toBe(2);

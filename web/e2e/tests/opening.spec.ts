@@ -85,7 +85,7 @@ test("does what the page asks, also before it is loaded", async ({ page, server,
   await expect(visitor.button).toBeVisible();
 });
 
-test("loads one language more, and only that", async ({ page, server, visitor }) => {
+test("loads its language with the window, in one request", async ({ page, server, visitor }) => {
   server.page(
     "/",
     `<!doctype html><html lang="de"><title>Laden</title><script src="/widget.js" async></script><body>`,
@@ -93,5 +93,7 @@ test("loads one language more, and only that", async ({ page, server, visitor })
   await page.goto(server.url);
   await visitor.open();
   await expect(page.locator("h3").first()).toHaveText("Wie können wir helfen?");
-  expect(server.requests.filter((request) => request.includes("/widget/words-")).length).toBe(1);
+  expect(server.requests.filter((request) => request.includes("/widget/"))).toEqual([
+    expect.stringContaining("/window-de-"),
+  ]);
 });

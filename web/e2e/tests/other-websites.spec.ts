@@ -59,7 +59,7 @@ test("a page that takes the button out again and again is not brought to a halt"
   await tab.evaluate(`
     window.rounds = 0;
     const remove = () => { rounds += 1; document.querySelector("deskbell-chat")?.remove(); };
-    new MutationObserver(remove).observe(document.body, { childList: true });
+    new MutationObserver(remove).observe(document.documentElement, { childList: true });
     remove()`);
   await expect.poll(() => tab.evaluate("rounds")).toBeGreaterThan(300);
   await expect(tab.locator("h1")).toHaveText("Shop");

@@ -42,11 +42,9 @@ test("one writes at once, and is asked for a number without being held up", asyn
 test("the question outlives the page until it is skipped, and is found again", async ({ page, visitor }) => {
   await visitor.open();
   await visitor.writeFirst();
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await page.getByRole("button", { name: "I stay here" }).click();
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(visitor.promise).toHaveText("Our answer will be here.");
   await expect(visitor.log).toContainText("My sink");
   await expect(visitor.question).toBeHidden();

@@ -60,7 +60,7 @@ test("what makes no sense changes nothing", async ({ page, server, visitor }) =>
     `data-colour="red;}" data-locale="tlh" data-fallback-url="${code}" data-position="up"`,
   );
   await visitor.open();
-  await expect(page.locator(".head")).toHaveCSS("background-color", "rgb(15, 107, 102)");
+  await expect(page.locator(".head")).toHaveCSS("background-color", "rgb(11, 92, 138)");
   await expect(page.locator("h3").first()).toHaveText("How can we help?");
   await page.keyboard.press("Escape");
   await page.evaluate("deskbell.push(['toString']); deskbell.push(['nonsense', 1])");
@@ -128,7 +128,11 @@ test("words of another release that lack some are filled up in English", async (
   await page.route("**/widget/words-de-*", (route) =>
     route.fulfill({ body, contentType: "text/javascript" }),
   );
-  await visit(page, server, "", "de");
+  await visit(page, server, "", "en");
+  await visitor.open();
+  await page.evaluate("deskbell.update({ locale: 'de' })");
+  await expect(page.locator("h3").first()).toHaveText("Moin");
+  await page.keyboard.press("Escape");
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   await expect(visitor.composer).toHaveAttribute("placeholder", "Write a message…");

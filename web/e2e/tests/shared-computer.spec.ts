@@ -20,8 +20,7 @@ test("whoever ends the chat leaves nothing behind", async ({ page, server, visit
   await sure.click();
   for (const field of ["#name", "#phone", "#body"]) await expect(page.locator(field)).toHaveValue("");
   expect(await kept(page)).toEqual([]);
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(page.locator("#body")).toHaveValue("");
   expect(
     server.chat.log.map(({ body }) => body),
@@ -61,8 +60,7 @@ test("somebody else who logs in begins a chat of their own", async ({ page, serv
   await visitor.begin("From Ann", false, "Mum");
   const sees = (count: number) => expect(page.locator(".bubble")).toHaveCount(count);
 
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await sees(1);
   await call(page, "identify({ name: 'Ann Miller', phone: '+1 415-555-0001' })");
   await sees(1);
@@ -70,8 +68,7 @@ test("somebody else who logs in begins a chat of their own", async ({ page, serv
   await sees(0);
   await expect(page.locator("#name")).toHaveValue("Ben");
   await expect(page.locator("#phone")).toHaveValue("415 555 0002");
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(page.locator("#name")).toHaveValue("");
 });
 
@@ -158,8 +155,7 @@ test("a tab that hears late that somebody has left spares the chat of the next o
   await expect(page.locator(".bubble")).toHaveText(["From Ben"]);
   await late.evaluate("wake()");
   await expect(late.locator(".bubble")).toHaveText(["From Ben"]);
-  await page.reload();
-  await visitor.open();
+  await visitor.reload();
   await expect(page.locator(".bubble")).toHaveText(["From Ben"]);
 });
 

@@ -1,6 +1,7 @@
-// Builds the window under a hashed name, the loader that knows this name, the chat's page and the demo; compresses them.
+// Builds the windows under hashed names, the loader that knows them, the chat's page and the demo; packs the React component.
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
@@ -37,7 +38,9 @@ async function shortened(text, module) {
     reduce_funcs: false,
     pure_getters: true,
     sequences: false,
-    hoist_vars: true,
+    hoist_vars: module,
+    unsafe_arrows: true,
+    keep_fargs: false,
     lhs_constants: false,
   };
   const { code } = await minify(text, { module, ecma: 2022, compress });
@@ -67,12 +70,9 @@ async function bundleWindow(wordsFiles) {
   return shortened(outputFiles[0].text, true);
 }
 
-/** Writes a module under a name that changes with its content, so that it may be kept for ever. */
-async function emitHashed(name, code) {
-  const hash = createHash("sha256").update(code).digest("hex").slice(0, 12);
-  const file = `${name}-${hash}.js`;
-  await emit(`widget/${file}`, code);
-  return file;
+/** For a name that changes with the content, so that the file may be kept for ever. */
+function hashOf(code) {
+  return createHash("sha256").update(code).digest("hex").slice(0, 8);
 }
 
 /** Writes a file and its compressed forms. */
@@ -96,22 +96,38 @@ await emit("chat/page.css", pageStyle.outputFiles[0].text);
 await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ...ANY_BROWSER }));
 await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
-const words = {};
+const wordsFiles = {};
+const languages = {};
 for (const file of await readdir(new URL("src/window/words/", root))) {
   const locale = file.replace(".ts", "");
-  if (locale === "en") continue;
   const code = await bundle(`src/window/words/${file}`, { format: "esm" });
-  words[locale] = `./${await emitHashed(`words-${locale}`, code)}`;
+  wordsFiles[locale] = `./words-${locale}-${hashOf(code)}.js`;
+  await emit(`widget/${wordsFiles[locale]}`, code);
+  languages[locale] = (await import(new URL(`widget/${wordsFiles[locale]}`, dist))).words;
 }
 
-const windowFile = await emitHashed("window", await bundleWindow(words));
+const window = await bundleWindow(wordsFiles);
+const nearMisses = await bundle("src/loader/near-misses.ts", { format: "esm" });
+// The window has the names of the words' files, so this stands for every language.
+const hash = hashOf(window + nearMisses);
+await emit(`widget/near-misses-${hash}.js`, nearMisses);
+for (const [locale, words] of Object.entries(languages)) {
+  const builtIn = await shortened(`BUILT_IN=${JSON.stringify([locale, words])}`);
+  const code = window.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
+  await emit(`widget/window${locale === "en" ? "" : `-${locale}`}-${hash}.js`, code);
+}
 const loader = await bundle("src/loader/loader.ts", {
   format: "iife",
   tsconfigRaw: {},
   ...ANY_BROWSER,
-  define: { WINDOW_FILE: JSON.stringify(`widget/${windowFile}`) },
+  define: { PARTS_HASH: JSON.stringify(hash) },
 });
-await emit("widget.js", loader);
+// The server fills it in. Whoever joins scripts may put it behind one that ends without a semicolon.
+await writeFile(new URL("widget.js", dist), `;${loader}`);
+
+const pack = ["pack", "--silent", "--pack-destination", path(dist), path(new URL("../react", root))];
+const packed = execFileSync("npm", pack, { encoding: "utf8" }).trim();
+await rename(new URL(packed, dist), new URL("deskbell-react.tgz", dist));
 
 const demo = new URL("demo/", root);
 for (const name of await readdir(demo)) {

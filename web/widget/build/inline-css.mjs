@@ -18,6 +18,8 @@ export const inlineCss = {
       const { code } = await transform(await readFile(path, "utf8"), { loader: "css", minify: true });
       const contents = code
         .trim()
+        // esbuild leaves these spaces in custom properties.
+        .replace(/([,:]) (?![;}])/g, "$1")
         .replace(/--([\w-]+)/g, (whole, name) => `--${shortNames.get(name) ?? whole.slice(2)}`);
       return { contents, loader: "text" };
     });

@@ -7,15 +7,17 @@ const web = new URL("../..", import.meta.url);
 const modules = new URL("widget/dist/widget/", web);
 const files = (await readdir(modules)).filter((name) => name.endsWith(".js"));
 
-const weigh = async (url) => gzipSync(await readFile(url), { level: 9 }).length;
-const weighAll = async (prefix) =>
-  Promise.all(files.filter((name) => name.startsWith(prefix)).map((name) => weigh(new URL(name, modules))));
+const gzipped = (content) => gzipSync(content, { level: 9 }).length;
+const weigh = async (url) => gzipped(await readFile(url));
+const windows = files
+  .filter((name) => name.startsWith("window-"))
+  .map((name) => weigh(new URL(name, modules)));
 
-const [window] = await weighAll("window-");
-const language = Math.max(...(await weighAll("words-")));
+const loader = await readFile(new URL("widget/dist/widget.js", web), "utf8");
+const served = { colour: "#0b5c8a", position: "end", src: "https://chat.example.com/widget.js" };
 const sizes = [
-  ["loader", await weigh(new URL("widget/dist/widget.js", web)), 3_000],
-  ["window and its largest language", window + language, 24_000],
+  ["loader", gzipped(loader.replace("__SERVED__", JSON.stringify(served))), 3_000],
+  ["window in its largest language", Math.max(...(await Promise.all(windows))), 24_000],
   ["React wrapper", await weigh(new URL("react/dist/index.js", web)), 1_000],
   ["panel, until Live Chat shows", await firstRoute(), 180_000],
 ];

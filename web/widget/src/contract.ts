@@ -31,7 +31,7 @@ export interface Key {
 
 /** What the window gets from the loader. */
 export interface Launcher {
-  /** The address of the loader; the API stands beside it. */
+  /** The address of the loader on its server; the API stands beside it. */
   src: string;
   host: HTMLElement;
   /** Has the place, the direction and the language; the window puts itself into it. */
@@ -39,10 +39,12 @@ export interface Launcher {
   options: Options;
   /** What a link was exchanged for. It is handed over because the browser may store nothing. */
   key?: Key | undefined;
-  /** `label` names the button while there is something to read. */
+  /** `label` is added to the button's name while there is something to read. */
   setUnread(count: number, label?: string): void;
   /** The visitor closed the window. */
   closed(): void;
+  /** As a tap on the button. Loaders of earlier releases lack it. */
+  open?(): void;
 }
 
 /** What the loader gets from the window's module. */
@@ -73,6 +75,11 @@ export interface Settings extends Identified {
   offsetX?: number | string;
   offsetY?: number | string;
   fallbackUrl?: string;
+}
+
+/** What the server writes into the loader: its public address, and what the panel has set. */
+export interface Served extends Settings {
+  src: string;
 }
 
 /** `window.deskbell`; before it is there, calls may be queued: `(window.deskbell ||= []).push(["open"])`. */
@@ -107,3 +114,6 @@ export const VISITOR_KEY = "deskbell:visitor";
 
 /** Where the browser keeps who the visitor is; its presence means that there is a conversation to come back to. */
 export const IDENTITY_KEY = "deskbell:identity";
+
+/** In the storage of the tab, while its window is open. */
+export const OPEN_KEY = "deskbell:open";

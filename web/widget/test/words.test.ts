@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { LOCALES } from "../src/contract.ts";
 import { localeOf } from "../src/loader/words.ts";
 import { backAt, duration } from "../src/window/format.ts";
-import { en } from "../src/window/words/en.ts";
+import { words as en } from "../src/window/words/en.ts";
 
 const others = LOCALES.filter((locale) => locale !== "en");
 

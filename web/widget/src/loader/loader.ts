@@ -5,24 +5,36 @@ import {
   type ChatWindow,
   IDENTITY_KEY,
   type Launcher,
+  OPEN_KEY,
   type Options,
   type PageApi,
+  type Served,
   type Settings,
   STORED,
   type WindowModule,
 } from "../contract.ts";
 import { append, aria, drawButton } from "./button.ts";
 import { paint, set } from "./colour.ts";
+import type * as NearMisses from "./near-misses.ts";
+import { keepOnPage } from "./place.ts";
 import { localeOf, WORDS } from "./words.ts";
 
-/** The hashed name of the window's module, beside this script; filled in by the build. */
-declare const WINDOW_FILE: string;
+/** In the names of the modules that this loads; filled in by the build. */
+declare const PARTS_HASH: string;
+/** Filled in by the server. */
+declare const __SERVED__: Served;
 
 const SLOW_MS = 10_000;
+/** Meant for us, and not as it should be. Other attributes are left alone: plugins add their own. */
+const NEAR_MISS =
+  /^(?=col|pos|off|the|lan|loc|fal)(?!(colour=#([\da-fA-F]{3}){1,2}|position=(left|right|end)|offset[XY]=[\d.]+|theme=(light|dark|auto))$|locale=(en|es|fr|de|pt|ar)|fallbackUrl)/;
 
-function load({ src, dataset }: HTMLScriptElement): Api {
+function load(served: Served): Api {
+  // A module is never the current script.
+  const script = document.currentScript || document.querySelector('[type=module][src*="/widget.js"]');
+  const { src = "", dataset = {} } = (script || {}) as Partial<HTMLScriptElement>;
   const { host, frame, button, note } = drawButton();
-  const isPage = "page" in dataset;
+  const isPage = dataset.page === "";
   const options: Options = {
     page: isPage,
     locale: localeOf(document.documentElement.lang || navigator.language),
@@ -37,8 +49,47 @@ function load({ src, dataset }: HTMLScriptElement): Api {
   let wanted = false;
   let tries = 0;
 
+  const launcher: Launcher = {
+    src,
+    host,
+    frame,
+    options,
+    setUnread(_, label) {
+      aria(button, "label", WORDS[options.locale][0] + (label ? `, ${label}` : ""));
+    },
+    closed() {
+      expanded(false);
+      button.focus();
+    },
+    open: () => open(),
+  };
+
+  /** The script's own address goes first: the server may have several, or not know its own. */
+  const part = <Module>(name: string, from = /\/widget\.js/.test(src) ? src : served.src): Promise<Module> =>
+    // A module that failed to load stays failed under its address.
+    import(new URL(`widget/${name}-${PARTS_HASH}.js${tries ? `?${tries}` : ""}`, from).href).then(
+      (module) => {
+        launcher.src = from;
+        return module;
+      },
+      (error) => {
+        // This may be a copy, made by a speed plugin.
+        if (from !== served.src) return part(name, served.src);
+        tries += 1;
+        throw error;
+      },
+    );
+
   const update = (settings: Settings) => {
     const { colour, position, offsetX, offsetY, theme, locale, fallbackUrl } = settings || {};
+    for (const name in settings) {
+      const value = settings[name as "name"];
+      if (value && NEAR_MISS.test(`${name}=${value}`))
+        void part<typeof NearMisses>("near-misses").then(
+          ({ meant }) => update(meant(name, value) as Settings),
+          () => {},
+        );
+    }
     if (colour) paint(host, colour);
     if ((offsetX as number) >= 0) set(host, "offset-x", `${offsetX}px`);
     if ((offsetY as number) >= 0) set(host, "offset-y", `${offsetY}px`);
@@ -62,37 +113,22 @@ function load({ src, dataset }: HTMLScriptElement): Api {
     note.hidden = true;
   };
 
-  const launcher: Launcher = {
-    src,
-    host,
-    frame,
-    options,
-    setUnread(_, label) {
-      aria(button, "label", label || WORDS[options.locale][0]);
-    },
-    closed() {
-      expanded(false);
-      button.focus();
-    },
-  };
-
-  const fetchWindow = () => {
-    if (loading) return loading;
-    // A module that failed to load stays failed under its address.
-    const url = new URL(WINDOW_FILE + (tries ? `?${tries}` : ""), src).href;
-    loading = (import(url) as Promise<WindowModule>)
-      .then((module) => {
-        chat = module.start(launcher);
-        return chat;
-      })
-      .catch((error) => {
-        loading = undefined;
-        tries += 1;
-        throw error;
-      });
+  const loaded = () => {
+    const language = options.locale === "en" ? "" : `-${options.locale}`;
+    loading =
+      loading ||
+      part<WindowModule>(`window${language}`)
+        .then((module) => {
+          chat = module.start(launcher);
+          return chat;
+        })
+        .catch((error) => {
+          loading = undefined;
+          throw error;
+        });
     return loading;
   };
-  const warm = () => void fetchWindow().catch(() => {});
+  const warm = () => void loaded().catch(() => {});
 
   const open = () => {
     expanded(true);
@@ -102,7 +138,7 @@ function load({ src, dataset }: HTMLScriptElement): Api {
     };
     const slow = setTimeout(apologise, SLOW_MS);
     aria(button, "busy", true);
-    fetchWindow()
+    loaded()
       .then(
         (window) => {
           note.hidden = true;
@@ -148,7 +184,7 @@ function load({ src, dataset }: HTMLScriptElement): Api {
         for (const key in localStorage) if (key.startsWith(STORED)) localStorage.removeItem(key);
       } catch {}
       options.visitor = {};
-      chat?.reset?.();
+      if (chat?.reset) chat.reset();
     },
     push(call: Call) {
       const method = api[call[0]] as ((argument?: unknown) => void) | undefined;
@@ -158,25 +194,20 @@ function load({ src, dataset }: HTMLScriptElement): Api {
 
   expanded(false);
   button.hidden = isPage;
-  button.onclick = () => (wanted ? close() : open());
+  // Before a focus trap of the page can stop it.
+  addEventListener(
+    "click",
+    (event) => button.contains(event.composedPath()[0] as Node) && (wanted ? close() : open()),
+    true,
+  );
   button.onpointerenter = button.onfocus = warm;
+  update(served);
   update(dataset as Settings);
-
-  /** Pages that change without loading may replace their body, or all that is in it. */
-  const replaced = new MutationObserver(() => requestAnimationFrame(mount));
-  const mount = () => {
-    const { body, documentElement } = document;
-    if (host.isConnected || !body) return;
-    body.append(host);
-    replaced.observe(documentElement, { childList: true });
-    replaced.observe(body, { childList: true });
-    // Whoever has a conversation sees what is new in it; nobody else costs a request.
-    try {
-      if (!isPage && localStorage.getItem(IDENTITY_KEY)) warm();
-    } catch {}
-  };
-  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", mount);
-  else mount();
+  keepOnPage(host);
+  // Whoever has a conversation sees what is new in it; nobody else costs a request.
+  try {
+    if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) warm();
+  } catch {}
   return api;
 }
 
@@ -191,7 +222,7 @@ const queued = page.deskbell;
 if (!queued || !("open" in queued)) {
   let api: Api | undefined;
   try {
-    api = load(document.currentScript as HTMLScriptElement);
+    api = load(__SERVED__);
     page.deskbell = api;
   } catch {
     // The browser lacks something that nothing goes without. The page must not, so it gets a plain link.

@@ -20,15 +20,23 @@ export interface BrowserMemory extends Memory {
 }
 
 export function browserMemory(changedElsewhere: () => void): BrowserMemory {
-  const channel = attempt(() => new BroadcastChannel("deskbell"));
-  if (channel) channel.onmessage = changedElsewhere;
+  let channel: BroadcastChannel | null;
+  const listen = () => {
+    channel?.close();
+    channel = attempt(() => new BroadcastChannel("deskbell"));
+    if (channel) channel.onmessage = changedElsewhere;
+  };
+  listen();
+  // A message to a page that is kept for "back" makes the browser drop it.
+  window.addEventListener("pagehide", () => channel?.close());
+  window.addEventListener("pageshow", listen);
   return {
     load: () => ({ identity: readIdentity(), outbox: readPending() }),
     saveIdentity: (identity) => write(IDENTITY_KEY, identity && JSON.stringify(identity)),
     savePending: ({ clientId, body, urgent, writtenAt }) =>
       write(PENDING + clientId, JSON.stringify({ clientId, body, urgent, writtenAt })),
     dropPending: (clientId) => write(PENDING + clientId, null),
-    announce: () => channel?.postMessage(0),
+    announce: () => attempt(() => channel?.postMessage(0)),
     draft: () => attempt(() => localStorage.getItem(DRAFT)) ?? "",
     saveDraft: (text) => write(DRAFT, text || null),
     sound: () => read(SOUND) === true,
@@ -66,7 +74,7 @@ function write(key: string, value: string | null): void {
   attempt(() => (value === null ? localStorage.removeItem(key) : localStorage.setItem(key, value)));
 }
 
-function attempt<T>(action: () => T): T | null {
+export function attempt<T>(action: () => T): T | null {
   try {
     return action();
   } catch {

@@ -7,7 +7,6 @@ const SLEPT_IN_BACKGROUND_MS = 90_000;
 
 export function onWake(woke: () => void): void {
   window.addEventListener("online", woke);
-  window.addEventListener("pageshow", (event) => event.persisted && woke());
   let last = Date.now();
   setInterval(() => {
     const now = Date.now();

@@ -15,14 +15,15 @@ export function App(view: View) {
   useLayoutEffect(() => trackViewport(panel.current as HTMLDivElement), []);
   useLayoutEffect(() => {
     // Who comes to the page to read an answer needs no keyboard over it.
-    if (!(options.page && full && state.identity?.conversationId))
-      panel.current?.querySelector("textarea")?.focus();
+    const isReading = options.page && full && state.identity?.conversationId;
+    if (view.takesFocus && !isReading) panel.current?.querySelector("textarea")?.focus();
   }, [begun]);
 
   const pressed = (event: KeyboardEvent) => {
     if (options.page) return;
-    if (event.key === "Escape" && !event.isComposing) {
-      event.stopPropagation();
+    if (event.key === "Escape") {
+      // It would close a dialog of the page, too.
+      event.preventDefault();
       act.close();
     }
     if (event.key === "Tab" && full) keepInside(event, panel.current);

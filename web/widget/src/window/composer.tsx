@@ -43,8 +43,8 @@ export function Composer({
     setUrgent(false);
   };
   const pressed = (event: KeyboardEvent) => {
-    // On a touch keyboard, Enter begins a new line; while letters are composed, it chooses among them.
-    const newLine = event.shiftKey || event.isComposing || matchMedia("(pointer: coarse)").matches;
+    // On a touch keyboard, Enter begins a new line.
+    const newLine = event.shiftKey || matchMedia("(pointer: coarse)").matches;
     if (event.key === "Enter" && !newLine) send(event);
   };
   return (

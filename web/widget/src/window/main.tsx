@@ -11,11 +11,14 @@ import { openSocket } from "../ports/socket.ts";
 import { onWake } from "../ports/wake.ts";
 import { addStyle } from "../style.ts";
 import { App } from "./app.tsx";
+import { drawBadge } from "./badge.ts";
+import { keepOpenness, wasOpen } from "./openness.ts";
+import { keepEventsIn } from "./own-events.ts";
 import { chime } from "./sound.ts";
 import { styles } from "./style.ts";
 import type { Actions, Contact } from "./view.ts";
 import { isSomebodyElse, named } from "./visitor.ts";
-import { ENGLISH, fill, wordsOf } from "./words.ts";
+import { builtIn, fill, wordsOf } from "./words.ts";
 
 const INFO_FRESH_MS = 60_000;
 const INFO_RETRY_MS = 1_000;
@@ -24,12 +27,13 @@ export function start(launcher: Launcher): ChatWindow {
   const { options } = launcher;
   const api = new URL("api/v1/", launcher.src);
   const mount = draw(launcher);
-  const badge = drawBadge(launcher);
+  const showUnread = drawBadge(launcher);
   let open = false;
   let informedAt = 0;
   let drawn = 0;
   let heard = 0;
-  let words = options.locale === "en" ? ENGLISH : null;
+  let words = builtIn(options.locale);
+  let takesFocus = true;
   let leftToken: string | undefined;
 
   const memory = browserMemory(share);
@@ -58,8 +62,11 @@ export function start(launcher: Launcher): ChatWindow {
   let next = nobody();
   let sound = memory.sound();
 
+  const openness = options.page ? null : keepOpenness(() => open && act.close());
+
   const act: Actions = {
     send(body, urgent, contact) {
+      takesFocus = true;
       if (isStranger) {
         next.sent = [body, urgent, contact];
         return;
@@ -93,7 +100,7 @@ export function start(launcher: Launcher): ChatWindow {
     },
     end: leave,
     close() {
-      close();
+      close(true);
       launcher.closed();
     },
     toggleSound() {
@@ -129,13 +136,11 @@ export function start(launcher: Launcher): ChatWindow {
     const count = unread(state);
     if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     heard = count;
-    launcher.setUnread(open ? 0 : count, count ? fill(words.unread, `${count}`) : undefined);
-    badge.hidden = open || !count;
-    badge.textContent = count > 9 ? "9+" : `${count}`;
+    showUnread(open ? 0 : count, fill(words.unread, `${count}`));
     const seen = isStranger
       ? { state: { ...INITIAL, info: state.info, unreachable: state.unreachable, busy: true }, ...next }
       : { state, draft, typed };
-    render(open ? <App {...{ ...seen, options, words, sound, act }} key={visit} /> : null, mount);
+    render(open ? <App {...{ ...seen, options, words, sound, takesFocus, act }} key={visit} /> : null, mount);
   }
   let returned: ChatState["rejected"] = null;
 
@@ -146,9 +151,35 @@ export function start(launcher: Launcher): ChatWindow {
     void engine.inform();
   }
 
-  function close(): void {
+  function close(byVisitor = false): void {
     open = false;
+    takesFocus = true;
+    openness?.closed(byVisitor);
     show();
+  }
+
+  /** The window is as it was on the page before. */
+  function carryOn(): void {
+    if (options.page) return;
+    if (wasOpen()) {
+      takesFocus = false;
+      launcher.open?.();
+    } else if (open) act.close();
+  }
+
+  /** The browser has kept this page for "back". On the pages between, the visitor may have written on, or logged out. */
+  function comeBack({ persisted }: PageTransitionEvent): void {
+    if (!persisted) return;
+    if (engine.state.identity?.token === memory.load().identity?.token) share();
+    else {
+      options.visitor = {};
+      beginAnew();
+    }
+    draft = memory.draft();
+    visit = {};
+    if (!launcher.host.hidden) engine.dispatch({ type: "resumed" });
+    engine.dispatch({ type: "woke" });
+    carryOn();
   }
 
   /** Whoever comes next on this device finds nothing of this visitor. */
@@ -215,6 +246,10 @@ export function start(launcher: Launcher): ChatWindow {
     options.visitor = {};
     beginAnew();
   });
+  // Browsers keep no page with an open socket.
+  window.addEventListener("pagehide", () => engine.dispatch({ type: "paused" }));
+  window.addEventListener("pageshow", comeBack);
+  keepEventsIn(launcher.host);
   void speak();
   onWake(() => engine.dispatch({ type: "woke" }));
   // The page may have hidden the widget while this was loading.
@@ -228,9 +263,12 @@ export function start(launcher: Launcher): ChatWindow {
     });
   }
   recognise();
+  // Unless the button was pressed just now.
+  if (!launcher.frame.querySelector("[aria-expanded=true]")) carryOn();
   return {
     open() {
       open = true;
+      if (!launcher.host.hidden) openness?.opened();
       show();
       inform();
     },
@@ -253,18 +291,6 @@ interface Next {
 }
 
 const nobody = (): Next => ({ draft: "", typed: {} });
-
-/** The number of new messages, on the button. */
-function drawBadge({ frame }: Launcher): HTMLElement {
-  const badge = document.createElement("b");
-  // Set by script, which a policy against inline styles allows.
-  badge.style.cssText =
-    "position:absolute;top:-4px;inset-inline-end:-4px;min-width:12px;padding:0 6px;border:2px solid #fff;" +
-    "border-radius:12px;background:#b3261e;color:#fff;font:700 12px/20px system-ui;text-align:center";
-  badge.hidden = true;
-  frame.querySelector("button")?.append(badge);
-  return badge;
-}
 
 /** A shadow root of its own: neither the page's style nor the button's reaches in. */
 function draw({ frame, host }: Launcher): ShadowRoot {

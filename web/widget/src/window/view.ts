@@ -11,6 +11,8 @@ export interface View {
   /** What was typed into the form, which may be put away and taken out again before it is sent. */
   typed: Contact;
   sound: boolean;
+  /** Not while the window is open only because it was on the page before. */
+  takesFocus: boolean;
   act: Actions;
 }
 

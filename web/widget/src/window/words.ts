@@ -1,22 +1,27 @@
-/** Everything the window says. A language that lacks a word does not compile; only the one that is spoken is loaded. */
+/** Everything the window says. A language that lacks a word does not compile. There is a window for each language. */
 import type { Locale } from "../contract.ts";
-import { en } from "./words/en.ts";
+import type { words as en } from "./words/en.ts";
 
 export type Words = Record<keyof typeof en, string>;
 
-/** The modules of the languages, beside this one; filled in by the build. English is always here. */
-declare const WORDS_FILES: Record<Exclude<Locale, "en">, string>;
+/** Filled in by the build: this window's language, and the modules of all, for pages that change theirs. */
+declare const BUILT_IN: [Locale, Words];
+declare const WORDS_FILES: Record<Locale, string>;
 
-export const ENGLISH: Words = en;
+const [ownLocale, own] = BUILT_IN;
 
-/** The words of a language; in English what cannot be had, for the file may be that of another release. */
+export function builtIn(locale: Locale): Words | null {
+  return locale === ownLocale ? own : null;
+}
+
+/** The words of a language; the window's own for what cannot be had, since the file may be that of another release. */
 export async function wordsOf(locale: Locale): Promise<Words> {
-  if (locale === "en") return en;
+  if (locale === ownLocale) return own;
   try {
     const { words }: { words: Partial<Words> } = await import(WORDS_FILES[locale]);
-    return Object.assign(words, { ...en, ...words });
+    return Object.assign(words, { ...own, ...words });
   } catch {
-    return en;
+    return own;
   }
 }
 

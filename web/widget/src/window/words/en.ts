@@ -1,4 +1,4 @@
-export const en = {
+export const words = {
   close: "Minimise chat",
   online: "We're here",
   away: "We're away right now",

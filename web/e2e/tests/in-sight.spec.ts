@@ -1,0 +1,95 @@
+/** The chat can be seen and heard, whatever the page's style and the visitor's screen are. */
+import type { Locator } from "@playwright/test";
+import { expect, test } from "../fixtures.ts";
+import { listenTo } from "../screen-reader.ts";
+import { PHONE, withChat } from "../website.ts";
+
+for (const style of [
+  "filter: grayscale(1)",
+  "transform: translateZ(0)",
+  "contain: paint",
+  "perspective: 900px",
+]) {
+  test(`the button stays in its corner of a long page whose body has ${style}`, async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    site.page("/", withChat(server, "<h1>Shop</h1>", `<style>body { height: 4000px; ${style} }</style>`));
+    await page.goto(site.url);
+    await expect(visitor.button).toBeInViewport({ ratio: 1 });
+    await page.mouse.wheel(0, 900);
+    await visitor.open();
+    await expect(visitor.panel).toBeInViewport({ ratio: 1 });
+  });
+}
+
+const styleOf = (element: Locator, name: string) =>
+  element.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), name);
+
+for (const colorScheme of ["light", "dark"] as const) {
+  test(`in forced ${colorScheme} colours the button, its sign and the window have edges`, async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    await page.emulateMedia({ forcedColors: "active", colorScheme });
+    await page.goto(`${server.url}/demo`);
+    await visitor.open();
+    const ink = await styleOf(visitor.button, "color");
+    expect(await styleOf(visitor.button, "background-color")).not.toBe(ink);
+    await expect(visitor.button.locator("i")).toHaveCSS("background-color", ink);
+    for (const edged of [visitor.button, visitor.panel])
+      await expect(edged).toHaveCSS("border-top-style", "solid");
+  });
+}
+
+test.describe("on a phone on its side", () => {
+  test.use({ ...PHONE, viewport: { width: 740, height: 360 } });
+  const ABOVE_KEYBOARD = { width: 740, height: 150 };
+
+  test("the keyboard leaves room for the message, and for the last answer", async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    await page.goto(`${server.url}/demo`);
+    await visitor.open();
+    await page.setViewportSize(ABOVE_KEYBOARD);
+    await page.locator("#body").fill("My sink leaks");
+    await expect(page.locator("#body")).toBeInViewport({ ratio: 1 });
+    await expect(page.locator("button.primary")).toBeInViewport({ ratio: 1 });
+    await page.locator("#name").fill("Maria");
+    await page.locator("#phone").fill("(415) 555-2671");
+    await page.locator("button.primary").tap();
+    await expect(page.locator(".who")).toContainText("Dana");
+    server.chat.agentSays("Which floor?");
+    await expect(page.getByText("Which floor?")).toBeInViewport({ ratio: 1 });
+    await visitor.composer.fill("Third\nfloor\non\nthe\nleft\nside");
+    await expect(visitor.composer).toBeInViewport({ ratio: 1 });
+  });
+});
+
+test("answers that come while the window is closed are said, and the button keeps its name", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const said = await listenTo(page);
+  await page.goto(`${server.url}/demo`);
+  await visitor.begin();
+  await expect(page.locator(".who")).toContainText("Dana");
+  await page.keyboard.press("Escape");
+  await said();
+  for (const count of [1, 2]) {
+    server.chat.agentSays("Hello");
+    server.chat.agentTypes();
+    await expect(visitor.button).toHaveAccessibleName(`Chat with us, ${count} new`);
+    expect(await said()).toEqual([`Chat with us, ${count} new`]);
+  }
+  await page.evaluate("deskbell.update({ locale: 'de' })");
+  await expect(visitor.button).toHaveAccessibleName("Mit uns chatten, 2 neu");
+  await visitor.open();
+  await expect(visitor.button).toHaveAccessibleName("Mit uns chatten");
+});

@@ -1,0 +1,142 @@
+/** What is typed in the chat stays there, whatever the page does with keys and the focus. */
+import type { Page } from "@playwright/test";
+import type { FakeServer } from "../fake/server.ts";
+import { expect, test, type Visitor } from "../fixtures.ts";
+import { library, withChat } from "../website.ts";
+
+const SENTENCE = "yes, noon is fine";
+
+async function typeAndSend(page: Page, visitor: Visitor): Promise<void> {
+  await visitor.composer.click();
+  await page.keyboard.type(SENTENCE);
+  await expect(visitor.composer).toHaveValue(SENTENCE);
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".bubble").last()).toHaveText(SENTENCE);
+}
+
+for (const [how, capture] of [
+  ["on their way up", false],
+  ["on their way down", true],
+] as const) {
+  test(`a page that takes keys and the wheel ${how} gets none of the chat's`, async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    const script = `<script>window.heard = [];
+      for (const type of ["keydown", "keypress", "keyup", "wheel", "paste"])
+        document.addEventListener(type, (event) => {
+          heard.push(type);
+          if (event.key === "s") search.focus();
+          event.preventDefault();
+        }, { capture: ${capture}, passive: false })</script>`;
+    site.page("/", withChat(server, '<input id="search" aria-label="Search">', script));
+    await page.goto(site.url);
+    await visitor.begin();
+    await typeAndSend(page, visitor);
+    await visitor.composer.hover();
+    await page.mouse.wheel(0, 100);
+    for (const key of ["ArrowLeft", "Control+v", "Escape"]) await page.keyboard.press(key);
+    await expect(visitor.panel).toBeHidden();
+    await page.keyboard.press("Space");
+    await expect(visitor.panel).toBeVisible();
+    expect(await page.evaluate("heard")).toEqual([]);
+
+    await page.mouse.click(300, 300);
+    await page.keyboard.press("s");
+    await expect(page.locator("#search"), "its own keys are its own").toBeFocused();
+  });
+}
+
+const OFFER = '<button id="inside">Subscribe</button>';
+const TRAPS: Record<string, (site: FakeServer) => [body: string, head: string, open: string]> = {
+  "a modal of Bootstrap": (site) => [
+    `<div class="modal" tabindex="-1"><div class="modal-dialog"><div class="modal-content">${OFFER}</div></div></div>`,
+    library(site, "bootstrap/dist/css/bootstrap.min.css") +
+      library(site, "bootstrap/dist/js/bootstrap.bundle.min.js"),
+    "new bootstrap.Modal('.modal').show()",
+  ],
+  "the library focus-trap": (site) => [
+    `<div id="trap">${OFFER}</div>`,
+    library(site, "tabbable/dist/index.umd.js") + library(site, "focus-trap/dist/focus-trap.umd.js"),
+    "void focusTrap.createFocusTrap('#trap').activate()",
+  ],
+  "a trap that takes the focus back when it leaves": () => [
+    OFFER,
+    "",
+    "inside.focus(); document.addEventListener('focusout', () => inside.focus())",
+  ],
+  "a modal <dialog> with a style of its own": () => [
+    `<dialog>${OFFER}</dialog>`,
+    "<style>dialog { transform: scale(.9); overflow: hidden } ::backdrop { background: #0008 }</style>",
+    "document.querySelector('dialog').showModal()",
+  ],
+};
+
+for (const [what, trap] of Object.entries(TRAPS)) {
+  test(`the chat can be opened and written in over ${what}`, async ({ page, server, site, visitor }) => {
+    const [body, head, open] = trap(site);
+    site.page("/", withChat(server, body, head));
+    await page.goto(site.url);
+    await expect(visitor.button).toBeVisible();
+    await page.evaluate(open);
+    await expect(visitor.button).toBeInViewport({ ratio: 1 });
+    await visitor.button.click();
+    await page.locator("#body").click();
+    await page.keyboard.type("Hello");
+    await page.locator("#name").fill("Maria");
+    await page.locator("#phone").fill("(415) 555-2671");
+    await page.locator("button.primary").click();
+    await typeAndSend(page, visitor);
+    await page.keyboard.press("Escape");
+    await expect(page.locator(".panel")).toBeHidden();
+    await expect(page.locator("#inside"), "Escape closes the chat alone").toBeVisible();
+  });
+}
+
+for (const ending of ["close()", "remove()"]) {
+  test(`a <dialog> that comes while somebody writes, and goes by ${ending}, takes nothing along`, async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    site.page("/", withChat(server, `<dialog id="offer">${OFFER}</dialog>`));
+    await page.goto(site.url);
+    await visitor.begin();
+    await expect(page.locator(".who")).toContainText("Dana");
+    for (let line = 1; line <= 20; line += 1) server.chat.agentSays(`Line ${line}`);
+    const last = page.getByText("Line 20");
+    await expect(last).toBeInViewport();
+    await visitor.composer.fill("I am at");
+    for (const [call, parent] of [
+      ["showModal()", "dialog"],
+      [ending, "html"],
+    ]) {
+      await page.evaluate(`offer.${call}`);
+      await expect(page.locator(`${parent} > deskbell-chat`)).toBeAttached();
+      await expect(last).toBeInViewport();
+      await visitor.composer.click();
+      await expect(visitor.composer).toHaveValue("I am at");
+    }
+  });
+}
+
+test("Enter and Escape that belong to a Japanese word neither send nor close", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  await page.goto(`${server.url}/demo`);
+  await visitor.begin();
+  await visitor.composer.fill("水漏れ");
+  // As Safari and Chrome tell them.
+  for (const composing of [{ keyCode: 229 }, { isComposing: true }])
+    for (const key of ["Enter", "Escape"])
+      await visitor.composer.dispatchEvent("keydown", { key, ...composing });
+  await visitor.composer.press("End");
+  await page.keyboard.insertText("です");
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".bubble")).toHaveText([/sink/, "水漏れです"]);
+});

@@ -1,0 +1,145 @@
+/** The visitor goes from page to page, and back. */
+import type { Page } from "@playwright/test";
+import type { FakeServer } from "../fake/server.ts";
+import { expect, test } from "../fixtures.ts";
+import { library, PHONE, withChat } from "../website.ts";
+
+function twoPages(site: FakeServer, server: FakeServer, head = ""): void {
+  site.page("/", withChat(server, '<h1>Shop</h1><a href="/prices">Prices</a>', head));
+  site.page("/prices", withChat(server, '<h1>Prices</h1><a href="/">Shop</a>', head));
+}
+
+async function follow(page: Page, link: string): Promise<void> {
+  await page.getByRole("link", { name: link }).click();
+  await expect(page.locator("h1")).toHaveText(link);
+}
+
+test("the window stays open from page to page, and leaves the focus to the page", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  twoPages(site, server);
+  await page.goto(site.url);
+  await visitor.open();
+  await page.locator("#body").fill("How much is");
+  await follow(page, "Prices");
+  await expect(page.locator("#body")).toHaveValue("How much is");
+  await expect(visitor.button).toHaveAttribute("aria-expanded", "true");
+  await expect(page.locator("#body")).not.toBeFocused();
+
+  await visitor.button.click();
+  await follow(page, "Shop");
+  await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
+  await visitor.open();
+  await expect(page.locator("#body")).toBeFocused();
+});
+
+test("a page that is left closes its socket; back on it, the chat is as the pages between have left it", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  // Playwright cannot follow a page into the browser's cache and out of it, so the events are told.
+  const tell = (type: string) =>
+    page.evaluate(`dispatchEvent(new PageTransitionEvent("${type}", { persisted: true }))`);
+  twoPages(site, server);
+  await page.goto(site.url);
+  await visitor.begin();
+  await expect.poll(() => server.chat.connections).toBe(1);
+  await tell("pagehide");
+  await expect.poll(() => server.chat.connections).toBe(0);
+  server.chat.agentSays("At noon?");
+  await page.evaluate("localStorage.setItem('deskbell:draft', 'Written on the next page')");
+  await tell("pageshow");
+  await expect(page.locator(".bubble").last()).toHaveText("At noon?");
+  await expect(visitor.composer).toHaveValue("Written on the next page");
+
+  await tell("pagehide");
+  await page.evaluate("localStorage.clear(); sessionStorage.clear()");
+  await tell("pageshow");
+  await expect(visitor.panel).toBeHidden();
+  await visitor.open();
+  await expect(page.locator("#body"), "they have logged out meanwhile").toHaveValue("");
+});
+
+const SWAPPING = {
+  Turbo: (site: FakeServer) => library(site, "@hotwired/turbo/dist/turbo.es2017-umd.js"),
+  htmx: (site: FakeServer) =>
+    `${library(site, "htmx.org/dist/htmx.min.js")}<script>addEventListener("DOMContentLoaded", () => {
+      document.querySelector("a").setAttribute("hx-boost", "true"); htmx.process(document.body) })</script>`,
+};
+
+for (const [name, head] of Object.entries(SWAPPING)) {
+  test(`with ${name} there is one chat, forwards and backwards`, async ({ page, server, site, visitor }) => {
+    twoPages(site, server, head(site));
+    await page.goto(site.url);
+    await visitor.begin();
+    await visitor.composer.fill("And the");
+    await page.evaluate("window.sameDocument = true");
+    await follow(page, "Prices");
+    expect(await page.evaluate("window.sameDocument")).toBe(true);
+    await page.goBack();
+    await expect(page.locator("h1")).toHaveText("Shop");
+    await expect(page.locator("deskbell-chat")).toHaveCount(1);
+    await expect(visitor.composer).toHaveValue("And the");
+  });
+}
+
+test.describe("on a phone", () => {
+  test.use(PHONE);
+
+  test("back closes the window that covers the page, and leaves a router its state", async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    twoPages(site, server);
+    await page.goto(site.url);
+    await follow(page, "Prices");
+    await page.evaluate("history.replaceState({ route: 7 }, '')");
+    await visitor.open();
+    await page.goBack();
+    await expect(visitor.panel).toBeHidden();
+    await expect(page.locator("h1")).toHaveText("Prices");
+    expect(await page.evaluate("history.state")).toEqual({ route: 7 });
+    await page.goBack();
+    await expect(page.locator("h1")).toHaveText("Shop");
+  });
+
+  test("a window that was closed by its button, also after a reload, leaves no step behind", async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    twoPages(site, server);
+    await page.goto(site.url);
+    await follow(page, "Prices");
+    for (const reloads of [false, true]) {
+      await visitor.open();
+      if (reloads) await page.reload();
+      await page.getByRole("button", { name: "Minimise chat" }).tap();
+      await expect.poll(() => page.evaluate("history.state")).toBeNull();
+    }
+    await page.goBack();
+    await expect(page.locator("h1")).toHaveText("Shop");
+  });
+
+  test("a page that closes the window and goes elsewhere gets there", async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    twoPages(site, server);
+    await page.goto(site.url);
+    await visitor.open();
+    await page.evaluate("deskbell.close(); location.href = '/prices'");
+    await expect(page.locator("h1")).toHaveText("Prices");
+    await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
+  });
+});
