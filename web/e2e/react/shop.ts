@@ -20,6 +20,8 @@ export function Shop({ path, chat }: ShopProps) {
     history.pushState(null, "", event.currentTarget.href);
     setAt(location.pathname);
   };
+  // As after a logout that loads the page anew, or one that does not.
+  const [user, setUser] = useState(path === "/account" ? "Ann" : undefined);
   const [title, href, label] = at === "/" ? ["Shop", "/about", "About"] : ["About", "/", "Shop"];
   return h(
     "html",
@@ -29,7 +31,13 @@ export function Shop({ path, chat }: ShopProps) {
       "body",
       null,
       h("main", { key: at }, h("h1", null, title), h("a", { href, onClick: go }, label)),
-      h(DeskbellChat, { src: chat, colour: "#0b5c8a" }),
+      user && h("button", { type: "button", onClick: () => setUser(undefined) }, "Log out"),
+      h(DeskbellChat, {
+        src: chat,
+        colour: "#0b5c8a",
+        ...(user && { name: user }),
+        loggedOut: path === "/bye",
+      }),
       h("script", { src: "/app.js", async: true }),
     ),
   );

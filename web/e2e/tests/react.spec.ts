@@ -1,6 +1,7 @@
 import { build } from "esbuild";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
+import { FakeChat } from "../fake/chat.ts";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, test } from "../fixtures.ts";
 import { Shop } from "../react/shop.ts";
@@ -17,7 +18,7 @@ const script = build({
 async function serve(site: FakeServer, server: FakeServer, headers = {}): Promise<void> {
   const [file] = (await script).outputFiles;
   site.page("/app.js", file?.text ?? "", { "Content-Type": "text/javascript" });
-  for (const path of ["/", "/about"]) {
+  for (const path of ["/", "/about", "/account", "/bye"]) {
     const props = { path, chat: `${server.url}/widget.js` };
     site.page(path, `<!doctype html>${renderToString(createElement(Shop, props))}`, headers);
   }
@@ -32,6 +33,37 @@ test("the chat in a layout is nothing on the server and stays while pages come a
   await serve(site, server);
   await chatStaysThroughNavigation({ page, server, visitor }, site.url);
   await expect(page.locator(".head")).toHaveCSS("background-color", "rgb(11, 92, 138)");
+});
+
+test("whoever comes after a logout finds no chat; a page that does not know yet, and a guest, keep theirs", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  await serve(site, server);
+  const bubbles = page.locator(".bubble");
+  const begin = async (path: string) => {
+    server.chat = new FakeChat();
+    await page.goto(site.url + path);
+    await visitor.begin("My code is 1234", false, "Ann");
+    await expect(page.locator(".who")).toContainText("Dana");
+  };
+  await begin("/account");
+  await page.getByRole("button", { name: "Log out" }).click();
+  await expect(page.locator("#name")).toHaveValue("");
+  await visitor.button.click();
+
+  await begin("/account");
+  await page.goto(`${site.url}/about`);
+  await expect(bubbles.first()).toBeVisible();
+  await page.goto(`${site.url}/bye`);
+  await expect(page.locator("#name")).toHaveValue("");
+  await visitor.button.click();
+
+  await begin("/bye");
+  await page.reload();
+  await expect(bubbles.first()).toBeVisible();
 });
 
 for (const [names, loads] of [

@@ -21,13 +21,15 @@ export interface DeskbellChatProps {
   name?: string;
   email?: string;
   phone?: string;
+  /** The page knows that nobody is logged in: a chat that somebody began while they were is forgotten. */
+  loggedOut?: boolean;
   /** The nonce of the page's Content Security Policy. */
   nonce?: string;
 }
 
 type Person = Record<"name" | "email" | "phone", string | undefined>;
-type Look = Omit<DeskbellChatProps, "src" | "nonce" | keyof Person>;
-type Call = ["hide" | "show"] | ["update", Look] | ["identify", Person];
+type Look = Omit<DeskbellChatProps, "src" | "nonce" | "loggedOut" | keyof Person>;
+type Call = ["hide" | "show" | "reset"] | ["update", Look] | ["identify", Person];
 
 interface Page {
   /** An element with this id goes by the same name. */
@@ -43,8 +45,18 @@ interface Policy {
 let policy: Policy | undefined;
 let script: HTMLScriptElement | undefined;
 let leaving: ReturnType<typeof setTimeout> | undefined;
+/** Outlasts the component: another layout may show the chat after a logout. */
+let wasKnown = false;
 
-export function DeskbellChat({ src, nonce, name, email, phone, ...look }: DeskbellChatProps): null {
+export function DeskbellChat({
+  src,
+  nonce,
+  loggedOut,
+  name,
+  email,
+  phone,
+  ...look
+}: DeskbellChatProps): null {
   useEffect(() => {
     clearTimeout(leaving);
     load(src, nonce);
@@ -58,10 +70,22 @@ export function DeskbellChat({ src, nonce, name, email, phone, ...look }: Deskbe
   const told = JSON.stringify(look);
   useEffect(() => call(["update", JSON.parse(told)]), [told]);
   useEffect(() => {
+    const isKnown = Boolean(name || email || phone);
+    if (isKnown) call(["identify", { name, email, phone }]);
     // A page that does not know yet who is there says nothing of them.
-    if (name || email || phone) call(["identify", { name, email, phone }]);
-  }, [name, email, phone]);
+    else if (wasKnown || (loggedOut && wasKnownOnEarlierPage())) call(["reset"]);
+    wasKnown = isKnown;
+  }, [name, email, phone, loggedOut]);
   return null;
+}
+
+function wasKnownOnEarlierPage(): boolean {
+  try {
+    // `VISITOR_KEY` of the widget.
+    return (localStorage.getItem("deskbell:visitor") ?? "{}") !== "{}";
+  } catch {
+    return false;
+  }
 }
 
 /** The widget takes calls before it is there from a queue of the same name. */

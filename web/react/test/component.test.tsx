@@ -63,6 +63,7 @@ test("says who is there, and nothing of whoever was there before", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} name="Ben" />));
   expect(page.deskbell?.slice(2)).toEqual([
     ["identify", { name: "Ann", phone: "415 555 0001" }],
+    ["reset"],
     ["identify", { name: "Ben" }],
   ]);
 });
@@ -117,5 +118,5 @@ test("tries again after the script could not be loaded", async () => {
 });
 
 test("takes what the widget takes", () => {
-  expectTypeOf<Omit<DeskbellChatProps, "src" | "nonce">>().toEqualTypeOf<Settings>();
+  expectTypeOf<Omit<DeskbellChatProps, "src" | "nonce" | "loggedOut">>().toEqualTypeOf<Settings>();
 });
