@@ -23,6 +23,9 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; i
                       connect-src 'self'; font-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
                       form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; \
                       trusted-types deskbell";
+const WORKER: &str = "/sw.js";
+/// A service worker obeys the policy that its script came with, also in its own `fetch`.
+const WORKER_POLICY: &str = "default-src 'none'; connect-src 'self'; frame-ancestors 'none'";
 /// Our own forms and requests are told from strangers' by their origin, which `no-referrer` would hide.
 const REFERRER_POLICY: &str = "same-origin";
 
@@ -46,7 +49,12 @@ pub(crate) async fn place(request: HttpRequest) -> HttpResponse {
         return page(&request);
     }
     if let Some(file) = FILES.find(path) {
-        return file.answer(&request, NAMED_CACHED);
+        let mut response = file.answer(&request, NAMED_CACHED);
+        if path == WORKER {
+            let policy = HeaderValue::from_static(WORKER_POLICY);
+            response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
+        }
+        return response;
     }
     if is_below(path, "/r") {
         return pages::unknown();
