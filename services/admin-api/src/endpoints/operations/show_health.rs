@@ -19,7 +19,7 @@ const TAKEN_UP_WITHIN: Duration = Duration::from_secs(30);
 /// How the notices stand.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Health {
-    /// `ok`, or `alarm` when the database takes nothing new, a service is missing, a due notice is too old, sms-notifier takes up no events, texts are held back, nobody can be texted, or the broker is away.
+    /// `ok`, or `alarm` when the database takes nothing new, a service is missing, a due notice is too old, sms-notifier takes up no events, texts are held back, nobody can be texted, no phone can open the links in texts, or the broker is away.
     #[schema(example = "ok")]
     status: &'static str,
     /// When the oldest notice became due that is not settled yet.
@@ -67,8 +67,9 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let is_late = late.is_some()
         || unrecorded.is_some()
         || mails.as_ref().is_some_and(|mails| mails.status == Status::Failed);
-    let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing;
     let trouble = state.site.doctor.trouble_with_settings();
+    let is_misset = trouble.as_ref().is_some_and(|check| check.status == Status::Failed);
+    let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing || is_misset;
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,

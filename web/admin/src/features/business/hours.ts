@@ -24,6 +24,7 @@ type Wire = Schemas["OpeningHours"];
 
 export const SLOTS_PER_DAY_MAX = 12;
 const DAY_MIN = 24 * 60;
+const NIGHT_MAX_MIN = 18 * 60;
 const ALL_DAY: Slot = { from: "00:00", to: "00:00" };
 
 /** What a shop that opens for the first time probably means. */
@@ -79,18 +80,29 @@ export function nextSlot(slots: readonly Slot[]): Slot {
 
 export const allDay = (): readonly Slot[] => [{ ...ALL_DAY }];
 
-/** What is wrong, by "monday.0" for a slot and by "week" for all of them. */
-export function mistakes({ week }: Hours): ReadonlyMap<string, string> {
+/** What is wrong, by "monday.0" for a slot and by "week" for all of them. What is `saved` is not doubted. */
+export function mistakes({ week }: Hours, saved?: Week): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const day of DAYS) {
     week[day].forEach((slot, index) => {
-      const wrong = mistakeOf(slot) ?? clash(week[day], index);
+      const isSaved = saved?.[day].some(({ from, to }) => from === slot.from && to === slot.to);
+      const hours = isSaved ? null : unlikelyHours(slot);
+      const doubt =
+        hours &&
+        `That is ${hours} hours, until the next day. Check AM and PM. If you mean it, end at midnight and add the rest to the next day.`;
+      const wrong = mistakeOf(slot) ?? (doubt || clash(week[day], index));
       if (wrong) found.set(`${day}.${index}`, wrong);
     });
   }
   if (DAYS.every((day) => week[day].length === 0))
     found.set("week", "The company would never be open. Add a time, or choose “Always open”.");
   return found;
+}
+
+/** How long it is, if it runs so far into the next day that it rather ends before it begins: "6 PM to 5 PM". */
+export function unlikelyHours(slot: Slot): number | null {
+  const { begin, end } = span(slot);
+  return isOvernight(slot) && end - begin > NIGHT_MAX_MIN ? Math.round((end - begin) / 60) : null;
 }
 
 function mistakeOf({ from, to }: Slot): string | null {

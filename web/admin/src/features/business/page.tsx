@@ -16,7 +16,7 @@ import type { Settings } from "../notifications/types.ts";
 import { CountryField } from "./country-field.tsx";
 import { useDraft } from "./draft.ts";
 import { HolidaysCard } from "./holidays-card.tsx";
-import { type Hours, mistakes } from "./hours.ts";
+import { fromWire, type Hours, mistakes } from "./hours.ts";
 import styles from "./page.module.css";
 import { StandingNow } from "./standing-now.tsx";
 import { WeekEditor } from "./week-editor.tsx";
@@ -42,7 +42,8 @@ function BusinessForm({ settings }: { settings: Settings }) {
     setTried(false);
     toast({ title: "Saved" });
   });
-  const wrong = draft.always ? new Map<string, string>() : mistakes(draft.hours);
+  const saved = settings.opening_hours ? fromWire(settings.opening_hours).week : undefined;
+  const wrong = draft.always ? new Map<string, string>() : mistakes(draft.hours, saved);
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     setTried(true);

@@ -1,6 +1,7 @@
 /** The first run: an account, a phone, a test, the website. Whoever leaves it goes on where they were. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
+import { useState } from "react";
 import { meQuery } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
@@ -40,6 +41,7 @@ export function SetupPage() {
   const { data: me } = useQuery({ ...meQuery, retry: false });
   const loggedIn = me !== undefined;
   const { data: recipients } = useQuery({ ...recipientsQuery, enabled: loggedIn });
+  const [isChanging, setChanging] = useState(false);
 
   if (loggedIn && !recipients)
     return (
@@ -48,8 +50,10 @@ export function SetupPage() {
       </main>
     );
   const step = stepFor(asked, { loggedIn, recipients: recipients?.length ?? 0 });
-  const go = (to: Step | null) =>
+  const go = (to: Step | null, toChange = false) => {
+    setChanging(toChange);
     void (to ? navigate({ search: { step: to } }) : navigate({ to: "/inbox", replace: true }));
+  };
   const next = () => go(after(step));
   return (
     <div className={styles.page}>
@@ -60,8 +64,12 @@ export function SetupPage() {
       <main className={styles.main} key={step}>
         <PageHeader {...WORDS[step]} />
         {step === "account" && <Account onDone={() => go("phone")} />}
-        {step === "phone" && me && <Phone me={me} recipients={recipients ?? []} onDone={next} />}
-        {step === "test" && <TryOut recipients={recipients ?? []} onDone={next} onBack={() => go("phone")} />}
+        {step === "phone" && me && (
+          <Phone me={me} recipients={recipients ?? []} isChanging={isChanging} onDone={next} />
+        )}
+        {step === "test" && (
+          <TryOut recipients={recipients ?? []} onDone={next} onBack={() => go("phone", true)} />
+        )}
         {step === "website" && <Website onDone={next} />}
       </main>
     </div>

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { showFault } from "../../ui/faults.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useAdd } from "../notifications/recipients/changes.ts";
+import { useAdd, useEdit } from "../notifications/recipients/changes.ts";
 import { PhoneField } from "../notifications/recipients/phone-field.tsx";
 import type { Recipient } from "../notifications/types.ts";
 import { readable } from "../notifications/words.ts";
@@ -15,14 +15,23 @@ import styles from "./page.module.css";
 interface Props {
   me: Me;
   recipients: readonly Recipient[];
+  /** Whether they have come back to correct their number. */
+  isChanging: boolean;
   onDone: () => void;
 }
 
-export function Phone({ me, recipients, onDone }: Props) {
-  const [phone, setPhone] = useState("");
+export function Phone({ me, recipients, isChanging, onDone }: Props) {
+  const own = recipients.find(({ user_id }) => user_id === me.id) ?? recipients[0];
+  const [changed, setChanged] = useState(isChanging ? own : undefined);
+  const [phone, setPhone] = useState(changed ? readable(changed.phone) : "");
   const [pressed, setPressed] = useState(false);
-  const add = useAdd();
-  const isKnown = recipients.length > 0;
+  const [add, edit] = [useAdd(), useEdit()];
+  const saving = changed ? edit : add;
+  const isKnown = recipients.length > 0 && !changed;
+  const change = (recipient: Recipient) => {
+    setChanged(recipient);
+    setPhone(readable(recipient.phone));
+  };
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     if (phone.trim() === "" && isKnown) return onDone();
@@ -30,42 +39,59 @@ export function Phone({ me, recipients, onDone }: Props) {
     if (phone.trim() === "") return showFault(event.currentTarget);
     const role = isKnown ? "manager" : "owner";
     // Whoever types in their own number need not confirm that it is theirs.
-    add.mutate({ name: me.name, phone: phone.trim(), role, verified: true }, { onSuccess: onDone });
+    const number = { phone: phone.trim(), verified: true };
+    if (changed) edit.mutate({ id: changed.id, change: number }, { onSuccess: onDone });
+    else add.mutate({ name: me.name, role, ...number }, { onSuccess: onDone });
   };
-  const refused = Problem.is(add.error) ? add.error.fields.phone : undefined;
+  const refused = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
   return (
     <form className={styles.card} onSubmit={submit} noValidate>
-      {add.error && !refused && <Notice kind="bad">{add.error.message}</Notice>}
+      {saving.error && !refused && <Notice kind="bad">{saving.error.message}</Notice>}
       {isKnown && (
         <ul className={styles.known} aria-label="Texted already">
-          {recipients.map(({ id, name, phone }) => (
-            <li key={id}>
+          {recipients.map((one) => (
+            <li key={one.id}>
               <Icon name="check" size={18} />
-              <bdi>{name}</bdi>
-              <span dir="ltr">{readable(phone)}</span>
+              <bdi>{one.name}</bdi>
+              <span dir="ltr">{readable(one.phone)}</span>
+              <Button
+                small
+                look="quiet"
+                aria-label={`Change the number of ${one.name}`}
+                onClick={() => change(one)}
+              >
+                Change
+              </Button>
             </li>
           ))}
         </ul>
       )}
       <PhoneField
-        label={isKnown ? "Another number (not needed)" : "Your mobile number"}
+        key={changed?.id}
+        label={
+          changed
+            ? `Mobile number of ${changed.name}`
+            : isKnown
+              ? "Another number (not needed)"
+              : "Your mobile number"
+        }
         autoFocus={!isKnown}
         value={phone}
         pressed={pressed}
         error={pressed && phone.trim() === "" && !isKnown ? "Enter a number." : refused}
         onChange={(next) => {
           setPhone(next);
-          add.reset();
+          saving.reset();
         }}
       />
       <div className={styles.actions}>
         {!isKnown && (
           <Button look="quiet" onClick={onDone}>
-            Later
+            {changed ? "Keep the old one" : "Later"}
           </Button>
         )}
-        <Button look="primary" type="submit" busy={add.isPending}>
-          {add.isPending ? "Saving…" : "Continue"}
+        <Button look="primary" type="submit" busy={saving.isPending}>
+          {saving.isPending ? "Saving…" : "Continue"}
         </Button>
       </div>
     </form>

@@ -7,7 +7,8 @@ import { Notice } from "../../../ui/notice.tsx";
 import { Switch } from "../../../ui/switch.tsx";
 import { sendersQuery } from "../data.ts";
 import { takesMail } from "../recipients/mailed.ts";
-import type { Recipient, Senders, Settings } from "../types.ts";
+import type { NoticeType, Recipient, Senders, Settings } from "../types.ts";
+import { isTexted } from "../way.ts";
 import { counted } from "../words.ts";
 import { useSaving } from "./saving.tsx";
 
@@ -36,9 +37,9 @@ export function Master({ settings, recipients, readOnly }: Props) {
   );
 }
 
-/** Whoever a text would go to now. */
-export function reached(recipients: readonly Recipient[]): Recipient[] {
-  return recipients.filter(({ verified, disabled_reason }) => verified && !disabled_reason);
+/** Whoever a text of one of these kinds would go to now. */
+export function reached(recipients: readonly Recipient[], kinds: readonly NoticeType[]): Recipient[] {
+  return recipients.filter((one) => isTexted(one) && kinds.some((kind) => one.types?.includes(kind) ?? true));
 }
 
 function statusOf(
@@ -51,7 +52,7 @@ function statusOf(
   if (!enabled)
     return `Nobody is texted${mailed > 0 ? " or mailed" : ""}, whatever happens. No answer follows a customer. Chats still arrive in Live Chat.`;
   if (recipients.length === 0) return "Nobody is texted yet: add yourself below.";
-  const count = reached(recipients).length;
+  const count = recipients.filter(isTexted).length;
   if (mailed > 0 && types.length > 0 && (count === 0 || !senders?.can_text))
     return `Nobody is texted, but ${counted(mailed, "person gets", "people get")} a mail when a customer writes.`;
   if (count === 0)
@@ -59,5 +60,12 @@ function statusOf(
       ? "Nobody is texted: no confirmed number takes texts any more. It says below why."
       : "Nobody is texted yet: no number is confirmed.";
   if (types.length === 0) return "Nobody is texted: every kind of text is switched off.";
-  return `${counted(count, "person", "people")} ${count === 1 ? "is" : "are"} texted within seconds when a customer writes.`;
+  const sometimes = reached(recipients, types).length;
+  const always = types.includes("new_chat") ? reached(recipients, ["new_chat"]).length : 0;
+  const people = (count: number) => `${counted(count, "person is", "people are")} texted`;
+  if (sometimes === 0)
+    return "Nobody is texted: none of the recipients takes a kind of text that is switched on.";
+  if (always === 0) return `Nobody is texted about a new chat. ${people(sometimes)} in other cases.`;
+  const others = sometimes > always ? `, ${sometimes - always} more only in some cases` : "";
+  return `${people(always)} within seconds when a customer writes${others}.`;
 }

@@ -1,7 +1,7 @@
 /** The same quiet hours in all nights, or some. */
 import { Checkbox, Checkboxes } from "../../../ui/checkbox.tsx";
 import { TextField } from "../../../ui/field.tsx";
-import { isOvernight } from "../../business/hours.ts";
+import { isOvernight, unlikelyHours } from "../../business/hours.ts";
 import { ZoneField } from "../../business/zone-field.tsx";
 import type { QuietHours as Hours } from "../types.ts";
 import { DAYS, dayName, type Nights } from "./nights.ts";
@@ -17,6 +17,7 @@ interface FormProps {
 
 export function NightsForm({ hours, nights, faults, onNights, onZone }: FormProps) {
   const set = (change: Partial<Nights>) => onNights({ ...nights, ...change });
+  const long = unlikelyHours(nights);
   return (
     <>
       <div className={styles.pair}>
@@ -33,7 +34,13 @@ export function NightsForm({ hours, nights, faults, onNights, onZone }: FormProp
           type="time"
           required
           value={nights.to}
-          hint={isOvernight(nights) ? "On the next day" : undefined}
+          hint={
+            long
+              ? `That is ${long} hours without texts. Check AM and PM.`
+              : isOvernight(nights)
+                ? "On the next day"
+                : undefined
+          }
           onChange={({ target }) => set({ to: target.value })}
         />
       </div>

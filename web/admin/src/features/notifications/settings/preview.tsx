@@ -44,7 +44,7 @@ export function Preview({ settings, recipients, readOnly }: Props) {
         <>
           <Phone preview={data} />
           {error && <Notice>{error.message}</Notice>}
-          {data && <Count preview={data} phones={reached(recipients).length} />}
+          {data && <Count preview={data} phones={reached(recipients, [type]).length} />}
           <TextField
             label="Texts begin with"
             maxLength={NAME_CHARS_MAX}

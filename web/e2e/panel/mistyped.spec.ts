@@ -1,0 +1,63 @@
+/** Settings that were not meant as they were typed. */
+import { noticesOf } from "../fake/admin/notices.ts";
+import { officeOf } from "../fake/admin/office.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+
+test("the number that was given at the set-up can be changed there", async ({ page, server, desk }) => {
+  const notices = noticesOf(desk);
+  notices.recipient("Dana", "+14155552617", { role: "owner" });
+  await page.goto(`${server.url}/setup?step=test`);
+  await page.getByRole("button", { name: "Change number" }).click();
+  const field = page.getByLabel("Mobile number of Dana");
+  await expect(field).toHaveValue("+1 415 555 2617");
+  await field.fill("415 555 2671");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByRole("button", { name: "Send a test to +1 415 555 2671" })).toBeVisible();
+  expect(notices.recipients).toMatchObject([{ phone: "+14155552671", role: "owner", verified: true }]);
+
+  notices.recipient("Luis", "+14155550134");
+  await page.goto(`${server.url}/setup?step=phone`);
+  await expect(page.getByRole("button", { name: "Change the number of Luis" })).toBeVisible();
+  await expectAccessible(page);
+  await page.getByRole("button", { name: "Change the number of Luis" }).click();
+  await page.getByLabel("Mobile number of Luis").fill("415 555 0135");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await expect
+    .poll(() => notices.recipients.map(({ phone }) => phone))
+    .toEqual(["+14155552671", "+14155550135"]);
+});
+
+test("opening hours that end before they begin are not saved; a night is", async ({ page, server, desk }) => {
+  const { version } = officeOf(desk).settings;
+  await page.goto(`${server.url}/hours`);
+  for (const [from, to, hours] of [
+    ["18:00", "17:00", 23],
+    ["09:00", "05:00", 20],
+  ] as const) {
+    await page.getByLabel("Tuesday from").first().fill(from);
+    await page.getByLabel("Tuesday to").first().fill(to);
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(
+      page.getByText(`That is ${hours} hours, until the next day. Check AM and PM.`),
+    ).toBeVisible();
+  }
+  expect(officeOf(desk).settings.version).toBe(version);
+  await page.getByLabel("Tuesday from").first().fill("18:00");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+});
+
+test("only those are counted who are texted when a customer writes", async ({ page, server, desk }) => {
+  const notices = noticesOf(desk);
+  notices.recipient("Tess", "+14155552671", { types: [] });
+  const status = page.getByRole("region", { name: "Text messages" });
+  for (const [add, sentence] of [
+    [{ verified: false }, "Nobody is texted: none of the recipients takes"],
+    [{ types: ["urgent_chat"] }, "Nobody is texted about a new chat. 1 person is texted in other cases."],
+    [{}, "1 person is texted within seconds when a customer writes, 1 more only in some cases."],
+  ] as [object, string][]) {
+    notices.recipient("Another", `+1415555000${notices.recipients.length}`, add);
+    await page.goto(`${server.url}/notifications`);
+    await expect(status).toContainText(sentence);
+  }
+});
