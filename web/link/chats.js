@@ -6,6 +6,9 @@ const OK = 200;
 /** Every link was withdrawn, or is too old. */
 const NOT_OPEN_HERE = 401;
 
+/** As the server sent it: a browser that translates the page changes what is shown. */
+let served = document.querySelector("main")?.outerHTML;
+
 function refresh() {
   if (document.hidden) return;
   const request = new XMLHttpRequest();
@@ -22,7 +25,8 @@ function refresh() {
 /** @type {(page: Document) => void} */
 function show(page) {
   const [known, fresh] = [document.querySelector("main"), page.querySelector("main")];
-  if (!known || !fresh || fresh.isEqualNode(known)) return;
+  if (!known || !fresh || fresh.outerHTML === served) return;
+  served = fresh.outerHTML;
   const chosen = document.activeElement?.getAttribute("href");
   known.replaceWith(fresh);
   document.title = page.title;

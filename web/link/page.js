@@ -7,7 +7,7 @@ const RECONNECT_MIN_MS = 1_000;
 const RECONNECT_MAX_MS = 30_000;
 /** How often the page is read again in case nothing was said of a change. */
 const LOOK_MS = 30_000;
-/** The same while an answer is on its way to the customer. */
+/** The same while an answer is on its way to the customer; and how often one that was not sent is tried. */
 const FOLLOW_MS = 5_000;
 /** The link was withdrawn, or is too old. */
 const NOT_OPEN_HERE = 4401;
@@ -15,6 +15,9 @@ const NOT_OPEN_HERE = 4401;
 const WATCHED_MS = 20_000;
 const TYPING_EVERY_MS = 3_000;
 const TYPING_LASTS_MS = 5_000;
+
+const UNSENT = "Not sent: no connection. It goes out as soon as there is one.";
+const CHANGED = "Not sent yet. Tap Send when you are done.";
 
 /** @type {<E extends Element>(selector: string, kind: new () => E) => E} */
 function find(selector, kind) {
@@ -31,6 +34,7 @@ const thread = find("#thread", HTMLDivElement);
 /** Where this chat is; a page that answers a form stands elsewhere. */
 const chat = new URL(form.action).pathname.replace(/\/reply$/, "");
 const draftKey = `answer ${chat.split("/").at(-1)}`;
+const unsentKey = `unsent ${draftKey}`;
 
 /** @type {WebSocket | undefined} */
 let socket;
@@ -39,8 +43,12 @@ let isStale = false;
 let isSending = false;
 let typedAt = 0;
 let usedAt = Date.now();
-/** What waits for a connection. */
-let unsent = "";
+/** Whether what stands in the field waits for a connection. */
+let unsent = false;
+/** The live parts as the server sent them: a browser that translates the page changes what is shown. */
+const served = new Map(
+  [...document.querySelectorAll("[data-live]")].map((part) => [part.id, part.outerHTML]),
+);
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let typingEnds;
 
@@ -75,13 +83,14 @@ function show(page) {
   }
   document.title = page.title;
   const height = thread.scrollHeight;
-  for (const { id } of document.querySelectorAll("details[open]")) {
-    page.getElementById(id)?.setAttribute("open", "");
+  const unfolded = [...document.querySelectorAll("details[open]")];
+  for (const [id, before] of served) {
+    const fresh = page.getElementById(id);
+    if (!fresh || fresh.outerHTML === before) continue;
+    served.set(id, fresh.outerHTML);
+    document.getElementById(id)?.replaceWith(fresh);
   }
-  for (const part of document.querySelectorAll("[data-live]")) {
-    const fresh = page.getElementById(part.id);
-    if (fresh && !fresh.isEqualNode(part)) part.replaceWith(fresh);
-  }
+  for (const { id } of unfolded) document.getElementById(id)?.setAttribute("open", "");
   // It counts from below: who reads further up goes on reading there.
   if (thread.scrollTop < 0) thread.scrollTop -= thread.scrollHeight - height;
   return true;
@@ -119,8 +128,7 @@ function connect() {
   socket = new WebSocket(address);
   socket.onopen = () => {
     reconnectMs = RECONNECT_MIN_MS;
-    // Unless somebody has changed it since.
-    if (unsent && unsent === field.value) void send();
+    if (unsent) void send();
     else void refresh();
   };
   socket.onmessage = ({ data }) => {
@@ -142,14 +150,12 @@ function connect() {
 }
 
 async function send() {
-  // Not the button: a phone would close its keyboard.
-  field.focus();
   if (isSending || !field.value.trim()) return;
   isSending = true;
   const text = field.value;
-  unsent = "";
+  if (!unsent) say("Sending…");
+  unsent = false;
   form.ariaBusy = "true";
-  say("Sending…");
   try {
     const page = await read("POST", form.action, new URLSearchParams({ ...entries(), body: text }));
     if (!show(page)) return;
@@ -161,8 +167,8 @@ async function send() {
     thread.scrollTop = 0;
   } catch {
     // With the same id: should it have arrived after all, it is not sent twice.
-    unsent = text;
-    say("Not sent: no connection. It goes out as soon as there is one.", true);
+    unsent = field.value === text;
+    say(unsent ? UNSENT : CHANGED, true);
   } finally {
     isSending = false;
     form.ariaBusy = "false";
@@ -180,29 +186,44 @@ function keepDraft() {
   try {
     if (field.value) localStorage.setItem(draftKey, field.value);
     else localStorage.removeItem(draftKey);
+    if (unsent) localStorage.setItem(unsentKey, messageId.value);
+    else localStorage.removeItem(unsentKey);
   } catch {}
 }
 
-function findDraft() {
+/** A phone may have dropped the page while it waited in a pocket. */
+function takeUpDraft() {
   try {
-    return localStorage.getItem(draftKey) ?? "";
-  } catch {
-    return "";
-  }
+    field.value ||= localStorage.getItem(draftKey) ?? "";
+    const id = localStorage.getItem(unsentKey);
+    unsent = id !== null;
+    if (id) messageId.value = id;
+  } catch {}
+}
+
+function changed() {
+  if (unsent) say(CHANGED, true);
+  unsent = false;
+  keepDraft();
+}
+
+function sendUnsent() {
+  if (unsent) void send();
 }
 
 form.addEventListener("submit", (event) => {
   event.preventDefault();
+  // Not the button: a phone would close its keyboard.
+  field.focus();
   const button = event.submitter;
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
     field.value = [field.value.trimEnd(), button.value].filter(Boolean).join(" ");
-    field.focus();
-    keepDraft();
+    changed();
   } else void send();
 });
 
 field.addEventListener("input", () => {
-  keepDraft();
+  changed();
   if (Date.now() - typedAt < TYPING_EVERY_MS || socket?.readyState !== WebSocket.OPEN) return;
   typedAt = Date.now();
   socket.send("typing");
@@ -224,7 +245,10 @@ for (const sign of ["pointermove", "pointerdown", "keydown", "scroll"]) {
 }
 
 find("#refresh", HTMLParagraphElement).hidden = true;
-field.value ||= findDraft();
+takeUpDraft();
+sendUnsent();
+addEventListener("online", sendUnsent);
+setInterval(sendUnsent, FOLLOW_MS);
 setInterval(() => void refresh(), LOOK_MS);
 setInterval(() => !document.hidden && document.querySelector("[data-moving]") && refresh(), FOLLOW_MS);
 connect();

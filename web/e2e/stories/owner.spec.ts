@@ -1,60 +1,22 @@
 /** The owner and the office: real servers, the panel in Chromium, and the phone on which the SMS arrives. */
-import { randomUUID } from "node:crypto";
-import type { Browser, BrowserContext, Page } from "@playwright/test";
-import { devices } from "@playwright/test";
+import type { BrowserContext, Page } from "@playwright/test";
 import { Visitor } from "../fixtures.ts";
-import { expectAccessible } from "../panel/fixtures.ts";
-import { expect, type Stage, test } from "./stage.ts";
-
-const SMS_TIMEOUT_MS = 30_000;
-const RETURN_TIMEOUT_MS = 40_000;
-const PHONE = { ...devices["Pixel 7"], viewport: { width: 360, height: 740 } };
-
-/** Texts are cut short in an SMS, so the sign that tells them apart comes first. */
-const sign = () => randomUUID().slice(0, 8);
-
-/** What the browser complains of: a policy that is violated, a script that fails. */
-function complaintsOf(page: Page): string[] {
-  const complaints: string[] = [];
-  page.on("pageerror", (error) => complaints.push(String(error)));
-  page.on("console", (message) => {
-    // A server that was killed is complained of too; that is what the story is about.
-    if (message.type() === "error" && !/Failed to load resource|WebSocket/.test(message.text()))
-      complaints.push(message.text());
-  });
-  return complaints;
-}
-
-async function logIn(page: Page, stage: Stage, email = stage.scene.email): Promise<void> {
-  await page.goto(stage.scene.admin);
-  await page.getByLabel("Email").fill(email);
-  await page.getByLabel("Password").fill(stage.scene.password);
-  await page.getByRole("button", { name: "Log in", exact: true }).click();
-  await expect(page.getByRole("navigation", { name: "Main" })).toBeVisible();
-}
-
-/** A page of its own for each person: nobody shares cookies or storage. */
-async function person(browser: Browser, options: object = {}): Promise<[BrowserContext, Page]> {
-  const context = await browser.newContext(options);
-  return [context, await context.newPage()];
-}
-
-async function writes(browser: Browser, stage: Stage, text: string): Promise<[BrowserContext, Visitor]> {
-  const [context, page] = await person(browser);
-  await page.goto(`${stage.scene.chat}/demo`);
-  const visitor = new Visitor(page);
-  await visitor.ask(text);
-  await expect(page.locator(".meta").last()).toContainText("Sent");
-  return [context, visitor];
-}
-
-const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
-const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
-
-async function says(page: Page, text: string): Promise<void> {
-  await answer(page).fill(text);
-  await page.keyboard.press("Control+Enter");
-}
+import {
+  answer,
+  bubbles,
+  complaintsOf,
+  expectFitForAPhone,
+  linkIn,
+  logIn,
+  PHONE,
+  person,
+  RETURN_TIMEOUT_MS,
+  SMS_TIMEOUT_MS,
+  says,
+  sign,
+  writes,
+} from "./people.ts";
+import { expect, test } from "./stage.ts";
 
 test("numbers are configured, a test arrives, and a chat is answered from the link in its SMS", async ({
   page,
@@ -144,10 +106,11 @@ test("an answer by the link arrives once, whether or not the phone had a connect
   await phonesContext.setOffline(true);
   await phone.getByRole("button", { name: "Send", exact: true }).click();
   await expect(phone.getByText("Not sent")).toBeVisible();
+  // The phone drops the page, and loads it anew later.
+  const address = phone.url();
+  await phone.goto("about:blank");
   await phonesContext.setOffline(false);
-  await phone.reload();
-  await expect(field, "it was kept").toHaveValue("Which boiler is it?");
-  await phone.getByRole("button", { name: "Send", exact: true }).click();
+  await phone.goto(address);
   await expect(visitor.page.locator(".bubble")).toHaveText([question, "Which boiler is it?"]);
 
   const storageState = await phonesContext.storageState();
@@ -319,28 +282,6 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
   await firstContext.close();
   await secondContext.close();
 });
-
-async function expectFitForAPhone(phone: Page): Promise<void> {
-  await expectAccessible(phone);
-  const overhang = await phone.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-  expect(overhang).toBeLessThanOrEqual(0);
-}
-
-/** The link in the owner's SMS about a chat. */
-async function linkIn(stage: Stage, mark: string): Promise<string> {
-  let link: string | undefined;
-  await expect
-    .poll(
-      async () => {
-        const texts = await stage.textMessages();
-        link = texts.find((text) => text.includes(mark))?.match(/https?:\/\/\S+\/r\/\S+/)?.[0];
-        return link;
-      },
-      { timeout: SMS_TIMEOUT_MS },
-    )
-    .toBeTruthy();
-  return link ?? "";
-}
 
 test("the answer follows a customer who has left, who answers by text and on another phone", async ({
   page,

@@ -324,7 +324,16 @@ impl Chat {
                     (self.action("take", "I look after it"))
                 }
                 @if is_waiting(chat) { (self.action("end-wait", "No answer needed")) }
-                @if chat.status != ConversationStatus::Closed { (self.action("close", "Close the chat")) }
+                @if chat.status != ConversationStatus::Closed && !is_waiting(chat) {
+                    (self.action("close", "Close the chat"))
+                }
+            }
+            @if is_waiting(chat) {
+                details id="unanswered" {
+                    summary { "Close without an answer?" }
+                    p { "They still wait. They will read “This chat was ended”, and nobody is reminded of them any more." }
+                    (self.action("close", "Close the chat"))
+                }
             }
             @if !chat.is_blocked {
                 details id="spam" {
