@@ -72,7 +72,7 @@ GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) O
 GRANT SELECT, INSERT, UPDATE (
     phone, state, reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with
 ) ON deliveries TO sms_notifier;
-GRANT SELECT (id, status, waiting_since, seen_by_visitor, unreached_seq) ON conversations TO sms_notifier;
+GRANT SELECT (id, status, waiting_since, seen_by_visitor, unreached_seq, hand_over_id) ON conversations TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) ON attempts TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
@@ -88,11 +88,11 @@ GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 GRANT DELETE, SELECT (
     id, status, name, email, phone, page_url, locale, created_at, last_seq, last_message_at, waiting_since, urgent_since,
     assignee_id, taker_id, first_reply_at, closed_at, unassigned_repeat, seen_by_visitor, seen_by_agent, known_email,
-    known_phone, unreached_seq, is_blocked
+    known_phone, unreached_seq, is_blocked, hand_over_id, handed_over_by
 ), UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, assignee_id, taker_id, first_reply_at, closed_at,
     unassigned_due_at, unassigned_repeat, seen_by_agent, known_email, known_phone, added_due_at, unreached_seq,
-    name, email, phone, is_blocked
+    name, email, phone, is_blocked, hand_over_id, handed_over_by
 ) ON conversations TO admin_api;
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;

@@ -68,11 +68,13 @@ pub enum NoticeKind {
     CustomerUnreached,
     /// "We have it", to somebody who has texted the company.
     CustomerReceipt,
+    /// A colleague has given the recipient a chat.
+    HandedOver,
 }
 
 impl NoticeKind {
     /// Every kind.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::Chat(NoticeType::NewChat),
         Self::Chat(NoticeType::UrgentChat),
         Self::Chat(NoticeType::OfflineHours),
@@ -87,6 +89,7 @@ impl NoticeKind {
         Self::CustomerAnswer,
         Self::CustomerUnreached,
         Self::CustomerReceipt,
+        Self::HandedOver,
     ];
 
     /// Those that go to customers.
@@ -111,7 +114,10 @@ impl NoticeKind {
 
     /// Whether somebody has to be told of it however late: a customer waits, or would.
     pub const fn is_of_use_tomorrow(self) -> bool {
-        matches!(self, Self::Chat(_) | Self::RecipientUnreachable | Self::CustomerUnreached)
+        matches!(
+            self,
+            Self::Chat(_) | Self::RecipientUnreachable | Self::CustomerUnreached | Self::HandedOver
+        )
     }
 
     /// The stable name, as stored and shown.
@@ -127,6 +133,7 @@ impl NoticeKind {
             Self::CustomerAnswer => "customer_answer",
             Self::CustomerUnreached => "customer_unreached",
             Self::CustomerReceipt => "customer_receipt",
+            Self::HandedOver => "handed_over",
         }
     }
 }

@@ -96,7 +96,7 @@ fn or_to_everybody(
 /// What has become of the chat of a notice that had to wait.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChatSince {
-    /// Whether its customer waits for nothing any more.
+    /// Whether what the notice asks for has been done, such as answering the customer.
     pub is_settled: bool,
     /// Whether a later notice about it goes to the same recipient.
     pub is_overtaken: bool,
@@ -127,6 +127,7 @@ pub fn look_again<'a>(
         NoticeKind::Chat(_) | NoticeKind::CustomerUnreached if chat.is_settled => {
             Err(DeliveryReason::Answered)
         }
+        NoticeKind::HandedOver if chat.is_settled => Err(DeliveryReason::TakenUp),
         NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_overtaken => {
             Err(DeliveryReason::Overtaken)
         }

@@ -1,14 +1,15 @@
 //! Changes by people. Each stands in one transaction with its line of the audit log: neither is there without the other.
 
+use deskbell_domain::phone::Country;
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::TokenHash;
-use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, RecipientId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, DeadLetterId, DeliveryId, RecipientId, Timestamp};
 
 use crate::backend::{Store, change};
 use crate::error::StoreResult;
 use crate::model::admin::AuditEntry;
-use crate::model::conversation::{Changed, ConversationChange};
+use crate::model::conversation::{Changed, Conversation, ConversationChange, HandOver};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::link::{Link, LinkUse};
 use crate::model::user::User;
@@ -125,6 +126,20 @@ impl Store {
         entry: &AuditEntry,
     ) -> StoreResult<Changed> {
         change!(self, |conn, queries| queries::audited::change_conversation(conn, id, change, entry))
+    }
+
+    /// Gives a conversation to a colleague and plans their notice, unless they have it already. None if there is no such one.
+    pub async fn hand_over(
+        &self,
+        id: ConversationId,
+        given: HandOver<'_>,
+        entry: &AuditEntry,
+        clock: &dyn Clock,
+        default_country: Country,
+    ) -> StoreResult<Option<Conversation>> {
+        change!(self, |conn, queries| {
+            queries::hand_over::hand_over(conn, id, given, entry, clock, default_country)
+        })
     }
 
     /// Deletes conversations with all that tells of their customers, wherever it stands: messages, notes, texts, links, events

@@ -37,6 +37,8 @@ diesel::table! {
         added_due_at -> Nullable<Instant>,
         unreached_seq -> BigInt,
         is_blocked -> Bool,
+        hand_over_id -> Nullable<Id>,
+        handed_over_by -> Nullable<Id>,
     }
 }
 

@@ -1,5 +1,6 @@
 //! The events that this service raises.
 
+use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, RecipientId, UserId};
 use deskbell_events::v1::{
     AnswerReceipt, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,
@@ -59,6 +60,7 @@ pub(crate) fn chat_taken(
         recipient_id: recipient.to_string(),
         customer_name: conversation.name.clone().unwrap_or_default(),
         taken_by: taken_by.to_owned(),
+        closed: conversation.status == ConversationStatus::Closed,
     });
     in_outbox(EventId::from_uuid(rang.as_uuid()), event, clock, None)
 }

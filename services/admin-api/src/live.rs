@@ -16,8 +16,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_domain::Clock;
 use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, UserId};
 use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, RoomsOptions};
 use deskbell_runtime::{CancellationToken, Tasks};
 use deskbell_store::{Store, StoreResult};
@@ -80,6 +80,11 @@ impl Live {
         );
         let background = BackgroundTasks { updater, panel_notifier, registry: Arc::clone(&registry) };
         Ok((Self { rooms, registry, panels, people }, background))
+    }
+
+    /// Whether somebody has the panel open, at any process, and is not away.
+    pub(crate) fn is_at_desk(&self, user: UserId) -> bool {
+        self.panels.is_available(user)
     }
 }
 

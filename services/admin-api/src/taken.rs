@@ -1,10 +1,11 @@
-//! When somebody takes, answers or closes an urgent chat, the others whose phones it has rung read who has it.
+//! When somebody takes, answers or closes an urgent chat, the others whose phones it has rung read who.
 
 use std::time::Duration;
 
+use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
 use deskbell_http::Problem;
-use deskbell_store::model::conversation::Assignee;
+use deskbell_store::model::conversation::{Assignee, ConversationChange};
 
 use crate::events;
 use crate::problems::{no_such_conversation, store_problem};
@@ -13,6 +14,20 @@ use crate::view::user::Names;
 
 /// How long ago a phone may have rung: whoever it woke earlier may be asleep again.
 const RUNG_WITHIN: Duration = Duration::from_secs(60 * 60);
+
+/// Tells them, if a change leaves the chat with somebody or ends it.
+pub(crate) async fn tell_of_change(
+    state: &AppState,
+    id: ConversationId,
+    change: ConversationChange,
+    by: Assignee,
+) {
+    match change {
+        ConversationChange::Release | ConversationChange::Reopen => {}
+        ConversationChange::Assign(to) => tell_others(state, id, to).await,
+        _ => tell_others(state, id, by).await,
+    }
+}
 
 /// Tells them. What was done is done already, so a failure is only logged.
 pub(crate) async fn tell_others(state: &AppState, id: ConversationId, taker: Assignee) {
@@ -31,7 +46,8 @@ async fn tell(state: &AppState, id: ConversationId, taker: Assignee) -> Result<(
     let conversation = state.store.conversation(id).await.map_err(store_problem)?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
     // Whoever helps out with a word does not take it from whoever is on the way.
-    if conversation.assignee().is_some_and(|holder| person(holder, &names) != person(taker, &names)) {
+    let holder = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
+    if holder.is_some_and(|holder| person(holder, &names) != person(taker, &names)) {
         return Ok(());
     }
     let taken_by = match taker {

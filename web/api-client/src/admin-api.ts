@@ -79,7 +79,9 @@ export interface paths {
         put?: never;
         /**
          * Assign a conversation
-         * @description For agents and admins.
+         * @description A colleague is texted: at once, or after two minutes if they have the panel open and do not claim it. Quiet hours hold.
+         *
+         *     For agents and admins.
          */
         post: operations["assign_conversation"];
         delete?: never;
@@ -1430,7 +1432,8 @@ export interface components {
         };
         /** @description Who is to have it. */
         Assign: {
-            user_id: components["schemas"]["UserId"] | null;
+            recipient_id?: components["schemas"]["RecipientId"] | null;
+            user_id?: components["schemas"]["UserId"] | null;
         };
         /** @description One request to the provider. */
         Attempt: {
@@ -1618,6 +1621,10 @@ export interface components {
              */
             email_uri?: string | null;
             first_reply_at?: components["schemas"]["Timestamp"] | null;
+            /** @description There from when a colleague hands it over until whoever got it claims it. */
+            hand_over?: components["schemas"]["HandOver"];
+            /** @description In the results of a search: the latest message that has the text, else the latest note. */
+            hit?: components["schemas"]["Hit"];
             id: components["schemas"]["ConversationId"];
             last_message_at: components["schemas"]["Timestamp"];
             /**
@@ -1802,7 +1809,7 @@ export interface components {
          * @description Why a notice was not sent, is not sent yet, or did not arrive.
          * @enum {string}
          */
-        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit" | "blocked" | "kept_for_answers" | "chat_number_failed";
+        DeliveryReason: "no_recipients" | "same_number" | "recipient_disabled" | "switched_off" | "unverified" | "type_off" | "recipient_removed" | "answered" | "overtaken" | "taken_up" | "many_chats" | "daily_cap" | "too_old" | "not_sent" | "rate_limited" | "configuration" | "provider_daily_limit" | "bad_number" | "opted_out" | "not_allowed" | "refused" | "no_clear_answer" | "interrupted" | "looking_up" | "not_found" | "never_found" | "provider_silent" | "carrier_busy" | "carrier_refused" | "seen" | "no_number" | "not_textable" | "country" | "own_number" | "silenced" | "wrong_number" | "number_limit" | "new_numbers_limit" | "customer_cap" | "customer_texts_off" | "text_arrived" | "mail_off" | "bad_address" | "wrong_address" | "unsubscribed" | "mail_limit" | "blocked" | "kept_for_answers" | "chat_number_failed";
         /**
          * @description Where a delivery stands.
          * @enum {string}
@@ -1914,6 +1921,11 @@ export interface components {
              */
             time_zone?: string | null;
         };
+        HandOver: {
+            by: components["schemas"]["Person"];
+            /** @description Another one for each handing over. */
+            id: components["schemas"]["EventId"];
+        };
         /** @description How the notices stand. */
         Health: {
             /** @description Whether the broker takes events. */
@@ -1933,7 +1945,7 @@ export interface components {
              */
             over_cap: number;
             /**
-             * @description `ok`, or `alarm` when the database takes nothing new, a service is missing, a due notice is too old, sms-notifier takes up no events, texts are held back, nobody can be texted, or the broker is away.
+             * @description `ok`, or `alarm` when the database takes nothing new, a service is missing, a due notice is too old, sms-notifier takes up no events, texts are held back, nobody can be texted, no phone can open the links in texts, or the broker is away.
              * @example ok
              */
             status: string;
@@ -1968,6 +1980,17 @@ export interface components {
          * @enum {string}
          */
         HealthStatus: "ok" | "warning" | "alarm";
+        /** @description Where a text was found. All of it is to be shown as text. */
+        Hit: {
+            /** @description The words after it. */
+            after: string;
+            /** @description A few words before it. */
+            before: string;
+            /** @description What was found, as it is written there. */
+            found: string;
+            /** @description Whether it stands in a note, and not in a message. */
+            in_note: boolean;
+        };
         /** @description A website that has loaded the chat. */
         Installation: {
             /** @description Whether its pages could use the chat when it was last seen. */
@@ -2122,7 +2145,7 @@ export interface components {
          * @description A type of notice, or a test.
          * @enum {string}
          */
-        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached" | "customer_receipt";
+        NoticeKind: "new_chat" | "urgent_chat" | "offline_hours" | "customer_reply" | "unassigned_chat" | "test_notification" | "new_link" | "chat_taken" | "daily_limit" | "recipient_unreachable" | "answer_receipt" | "customer_answer" | "customer_unreached" | "customer_receipt" | "handed_over";
         /** @description What to word; what is left out is taken from the settings, or made up. */
         NoticeToPreview: {
             body?: string | null;
@@ -2661,6 +2684,8 @@ export interface components {
             page_url: string;
             /** @description For React and Next.js. */
             react: string;
+            /** @description The commands that put the package for it into a project. */
+            react_install: string;
         };
         /** @description What was sent. */
         Spend: {
@@ -2918,7 +2943,10 @@ export interface operations {
                 needs_answer?: boolean;
                 /** @description `waiting` goes with `needs_answer=true` only. */
                 order?: "recent" | "waiting";
-                /** @description Only those whose customer's name, mail address or phone contains this, or in whose messages it was written. */
+                /**
+                 * @description Only those whose customer's name, mail address or phone contains this, or a message or a note. Capitals and
+                 *     accents do not matter.
+                 */
                 q?: string;
                 /** @description Only those that stand there. */
                 status?: components["schemas"]["ConversationStatus"];

@@ -1,57 +1,11 @@
 /** How whoever has the panel open learns of chats that need an answer. */
-import type { BrowserContext, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { ago } from "../fake/admin/desk.ts";
+import { listen, told } from "./alerts.ts";
 import { chatOf, expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 import { fill } from "./scene.ts";
 
-declare global {
-  interface Window {
-    /** Sounds, and the notifications' words. */
-    told: string[];
-    badge: number;
-    lastNotification: { onclick?: () => void };
-  }
-}
-
-/** Notes what the browser is asked for; `answer` is what its owner says when it asks. */
-async function listen(
-  context: BrowserContext,
-  permission: NotificationPermission,
-  answer: NotificationPermission = "granted",
-): Promise<void> {
-  await context.addInitScript(
-    ([given, next]) => {
-      window.told = [];
-      window.AudioContext = class extends AudioContext {
-        constructor() {
-          super();
-          window.told.push("sound");
-        }
-      };
-      class FakeNotification {
-        static permission = localStorage.getItem("permission") ?? given;
-        static async requestPermission() {
-          localStorage.setItem("permission", next);
-          FakeNotification.permission = next;
-        }
-        onclick?: () => void;
-        constructor(title: string, { body }: { body: string }) {
-          window.told.push(`${title}: ${body}`);
-          window.lastNotification = this;
-        }
-        close() {}
-      }
-      Object.defineProperty(window, "Notification", { value: FakeNotification });
-      navigator.setAppBadge = async (count = 0) => {
-        window.badge = count;
-      };
-    },
-    [permission, answer] as const,
-  );
-}
-
-const told = (page: Page) => page.evaluate(() => window.told);
 const chats = (page: Page) => page.getByRole("link", { name: /^Live Chat/ });
 
 test("a chat that begins to need an answer is told once, until somebody has looked", async ({

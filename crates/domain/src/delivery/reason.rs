@@ -27,6 +27,8 @@ pub enum DeliveryReason {
     Answered,
     /// Suppressed: another text to the same recipient tells of the chat, a later one or a summary.
     Overtaken,
+    /// Suppressed: whoever was handed the chat has taken it up, or it is not theirs any more.
+    TakenUp,
     /// Ready: the phone was texted shortly before, and the next text tells of all who still wait.
     ManyChats,
     /// Ready: the company's own limit for a day is used up, and the notice waits for the next. Suppressed: no day had
@@ -118,6 +120,7 @@ crate::stable_names!(DeliveryReason {
     RecipientRemoved = "recipient_removed",
     Answered = "answered",
     Overtaken = "overtaken",
+    TakenUp = "taken_up",
     ManyChats = "many_chats",
     DailyCap = "daily_cap",
     TooOld = "too_old",
@@ -199,6 +202,7 @@ impl DeliveryReason {
             Self::RecipientRemoved => ("The recipient has been taken off the list.", NOTHING),
             Self::Answered => ("The customer had been answered, or the chat closed.", NOTHING),
             Self::Overtaken => ("Another message to them tells of this chat.", NOTHING),
+            Self::TakenUp => ("They had opened the chat, or it was no longer theirs.", NOTHING),
             Self::ManyChats => ("Told just before: the next message tells of all who still wait.", NOTHING),
             Self::DailyCap => ("The daily limit of texts is reached.", "Raise it, or this is sent tomorrow."),
             Self::TooOld => (

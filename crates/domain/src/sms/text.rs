@@ -62,6 +62,8 @@ pub enum Headline<'a> {
     AnswerReceipt,
     /// An answer has not reached its customer.
     CustomerUnreached,
+    /// A colleague gives the reader a chat.
+    HandedOver,
     /// Several customers wait, and were not told of before.
     SeveralWaiting {
         /// Whether each of them has an emergency.
@@ -94,6 +96,7 @@ impl Headline<'_> {
                 Self::AnswerReceipt
             }
             NoticeKind::CustomerUnreached => Self::CustomerUnreached,
+            NoticeKind::HandedOver => Self::HandedOver,
             NoticeKind::Chat(NoticeType::UrgentChat) if waiting_s > 0 => {
                 Self::UrgentUnanswered { waiting_min }
             }
@@ -123,6 +126,7 @@ impl Headline<'_> {
             Self::RecipientUnreachable => "Texts no longer reach".into(),
             Self::AnswerReceipt => "Your answer".into(),
             Self::CustomerUnreached => "The answer has not reached".into(),
+            Self::HandedOver => "Chat".into(),
             Self::SeveralWaiting { is_urgent, customers, longest_since } => {
                 let urgent = if is_urgent { "URGENT, " } else { "" };
                 format!("{urgent}{customers} customers wait, the longest since {longest_since}").into()
@@ -150,7 +154,7 @@ impl Headline<'_> {
             | Self::DailyLimit
             | Self::AnswerReceipt
             | Self::SeveralWaiting { .. } => ": ",
-            Self::NewLink | Self::ChatTaken => " with ",
+            Self::NewLink | Self::ChatTaken | Self::HandedOver => " with ",
             Self::RecipientUnreachable | Self::CustomerUnreached => " ",
         }
     }

@@ -60,6 +60,7 @@ fn event(name: EventName) -> Event {
             recipient_id: "0198f3a0-0004-7000-8000-000000000004".into(),
             customer_name: "Zoë Müller".into(),
             taken_by: "Sam".into(),
+            closed: false,
         }),
         EventName::AnswerReceipt => Event::AnswerReceipt(AnswerReceipt {
             conversation_id: CONVERSATION_ID.into(),

@@ -147,7 +147,7 @@ async fn a_conversation_can_be_given_to_somebody_and_to_nobody(db: Db) {
     created(db.store.start_conversation(chat.clone()).await);
     let (ann, bob) = (UserId::mint(&db.clock), UserId::mint(&db.clock));
     done(change(&db, &chat, ConversationChange::Claim(ann)).await);
-    let given = done(change(&db, &chat, ConversationChange::Assign(bob)).await);
+    let given = done(change(&db, &chat, ConversationChange::Assign(Assignee::User(bob))).await);
     assert_eq!((given.assignee_id, given.status), (Some(bob), ConversationStatus::Open));
     assert_eq!(given.urgent_since, Some(db.now()), "it stays urgent");
     assert_eq!(given.waiting_since, Some(db.now()), "but nobody has answered yet");

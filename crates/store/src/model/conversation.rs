@@ -2,7 +2,7 @@
 
 use deskbell_domain::conversation::{Author, ConversationStatus, TextPrivacy, Via};
 use deskbell_domain::waiting::stays_urgent;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 
 use crate::schema::{conversations, messages};
@@ -65,6 +65,12 @@ pub struct Conversation {
     pub unreached_seq: i64,
     /// Whether it stays closed and rings nobody, whatever the visitor writes.
     pub is_blocked: bool,
+    /// Set while whoever was handed it has not taken it up; another one for each handing over.
+    #[diesel(deserialize_as = MaybeSqlUuid)]
+    pub hand_over_id: Option<EventId>,
+    /// Who handed it over, for as long.
+    #[diesel(deserialize_as = MaybeSqlUuid)]
+    pub handed_over_by: Option<UserId>,
 }
 
 impl Conversation {
@@ -218,7 +224,7 @@ pub struct ConversationFilter {
     pub assignee: Option<Option<UserId>>,
     /// Only urgent ones.
     pub urgent: bool,
-    /// Only those whose customer's name, mail or phone contains this text, or in which it was written.
+    /// Only those whose customer's name, mail or phone contains this text, or a message or a note.
     pub text: Option<String>,
     /// In which order.
     pub order: ConversationOrder,
@@ -263,8 +269,8 @@ pub enum ConversationChange {
     Claim(UserId),
     /// Said through a link that they look after it, if nobody else has it.
     ClaimByLink(RecipientId),
-    /// Gave it to a user.
-    Assign(UserId),
+    /// Gave it to somebody, whoever had it.
+    Assign(Assignee),
     /// Gave it to nobody; if the customer waits for an answer, people will be reminded.
     Release,
     /// Said that the customer's last words need no answer; it goes on when they write again.
@@ -281,6 +287,17 @@ pub enum ConversationChange {
     Reopen,
     /// Closed it as spam, until somebody reopens, takes or answers it.
     Block,
+}
+
+/// A user gives a conversation to somebody else.
+#[derive(Clone, Copy, Debug)]
+pub struct HandOver<'a> {
+    /// Who gives it, and their name.
+    pub by: (UserId, &'a str),
+    /// Who gets it.
+    pub to: Assignee,
+    /// Whether they have the panel open, and are not away.
+    pub is_at_desk: bool,
 }
 
 /// What became of a change.

@@ -33,9 +33,8 @@ pub(crate) async fn change(
         return Ok(Changed::Unread);
     }
     match change {
-        ConversationChange::Claim(user) | ConversationChange::Assign(user) => {
-            assign_to_user(conn, id, user, &held, now).await?
-        }
+        ConversationChange::Claim(user) => assign(conn, id, Assignee::User(user), &held, now).await?,
+        ConversationChange::Assign(to) => assign(conn, id, to, &held, now).await?,
         ConversationChange::ClaimByLink(recipient) => claim_by_link(conn, id, recipient, &held, now).await?,
         ConversationChange::Release => release(conn, id, &held, now).await?,
         ConversationChange::EndWait { .. } => end_wait(conn, id, &held).await?,
@@ -124,17 +123,34 @@ fn row(id: ConversationId) -> Filter<table::table, Eq<dsl::id, SqlUuid>> {
     table::table.filter(dsl::id.eq(SqlUuid::from(id)))
 }
 
-async fn assign_to_user(
+/// Whether somebody has a conversation that is not closed; locks it.
+pub(super) async fn is_with(conn: &mut Conn, id: ConversationId, person: Assignee) -> QueryResult<bool> {
+    let held = lock_conversation(conn, id).await?;
+    let Some(held) = held.filter(|held| held.status != ConversationStatus::Closed) else { return Ok(false) };
+    let Some(assignee) = held.assignee(conn).await? else { return Ok(false) };
+    is_same_person(conn, assignee, person).await
+}
+
+fn no_hand_over() -> (Eq<dsl::hand_over_id, Option<SqlUuid>>, Eq<dsl::handed_over_by, Option<SqlUuid>>) {
+    (dsl::hand_over_id.eq(None), dsl::handed_over_by.eq(None))
+}
+
+fn ids_of(assignee: Assignee) -> (Option<SqlUuid>, Option<SqlUuid>) {
+    match assignee {
+        Assignee::User(id) => (Some(id.into()), None),
+        Assignee::Recipient(id) => (None, Some(id.into())),
+    }
+}
+
+async fn assign(
     conn: &mut Conn,
     id: ConversationId,
-    user: UserId,
+    to: Assignee,
     held: &LockedConversation,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    diesel::update(row(id))
-        .set((dsl::assignee_id.eq(Some(SqlUuid::from(user))), dsl::taker_id.eq(None::<SqlUuid>)))
-        .execute(conn)
-        .await?;
+    let (user, phone) = ids_of(to);
+    diesel::update(row(id)).set((dsl::assignee_id.eq(user), dsl::taker_id.eq(phone))).execute(conn).await?;
     postpone_reminder(conn, id, held, now).await
 }
 
@@ -157,9 +173,13 @@ pub(super) async fn claim_by_link_if_free(
     now: Timestamp,
 ) -> QueryResult<()> {
     let Some(held) = lock_conversation(conn, id).await? else { return Ok(()) };
-    if held.assignee(conn).await?.is_none() {
-        claim_by_link(conn, id, recipient, &held, now).await?;
-    }
+    match held.assignee(conn).await? {
+        None => claim_by_link(conn, id, recipient, &held, now).await?,
+        Some(assignee) if is_same_person(conn, assignee, Assignee::Recipient(recipient)).await? => {
+            diesel::update(row(id)).set(no_hand_over()).execute(conn).await?
+        }
+        Some(_) => 0,
+    };
     Ok(())
 }
 
@@ -177,6 +197,7 @@ async fn postpone_reminder(
             dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
             dsl::unassigned_repeat.eq(0),
             dsl::closed_at.eq(None::<SqlTimestamp>),
+            no_hand_over(),
         ))
         .execute(conn)
         .await
@@ -202,7 +223,7 @@ async fn release(
     now: Timestamp,
 ) -> QueryResult<usize> {
     diesel::update(row(id))
-        .set((dsl::assignee_id.eq(None::<SqlUuid>), dsl::taker_id.eq(None::<SqlUuid>)))
+        .set((dsl::assignee_id.eq(None::<SqlUuid>), dsl::taker_id.eq(None::<SqlUuid>), no_hand_over()))
         .execute(conn)
         .await?;
     if held.status != ConversationStatus::Open || !held.is_answer_due {
@@ -253,6 +274,7 @@ pub(super) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
             dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
             dsl::closed_at.eq(Some(SqlTimestamp(now))),
+            no_hand_over(),
         ))
         .execute(conn)
         .await?;
@@ -285,10 +307,7 @@ async fn reopen(
 
 /// Takes somebody's conversations from them; closed ones keep the assignee.
 pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
-    let (user, phone) = match holder {
-        Assignee::User(id) => (Some(SqlUuid::from(id)), None),
-        Assignee::Recipient(id) => (None, Some(SqlUuid::from(id))),
-    };
+    let (user, phone) = ids_of(holder);
     // In the order of their ids, as visitors' messages lock them.
     let kept: Vec<SqlUuid> = table::table
         .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))

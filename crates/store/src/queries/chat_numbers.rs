@@ -46,7 +46,8 @@ pub(super) async fn assign(
     let unused = request.chat_numbers.iter().find(|listed| used.iter().all(|(used, ..)| used != *listed));
     let rested =
         used.as_slice().first().filter(|(.., at)| request.now.since(at.0) >= REST).map(|(rested, ..)| rested);
-    let free = unused.or(rested).filter(|_| matches!(delivery.kind, NoticeKind::Chat(_)));
+    let free =
+        unused.or(rested).filter(|_| matches!(delivery.kind, NoticeKind::Chat(_) | NoticeKind::HandedOver));
     let Some(chosen) = own.or(free) else { return Ok(None) };
 
     let in_use = (conversation_id.eq(SqlUuid::from(chat)), used_at.eq(SqlTimestamp(request.now)));

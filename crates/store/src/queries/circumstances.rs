@@ -35,6 +35,8 @@ pub(super) struct Circumstances {
     told_by_text: Vec<DeliveryId>,
     /// The answers that have reached nobody, and that nobody has seen to.
     unreached: Vec<(SqlUuid, i64)>,
+    /// The handings over that nobody has taken up.
+    hand_overs: Vec<SqlUuid>,
     /// The latest notice to somebody about a chat: the urgent ones by themselves, since only they ring at night.
     latest: HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>,
 }
@@ -61,6 +63,7 @@ impl Circumstances {
             people,
             settled: settled(conn, &chats).await?,
             unreached: unreached(conn, due).await?,
+            hand_overs: hand_overs(conn, due).await?,
             latest: latest(conn, &chats, planned, request).await?,
             told_by_text: mail::told_by_text(conn, due).await?,
         })
@@ -87,6 +90,7 @@ impl Circumstances {
                         NoticeKind::CustomerUnreached => {
                             !self.unreached.contains(&(chat.into(), delivery.answer_seq()))
                         }
+                        NoticeKind::HandedOver => !self.hand_overs.contains(&delivery.event_id.into()),
                         _ => self.settled.contains(&chat.as_uuid()),
                     },
                     is_overtaken: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),
@@ -145,10 +149,25 @@ pub(super) async fn settled(conn: &mut Conn, chats: &[SqlUuid]) -> QueryResult<H
     Ok(ids.into_iter().map(|id| id.0).collect())
 }
 
+fn chats_of(kind: NoticeKind, due: &[Delivery]) -> Vec<SqlUuid> {
+    let of_kind = due.iter().filter(|delivery| delivery.kind == kind);
+    of_kind.filter_map(|delivery| delivery.conversation_id).map(SqlUuid::from).collect()
+}
+
+async fn hand_overs(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<SqlUuid>> {
+    let chats = chats_of(NoticeKind::HandedOver, due);
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    conversations::table
+        .filter(conversations::id.eq_any(chats).and(conversations::hand_over_id.is_not_null()))
+        .select(conversations::hand_over_id.assume_not_null())
+        .load(conn)
+        .await
+}
+
 async fn unreached(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(SqlUuid, i64)>> {
-    let told_of = due.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerUnreached);
-    let chats: Vec<SqlUuid> =
-        told_of.filter_map(|delivery| delivery.conversation_id).map(SqlUuid::from).collect();
+    let chats = chats_of(NoticeKind::CustomerUnreached, due);
     if chats.is_empty() {
         return Ok(Vec::new());
     }

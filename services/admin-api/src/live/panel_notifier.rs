@@ -186,7 +186,7 @@ impl PanelNotifier {
             .collect();
         agents.sort_by(|one, next| one.name.cmp(&next.name).then(one.id.cmp(&next.id)));
         if agents != self.shown {
-            self.panels.show_presence(Frame::json(&ServerFrame::Presence { agents: &agents }));
+            self.panels.show_presence(&agents);
             self.shown = agents;
         }
     }

@@ -9,6 +9,7 @@ use deskbell_live::hint::Present;
 use deskbell_live::{CloseCode, Frame, Mail, Mailbox};
 use tokio::sync::Notify;
 
+use super::frames::{PresentAgent, ServerFrame};
 use crate::access::CurrentUser;
 
 /// See the module.
@@ -25,6 +26,8 @@ struct Inner {
     open: BTreeMap<u64, Panel>,
     /// What they were told last of who is there.
     presence: Option<Frame>,
+    /// Those of them who are not away.
+    available: Vec<UserId>,
 }
 
 struct Panel {
@@ -68,10 +71,17 @@ impl Panels {
     }
 
     /// Tells all of them who is there, and those who come later.
-    pub(super) fn show_presence(&self, frame: Frame) {
+    pub(super) fn show_presence(&self, agents: &[PresentAgent]) {
+        let frame = Frame::json(&ServerFrame::Presence { agents });
         let mut inner = self.lock();
+        inner.available =
+            agents.iter().filter(|agent| agent.away_until.is_none()).map(|agent| agent.id).collect();
         inner.post(&frame);
         inner.presence = Some(frame);
+    }
+
+    pub(super) fn is_available(&self, user: UserId) -> bool {
+        self.lock().available.contains(&user)
     }
 
     /// Whether there is none.

@@ -16,7 +16,7 @@ use crate::audit::{self, Actor};
 use crate::problems::{no_such_conversation, store_problem};
 use crate::reaching;
 use crate::state::AppState;
-use crate::taken::tell_others;
+use crate::taken::tell_of_change;
 
 /// They look after it, so nobody need be told again soon.
 pub(crate) async fn take(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
@@ -82,9 +82,7 @@ async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange)
     match state.store.change_conversation(id, change, &entry).await.map_err(store_problem)? {
         Changed::Done(_) => {
             hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
-            if change != ConversationChange::Reopen {
-                tell_others(state, id, Assignee::Recipient(holder.recipient_id)).await;
-            }
+            tell_of_change(state, id, change, Assignee::Recipient(holder.recipient_id)).await;
             Ok(())
         }
         Changed::TakenBy(_) | Changed::Unread => Ok(()),

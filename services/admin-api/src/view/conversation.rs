@@ -3,7 +3,8 @@
 use deskbell_domain::body::mailto_uri;
 use deskbell_domain::conversation::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
+use deskbell_domain::search::Hit;
+use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};
 use deskbell_store::{Store, StoreResult};
@@ -51,6 +52,10 @@ pub(crate) struct ConversationView {
     assignee: Option<Person>,
     /// Who looks after it by the link in a text message, by name, while no user has it.
     taker: Option<String>,
+    /// There from when a colleague hands it over until whoever got it claims it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    hand_over: Option<HandOverView>,
     first_reply_at: Option<Timestamp>,
     closed_at: Option<Timestamp>,
     /// How often people were told again that the customer waits.
@@ -66,6 +71,18 @@ pub(crate) struct ConversationView {
     /// The beginning of the last message.
     preview: Option<PreviewView>,
     reach: ReachView,
+    /// In the results of a search: the latest message that has the text, else the latest note.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub(crate) hit: Option<Hit>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = HandOver)]
+struct HandOverView {
+    /// Another one for each handing over.
+    id: EventId,
+    by: Person,
 }
 
 /// The beginning of a message.
@@ -117,6 +134,7 @@ impl ConversationView {
         country: Country,
     ) -> Self {
         let waiting_since = conversation.needs_answer_since();
+        let hand_over = conversation.hand_over_id.zip(conversation.handed_over_by);
         // Whoever has taken it on their phone has it at their desk, too.
         let (assignee, taker) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.user_of(id) {
@@ -144,6 +162,8 @@ impl ConversationView {
             urgent_since: conversation.urgent_since.filter(|_| waiting_since.is_some()),
             assignee,
             taker,
+            hand_over: hand_over.map(|(id, by)| HandOverView { id, by: names.person(by) }),
+            hit: None,
             first_reply_at: conversation.first_reply_at,
             closed_at: conversation.closed_at,
             reminders: conversation.unassigned_repeat,

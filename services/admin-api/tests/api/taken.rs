@@ -39,7 +39,7 @@ async fn told(mut app: TestApp) -> Vec<(String, String)> {
     let taken = events.filter_map(|envelope| match envelope.event {
         Some(Event::ChatTaken(taken)) => {
             assert_eq!(taken.customer_name, "Maria");
-            Some((name(&taken), taken.taken_by))
+            Some((name(&taken), taken.taken_by + if taken.closed { " closed it" } else { "" }))
         }
         _ => None,
     });
@@ -87,7 +87,18 @@ async fn nobody_is_woken_again_an_hour_later(app: TestApp) {
     assert_eq!(told(app).await, []);
 }
 
+async fn whoever_closes_or_blocks_it_is_not_said_to_have_it(app: TestApp) {
+    add_people(&app, &["Ada"]).await;
+    let ada = app.agent("Ada").await;
+    for action in ["/close", "/block"] {
+        let (chat, _) = rung(&app).await;
+        ada.post(&chat.path(action), json!({})).await.ok(200);
+    }
+    assert_eq!(told(app).await, pairs(&[("Olga", "Ada closed it"); 2]));
+}
+
 on_each_database!(
+    whoever_closes_or_blocks_it_is_not_said_to_have_it,
     the_others_read_once_who_has_it,
     an_answer_from_the_desk_is_told_to_all_other_phones,
     whoever_sits_at_the_desk_with_the_only_phone_is_not_told,

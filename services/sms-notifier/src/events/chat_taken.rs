@@ -15,7 +15,11 @@ pub(super) fn notification(taken: &ChatTaken) -> Result<Notification, BadField> 
         conversation_id: Some(conversation_id),
         facts: NoticeFacts {
             customer_name: (!customer_name.is_empty()).then_some(customer_name),
-            preview: format!("{} has it", kept(&taken.taken_by)),
+            preview: format!(
+                "{} {}",
+                kept(&taken.taken_by),
+                if taken.closed { "closed it" } else { "has it" }
+            ),
             ..NoticeFacts::default()
         },
     })

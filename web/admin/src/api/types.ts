@@ -8,6 +8,7 @@ export type Conversation = Schemas["Conversation"];
 export type ConversationStatus = Schemas["ConversationStatus"];
 export type ConversationPage = Schemas["ConversationPage"];
 export type EditContact = Schemas["EditContact"];
+export type Assign = Schemas["Assign"];
 export type Counts = Schemas["ConversationCounts"];
 export type Message = Schemas["Message"];
 export type Note = Schemas["Note"];

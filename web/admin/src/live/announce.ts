@@ -1,11 +1,12 @@
-/** Tells of chats that begin to need an answer: in one tab, and once until somebody of the company has looked. */
+/** Tells of chats that begin to need an answer, or are handed to oneself: in one tab, and once until somebody of the company has looked. */
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation } from "../api/types.ts";
 import { hasSound, notifications } from "../app/alerts.ts";
 import { listQuery } from "../features/inbox/data.ts";
 import { flat, needsLook } from "../features/inbox/lists.ts";
-import { nameOf, notReached } from "../features/inbox/words.ts";
+import { handedTo, nameOf, notReached } from "../features/inbox/words.ts";
+import { toast } from "../ui/toast.tsx";
 import { playChime } from "./chime.ts";
 import type { Engine } from "./engine.ts";
 
@@ -19,24 +20,40 @@ interface World {
   queries: QueryClient;
   router: AnyRouter;
   engine: Engine;
+  userId: string;
 }
 
+const HAND_OVER_SHOWN_MS = 30_000;
+const knownHandOvers = new Set<string>();
+
 /** To be called before the lists know how the chat is now. */
-export function announce(chat: Conversation, { queries, router, engine }: World): void {
+export function announce(chat: Conversation, { queries, router, engine, userId }: World): void {
   const { id, waiting_since, seen_by_agent } = chat;
-  const waiting = flat(queries.getQueryData(waitingQuery.queryKey));
-  const before = waiting.find((one) => one.id === id);
-  if (!needsLook(chat, before)) return;
   const isOnScreen = engine.state.lookingAt === id && document.hasFocus();
-  const tell = () => {
-    if (isOnScreen) return;
-    const open = () => void router.navigate({ to: "/inbox/$id", params: { id } });
-    if (notifications() === "on") notify(chat, open);
-    if (hasSound()) playChime();
+  const open = () => void router.navigate({ to: "/inbox/$id", params: { id } });
+  const ring = (call: string, body: string) => {
+    const tell = () => {
+      if (isOnScreen) return;
+      if (notifications() === "on") notify(chat, body, open);
+      if (hasSound()) playChime();
+    };
+    const patience = navigator.userActivation?.hasBeenActive === false ? "untouched" : "clicked";
+    setTimeout(() => void inOneTab(`deskbell:told:${call}`, tell), isOnScreen ? 0 : PATIENCE_MS[patience]);
   };
-  const patience = navigator.userActivation?.hasBeenActive === false ? "untouched" : "clicked";
-  const call = `deskbell:told:${id}:${waiting_since}:${seen_by_agent}`;
-  setTimeout(() => void inOneTab(call, tell), isOnScreen ? 0 : PATIENCE_MS[patience]);
+  const handOver = handedTo(userId, chat);
+  if (handOver && !knownHandOvers.has(handOver.id)) {
+    knownHandOvers.add(handOver.id);
+    const title = `${handOver.by.name} handed you the chat with ${nameOf(chat)}`;
+    toast({
+      title,
+      ...(!isOnScreen && { action: { label: "Open", run: open }, timeoutMs: HAND_OVER_SHOWN_MS }),
+    });
+    ring(handOver.id, title);
+    return;
+  }
+  const before = flat(queries.getQueryData(waitingQuery.queryKey)).find((one) => one.id === id);
+  if (needsLook(chat, before))
+    ring(`${id}:${waiting_since}:${seen_by_agent}`, notReached(chat) ?? chat.preview?.body ?? "");
 }
 
 /** Whoever gets the lock keeps it for as long as the tab is open. Without https there are no locks. */
@@ -49,9 +66,8 @@ async function inOneTab(name: string, run: () => void): Promise<void> {
   });
 }
 
-function notify(chat: Conversation, open: () => void): void {
+function notify(chat: Conversation, body: string, open: () => void): void {
   const title = `${chat.urgent_since ? "Urgent: " : ""}${nameOf(chat)}`;
-  const body = notReached(chat) ?? chat.preview?.body ?? "";
   try {
     const notification = new Notification(title, { body, tag: chat.id, icon: "/icon-192.png", silent: true });
     notification.onclick = () => {

@@ -17,7 +17,7 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
   const [engine] = useState(() => {
     const engine: Engine = new Engine(
       browserPorts(userId, (news) => {
-        if (news.type === "changed") announce(news.conversation, { queries, router, engine });
+        if (news.type === "changed") announce(news.conversation, { queries, router, engine, userId });
         spread(news, { queries, router, userId });
       }),
     );

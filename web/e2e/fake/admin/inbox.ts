@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Kept } from "./desk.ts";
+import { noticesOf } from "./notices.ts";
 import { type Call, created, nothing, ok, problem, route } from "./route.ts";
 
 const PAGE = 50;
@@ -62,11 +63,13 @@ export const INBOX = [
     if (conversation.assignee && conversation.assignee.id !== id)
       return problem(409, "already_claimed", `${conversation.assignee.name} has it`);
     desk.note(conversation.id, { type: "change", actor: email, action: "conversation.claim", detail: {} });
+    delete conversation.hand_over;
     return ok(desk.change(conversation.id, { assignee: { id, name }, status: "open", urgent_since: null }));
   }),
   change("assign", ({ desk, body }) => {
     const people = [desk.me, desk.colleague].map(({ id, name }) => ({ id, name }));
-    return { assignee: people.find(({ id }) => id === body.user_id) ?? null, taker: null };
+    const taker = noticesOf(desk).recipients.find(({ id }) => id === body.recipient_id)?.name ?? null;
+    return { assignee: people.find(({ id }) => id === body.user_id) ?? null, taker };
   }),
   change("end-wait", () => ({ status: "open", waiting_since: null })),
   change("send-now", () => ({ reach: { can_text: true, state: "sending" } })),

@@ -1,5 +1,6 @@
 //! Answers that follow customers. Three services work on them in turn, on PostgreSQL each as its own user.
 
+mod hand_over;
 mod texters;
 
 use deskbell_domain::conversation::{Author, TextPrivacy};

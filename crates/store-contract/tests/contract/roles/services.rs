@@ -12,7 +12,9 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::waiting::added::AddedLook;
 use deskbell_domain::{ClientNoteId, DeadLetterId, EventId, NoteId, RecipientId};
-use deskbell_store::model::conversation::{Changed, ConversationChange, ConversationFilter, Replied};
+use deskbell_store::model::conversation::{
+    Assignee, Changed, ConversationChange, ConversationFilter, Replied,
+};
 use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::event::DeadLetter;
 use deskbell_store::model::inbound_sms::{SmsWish, TakenIn};
@@ -236,7 +238,7 @@ async fn admin_api_can_do_its_work_on_chats() {
     assert_eq!(store.conversation_counts(agent).await.unwrap().answered, 1);
     for change in [
         ConversationChange::ClaimByLink(RecipientId::mint(&db.clock)),
-        ConversationChange::Assign(agent),
+        ConversationChange::Assign(Assignee::User(agent)),
         ConversationChange::Release,
         ConversationChange::Close { seen: None },
         ConversationChange::Reopen,

@@ -1,17 +1,18 @@
 //! `POST /api/v1/conversations/{id}/assign`: gives a conversation to somebody, or to nobody.
 
 use actix_web::web::{Data, Json, Path};
-use deskbell_domain::{ConversationId, UserId};
+use deskbell_domain::{ConversationId, RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::model::conversation::ConversationChange;
-use serde::Deserialize;
+use deskbell_store::model::conversation::{Assignee, ConversationChange, HandOver};
+use serde::{Deserialize, Deserializer};
 use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
 use super::change;
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
+use crate::audit;
+use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -19,13 +20,22 @@ use crate::view::conversation::ConversationView;
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Assign {
-    /// A user's id; null for nobody.
-    #[serde(deserialize_with = "Option::deserialize")]
-    #[schema(required = true)]
-    user_id: Option<UserId>,
+    /// A user's id; null for nobody. May be left out only beside `recipient_id`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<UserId>)]
+    #[expect(clippy::option_option, reason = "left out is a mistake, null is nobody")]
+    user_id: Option<Option<UserId>>,
+    /// In place of a user: somebody who is texted.
+    recipient_id: Option<RecipientId>,
+}
+
+fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(field: D) -> Result<Option<T>, D::Error> {
+    T::deserialize(field).map(Some)
 }
 
 /// Assign a conversation
+///
+/// A colleague is texted: at once, or after two minutes if they have the panel open and do not claim it. Quiet hours hold.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/assign", operation_id = "assign_conversation",
     tag = "conversations", params(("id" = Uuid, Path)), request_body = Assign,
     responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
@@ -36,15 +46,50 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     JsonBody(body): JsonBody<Assign>,
 ) -> Result<Json<ConversationView>, Problem> {
-    let assignee = match body.user_id {
-        None => None,
-        Some(id) => {
-            let known = state.store.user(id).await.map_err(store_problem)?;
-            let active = known.filter(|user| user.disabled_at.is_none());
-            Some(active.ok_or_else(|| Problem::invalid_field("/user_id", "names no active user"))?)
-        }
+    let (id, me) = (*id, Assignee::User(user.id));
+    let Some((to, name)) = body.assignee(&state).await? else {
+        return change::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null })).await;
     };
-    let detail = json!({ "to": assignee.as_ref().map(|user| &user.email) });
-    let change = assignee.map_or(ConversationChange::Release, |user| ConversationChange::Assign(user.id));
-    change::apply(&state, &user, *id, change, detail).await
+    let (change, detail) = (ConversationChange::Assign(to), json!({ "to": name }));
+    if to == me {
+        return change::apply(&state, &user, id, change, detail).await;
+    }
+    let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
+    let is_at_desk = matches!(to, Assignee::User(to) if state.live.is_at_desk(to));
+    let given = HandOver { by: (user.id, &user.name), to, is_at_desk };
+    let handed = state.store.hand_over(id, given, &entry, &*state.clock, state.site.default_country).await;
+    let conversation = handed.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    change::tell(&state, conversation, change, me).await
+}
+
+impl Assign {
+    /// Who is meant, and how the audit log names them. A phone stands for its owner, if they use the panel.
+    async fn assignee(&self, state: &AppState) -> Result<Option<(Assignee, String)>, Problem> {
+        let (user, phone) = match (self.user_id, self.recipient_id) {
+            (None, None) => return Err(Problem::invalid_field("/user_id", "is missing: null for nobody")),
+            (Some(Some(_)), Some(_)) => {
+                return Err(Problem::invalid_field("/recipient_id", "goes only without a user_id"));
+            }
+            (Some(None), None) => return Ok(None),
+            (Some(user), None) => (user, None),
+            (_, Some(id)) => {
+                let all = state.store.recipients().await.map_err(store_problem)?;
+                let phone = all.into_iter().find(|phone| phone.id == id);
+                (phone.as_ref().and_then(|phone| phone.user_id), phone)
+            }
+        };
+        if let Some(id) = user
+            && let Some(user) = state.store.user(id).await.map_err(store_problem)?
+            && user.disabled_at.is_none()
+        {
+            return Ok(Some((Assignee::User(id), user.email)));
+        }
+        match phone {
+            Some(phone) if phone.is_texted() => Ok(Some((Assignee::Recipient(phone.id), phone.name))),
+            _ if self.recipient_id.is_some() => {
+                Err(Problem::invalid_field("/recipient_id", "names nobody who is texted"))
+            }
+            _ => Err(Problem::invalid_field("/user_id", "names no active user")),
+        }
+    }
 }

@@ -1,17 +1,17 @@
 //! What claim, assign, close and reopen have in common: one change with its audit line, then a hint.
 
 use actix_web::web::Json;
-use deskbell_domain::{ConversationId, UserId};
+use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
+use deskbell_store::model::conversation::{Assignee, Changed, Conversation, ConversationChange};
 use serde_json::Value;
 
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
-use crate::taken::tell_others;
+use crate::taken::tell_of_change;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
 
@@ -25,13 +25,7 @@ pub(super) async fn apply(
     let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
     let changed = state.store.change_conversation(id, change, &entry).await.map_err(store_problem)?;
     match changed {
-        Changed::Done(conversation) => {
-            hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
-            if let Some(taker) = taker(change, user.id) {
-                tell_others(state, id, Assignee::User(taker)).await;
-            }
-            ConversationView::one(state, *conversation).await.map(Json)
-        }
+        Changed::Done(conversation) => tell(state, *conversation, change, Assignee::User(user.id)).await,
         Changed::TakenBy(other) => {
             let names = Names::read(&state.store).await?;
             Err(Problem::conflict(
@@ -47,13 +41,14 @@ pub(super) async fn apply(
     }
 }
 
-/// Who looks after the conversation from now on, or has seen to it.
-const fn taker(change: ConversationChange, by: UserId) -> Option<UserId> {
-    match change {
-        ConversationChange::Claim(user) | ConversationChange::Assign(user) => Some(user),
-        ConversationChange::Close { .. } | ConversationChange::EndWait { .. } | ConversationChange::Block => {
-            Some(by)
-        }
-        ConversationChange::ClaimByLink(_) | ConversationChange::Release | ConversationChange::Reopen => None,
-    }
+/// Tells open panels of a change that is made, and the phones that have rung.
+pub(super) async fn tell(
+    state: &AppState,
+    conversation: Conversation,
+    change: ConversationChange,
+    by: Assignee,
+) -> Result<Json<ConversationView>, Problem> {
+    hint::publish_activity(&state.bus, conversation.id, ConversationActivity::Changed);
+    tell_of_change(state, conversation.id, change, by).await;
+    ConversationView::one(state, conversation).await.map(Json)
 }

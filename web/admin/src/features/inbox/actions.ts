@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import type { Conversation, EditContact } from "../../api/types.ts";
+import type { Assign, Conversation, EditContact } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { forget, learn } from "../../live/news.ts";
 import { toast, toastError } from "../../ui/toast.tsx";
@@ -14,7 +14,7 @@ const UNDO_MS = 10_000;
 
 export interface Actions {
   claim: (conversation: Conversation) => void;
-  assign: (conversation: Conversation, userId: string | null) => void;
+  assign: (conversation: Conversation, to: Assign) => void;
   /** What the customer wrote last needs no answer. */
   endWait: (conversation: Conversation) => void;
   /** The text to the customer does not wait for the morning. */
@@ -35,7 +35,7 @@ type Verb =
   | { do: "claim" | "reopen" | "sendNow" }
   /** `seen`: the last message that is on the screen. */
   | { do: "endWait" | "close"; seen: number }
-  | { do: "assign"; userId: string | null };
+  | { do: "assign"; to: Assign };
 
 async function perform(id: string, verb: Verb): Promise<Conversation> {
   const params = { path: { id } };
@@ -57,9 +57,7 @@ async function perform(id: string, verb: Verb): Promise<Conversation> {
     case "reopen":
       return the<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
     case "assign":
-      return the<Conversation>(
-        api.POST("/api/v1/conversations/{id}/assign", { params, body: { user_id: verb.userId } }),
-      );
+      return the<Conversation>(api.POST("/api/v1/conversations/{id}/assign", { params, body: verb.to }));
   }
 }
 
@@ -132,7 +130,7 @@ export function useActions(): Actions {
     });
   return {
     claim: ({ id }) => mutate({ id, verb: { do: "claim" } }),
-    assign: ({ id }, userId) => mutate({ id, verb: { do: "assign", userId } }),
+    assign: ({ id }, to) => mutate({ id, verb: { do: "assign", to } }),
     reopen,
     endWait: ({ id, last_seq }) => mutate({ id, verb: { do: "endWait", seen: last_seq } }),
     close: ({ id, last_seq }) => mutate({ id, verb: { do: "close", seen: last_seq } }),

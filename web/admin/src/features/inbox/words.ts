@@ -13,6 +13,11 @@ export function keeperOf({ assignee, taker }: Conversation): string | null {
   return assignee?.name ?? taker ?? null;
 }
 
+/** The handing over of a chat to this user, until they have looked at it. */
+export function handedTo(userId: string, { assignee, hand_over }: Conversation): Conversation["hand_over"] {
+  return assignee?.id === userId ? hand_over : undefined;
+}
+
 /** What a list says instead of an answer that never got to the customer, until somebody has seen to it. */
 export function notReached({ reach, waiting_since, phone_uri }: Conversation): string | null {
   if (reach.state !== "not_reached" || !waiting_since) return null;
@@ -66,7 +71,8 @@ const KINDS: Record<string, string> = {
   customer_reply: ": the customer wrote again",
   unassigned_chat: ": nobody had taken the chat",
   new_link: " with a new link",
-  chat_taken: ": somebody has the urgent chat",
+  chat_taken: ": somebody has the urgent chat, or has closed it",
+  handed_over: ": the chat was handed to them",
   answer_receipt: ": what became of an answer by SMS",
   daily_limit: ": the daily limit runs out",
   recipient_unreachable: ": somebody gets no texts any more",

@@ -10,6 +10,8 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { MenuButton, type MenuEntry } from "../../../ui/menu-button.tsx";
 import { Ago } from "../../../ui/time.tsx";
+import { recipientsQuery } from "../../notifications/data.ts";
+import { isTexted } from "../../notifications/way.ts";
 import type { Actions } from "../actions.ts";
 import { useNow } from "../clock.ts";
 import { usersQuery } from "../data.ts";
@@ -175,10 +177,12 @@ function Contact({
 function HandOver({ conversation, actions }: Omit<Props, "onDetails">) {
   const me = useMe();
   const { data: users = [] } = useQuery(usersQuery);
-  const { assignee, status, waiting_since } = conversation;
+  const { data: recipients = [] } = useQuery(recipientsQuery);
+  const { assignee, taker, status, waiting_since } = conversation;
   const keeper = keeperOf(conversation);
   const others = users.filter((user) => user.active && user.id !== me.id && user.id !== assignee?.id);
-  const to = (userId: string | null) => () => actions.assign(conversation, userId);
+  const phones = recipients.filter((one) => isTexted(one) && !one.user_id && one.name !== taker);
+  const to = (user_id: string | null) => () => actions.assign(conversation, { user_id });
   const entries: MenuEntry[] = [];
   if (waiting_since)
     entries.push({ icon: "check", label: "No answer needed", run: () => actions.endWait(conversation) });
@@ -186,6 +190,16 @@ function HandOver({ conversation, actions }: Omit<Props, "onDetails">) {
     if (assignee?.id !== me.id) entries.push({ icon: "person", label: "Take it myself", run: to(me.id) });
     for (const { id, name } of others)
       entries.push({ icon: "person", label: <bdi>{name}</bdi>, run: to(id) });
+    for (const { id, name } of phones)
+      entries.push({
+        icon: "sms",
+        label: (
+          <span>
+            <bdi>{name}</bdi>, by text
+          </span>
+        ),
+        run: () => actions.assign(conversation, { recipient_id: id }),
+      });
     if (keeper) entries.push({ icon: "close", label: "Nobody: back to unassigned", run: to(null) });
   }
   if (entries.length === 0) return null;

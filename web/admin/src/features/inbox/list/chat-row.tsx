@@ -12,7 +12,7 @@ import { settingsQuery } from "../../notifications/data.ts";
 import { useNow } from "../clock.ts";
 import { useHasDraft } from "../drafts.ts";
 import { waited, when } from "../time.ts";
-import { keeperOf, nameOf, notReached } from "../words.ts";
+import { handedTo, keeperOf, nameOf, notReached } from "../words.ts";
 import styles from "./chat-row.module.css";
 import { rowOf } from "./use-way-back.ts";
 
@@ -25,7 +25,9 @@ interface Props {
 
 export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
   const { id, preview, last_seq, seen_by_agent = 0, status, urgent_since } = conversation;
-  const unread = status !== "closed" && preview?.author === "visitor" && last_seq > seen_by_agent;
+  const handOver = handedTo(useMe().id, conversation);
+  const unread =
+    handOver || (status !== "closed" && preview?.author === "visitor" && last_seq > seen_by_agent);
   return (
     <Link
       id={rowOf(id)}
@@ -41,6 +43,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
         <bdi className={styles.name}>{nameOf(conversation)}</bdi>
         {urgent_since && <Badge tone="bad">Urgent</Badge>}
         {conversation.blocked && <Badge>Blocked</Badge>}
+        {handOver && <Badge>{`From ${handOver.by.name}`}</Badge>}
         <Since conversation={conversation} />
       </span>
       <span className={styles.said}>
@@ -54,7 +57,16 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
 
 function Preview({ conversation }: { conversation: Conversation }) {
   const me = useMe();
-  const { preview } = conversation;
+  const { preview, hit } = conversation;
+  if (hit)
+    return (
+      <span className={styles.preview} dir="auto">
+        {hit.in_note && "Note: "}
+        {hit.before}
+        <mark>{hit.found}</mark>
+        {hit.after}
+      </span>
+    );
   const trouble = notReached(conversation);
   if (trouble) return <span className={styles.notReached}>{trouble}</span>;
   return (

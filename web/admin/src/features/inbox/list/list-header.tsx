@@ -1,8 +1,11 @@
 /** What stands above the chats: one's own availability, the search, the views. */
+
+import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
 import { singleKeys } from "../../../app/single-keys.ts";
 import { Icon } from "../../../ui/icon.tsx";
+import { countsQuery } from "../data.ts";
 import { VIEWS, type View } from "../lists.ts";
 import { Availability } from "./availability.tsx";
 import type { Inbox } from "./inbox.ts";
@@ -67,6 +70,7 @@ const LABELS: Record<View, string> = { all: "All", mine: "Mine", closed: "Closed
 
 function Views({ shown }: { shown: View }) {
   const navigate = useNavigate();
+  const mine = useQuery(countsQuery).data?.mine;
   return (
     <div className={styles.views} role="group" aria-label="Show">
       {VIEWS.map((view) => (
@@ -77,6 +81,7 @@ function Views({ shown }: { shown: View }) {
           onClick={() => void navigate({ to: ".", search: ({ q }) => ({ view, ...(q && { q }) }) })}
         >
           {LABELS[view]}
+          {view === "mine" && mine ? <span className={styles.count}> {mine}</span> : null}
         </button>
       ))}
     </div>

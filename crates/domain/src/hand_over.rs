@@ -1,0 +1,48 @@
+//! What somebody is texted to whom a colleague gives a chat, and when.
+
+use std::time::Duration;
+
+use crate::delivery::DeliveryReason;
+use crate::notice::{NoticeFacts, NoticeKind};
+use crate::planning::{ChatSince, look_again};
+use crate::recipient::Recipient;
+use crate::settings::NotificationSettings;
+use crate::sms_answer::quoted;
+use crate::time::Timestamp;
+
+/// An open panel does not prove that somebody sits before it: they have so long to open the chat.
+const DESK_GRACE: Duration = Duration::from_secs(2 * 60);
+/// More than a text shows.
+const WORDS_MAX: usize = 160;
+
+/// When the text is due.
+///
+/// # Errors
+/// Why this person gets none.
+pub fn due_at(
+    to: &Recipient,
+    is_at_desk: bool,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> Result<Timestamp, DeliveryReason> {
+    let at = if is_at_desk { now.plus(DESK_GRACE) } else { now };
+    let notice = (NoticeKind::HandedOver, &NoticeFacts::default());
+    look_again(notice, settings, Some(to), ChatSince::default(), at).map(|(_, due_at)| due_at)
+}
+
+/// What it says. The customer's first words tell what the chat is about, and stand for a name that is missing.
+pub fn facts(
+    giver: &str,
+    customer: Option<&str>,
+    first_words: &str,
+    settings: &NotificationSettings,
+) -> NoticeFacts {
+    let words: String = first_words.chars().take(WORDS_MAX).collect();
+    let about = customer.map(|_| format!(" \"{words}\"")).unwrap_or_default();
+    NoticeFacts {
+        business_name: settings.business_name.clone(),
+        customer_name: Some(customer.map_or_else(|| quoted(first_words), str::to_owned)),
+        preview: format!("{giver} hands it to you.{about}"),
+        ..NoticeFacts::default()
+    }
+}

@@ -1,0 +1,3 @@
+-- Set from when a colleague hands a chat over until it is taken up. The id is the `event_id` of the notice.
+ALTER TABLE conversations ADD COLUMN hand_over_id blob;
+ALTER TABLE conversations ADD COLUMN handed_over_by blob;

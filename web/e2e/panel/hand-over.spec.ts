@@ -1,0 +1,55 @@
+/** Giving a chat to a colleague, and being given one. */
+import { randomUUID } from "node:crypto";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { listen, told } from "./alerts.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
+import { fill } from "./scene.ts";
+
+test("whoever is handed a chat hears and sees it, until they have opened it", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const { tom, jonas } = fill(desk);
+  desk.agentSays(tom, "My colleague takes over.", desk.colleague);
+  await listen(context, "granted");
+  await page.goto(`${server.url}/inbox/${jonas}`);
+  await expect(page.getByRole("button", { name: "Mine 2" })).toBeVisible();
+  await expect(chatOf(page).locator("h1")).toHaveText("Jonas");
+  await expect.poll(() => desk.live.connections).toBe(1);
+
+  const { id, name } = desk.me;
+  desk.change(tom, { assignee: { id, name }, hand_over: { id: randomUUID(), by: desk.colleague } });
+  desk.visitorSees(tom);
+  const words = "Luis Ortega handed you the chat with Tom Baker";
+  await expect.poll(() => told(page)).toEqual([`Tom Baker: ${words}`, "sound"]);
+  await expect(page.getByRole("dialog", { name: words })).toHaveCount(1);
+  await expect(page.getByRole("button", { name: "Mine 3" })).toBeVisible();
+  const row = page.getByRole("link", { name: "Tom Baker" });
+  await expect(row).toContainText("From Luis Ortega");
+  await expect(row.locator("bdi").first()).toHaveCSS("font-weight", "700");
+  await expectAccessible(page);
+
+  await page.getByRole("button", { name: "Open", exact: true }).click();
+  await expect(chatOf(page).locator("h1")).toHaveText("Tom Baker");
+  await expect(row).not.toContainText("From Luis Ortega");
+  expect(desk.find(tom).hand_over).toBeUndefined();
+});
+
+test("people with only a phone can be chosen, if it is texted", async ({ page, server, desk }) => {
+  const { jonas } = fill(desk);
+  const notices = noticesOf(desk);
+  notices.recipient("Sam", "+14155552671");
+  notices.recipient("Luis's phone", "+14155552672", { user_id: desk.colleague.id });
+  notices.recipient("Uli", "+14155552673", { verified: false });
+  await page.goto(`${server.url}/inbox/${jonas}`);
+  await page.getByRole("button", { name: "Hand over" }).click();
+  await expect(page.getByRole("menuitem")).toHaveText([
+    "Luis Ortega",
+    "Sam, by text",
+    "Nobody: back to unassigned",
+  ]);
+  await page.getByRole("menuitem", { name: "Sam" }).click();
+  await expect(chatOf(page).locator("header")).toContainText("with Sam");
+});
