@@ -71,7 +71,7 @@ test("a chat says what went by mail", async ({ page, server, desk }) => {
   desk.agentSays(id, "At four", desk.me);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log).toContainText("Text about the new chat");
+  await expect(log).toContainText("Texted Sam");
   await expect(log).toContainText(/Mail: nobody had taken the chat.*Sam, by mail: sent/);
   await expect(log).not.toContainText(/not told|not yet confirmed/);
   for (const [state, words] of [

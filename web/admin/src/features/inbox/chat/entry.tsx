@@ -1,21 +1,21 @@
 /** One thing in the stream of a chat. Whatever people wrote is text. */
 import { useQuery } from "@tanstack/react-query";
 import { memo } from "react";
-import type { Conversation, Delivery, Message, Note } from "../../../api/types.ts";
+import type { Conversation, Message, Note } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import type { Pending } from "../../../live/state.ts";
 import type { Thread } from "../../../live/thread.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { isForCustomer, isMail } from "../../notifications/way.ts";
 import { useNow } from "../clock.ts";
 import { usersQuery } from "../data.ts";
 import { useDraft } from "../drafts.ts";
 import { day, exactTime, time } from "../time.ts";
-import { changeOf, kindOf, nameOf, outcomeOf, progressOf } from "../words.ts";
+import { changeOf, nameOf, progressOf } from "../words.ts";
 import styles from "./entry.module.css";
 import { Linked } from "./linked.tsx";
+import { Notices } from "./notices.tsx";
 import type { Item } from "./stream.ts";
 
 interface Props {
@@ -142,53 +142,6 @@ function NoteEntry({ note }: { note: Note }) {
         <Linked text={note.body} />
       </div>
     </div>
-  );
-}
-
-/** Who was told of the chat, and how it ended. */
-function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
-  const [first] = deliveries;
-  if (!first) return null;
-  const told = deliveries.filter(({ step }) => step !== "not_sent");
-  // Whoever was told one way is not among those who were not told.
-  const others = deliveries.filter((one) => !told.some((other) => personOf(other) === personOf(one)));
-  const untold = new Set(others.map(personOf)).size;
-  const shown = told.length > 0 ? told : others;
-  return (
-    <div className={styles.notices}>
-      <p className={styles.noticeHead}>
-        <Icon name={isForCustomer(first) ? (isMail(first) ? "mail" : "sms") : "bell"} size={16} />
-        {kindOf(...shown)}
-      </p>
-      <Outcomes of={shown} />
-      {/* Why some are never texted matters less than what the customer wrote above. */}
-      {told.length > 0 && others.length > 0 && (
-        <details>
-          <summary>{untold === 1 ? "1 other was not told" : `${untold} others were not told`}</summary>
-          <Outcomes of={others} />
-        </details>
-      )}
-    </div>
-  );
-}
-
-function personOf({ id, recipient }: Delivery): string {
-  return recipient?.id ?? id;
-}
-
-function Outcomes({ of }: { of: readonly Delivery[] }) {
-  return (
-    <ul>
-      {of.map((delivery) => {
-        const { who, text, remedy, tone } = outcomeOf(delivery);
-        return (
-          <li key={delivery.id}>
-            <bdi>{who}</bdi>: <span className={styles[tone]}>{text}</span>
-            {remedy && <span className={styles.remedy}>{remedy}</span>}
-          </li>
-        );
-      })}
-    </ul>
   );
 }
 

@@ -134,8 +134,6 @@ function estimate(item: Item | undefined): number {
       return item.kind === "message" && item.follows ? 62 : 90;
     case "note":
       return 90;
-    case "notices":
-      return 64;
     default:
       return 40;
   }

@@ -30,7 +30,17 @@ export function streamOf({ messages, hasOlder, entries, pending }: Parts): reado
   let next = 0;
   // What is first now will not be when earlier messages are here: it keeps its place and gets no day of its own.
   let last = from ? { at: from } : null;
+  /** Notices to the company since the last message or note: an emergency that waits rings again and again. */
+  let told: { deliveries: readonly Delivery[] } | null = null;
   const put = (at: string, item: Item) => {
+    if (item.kind === "message" || item.kind === "note") told = null;
+    if (item.kind === "notices" && !item.deliveries.some(standsAlone)) {
+      if (told) {
+        told.deliveries = [...told.deliveries, ...item.deliveries];
+        return;
+      }
+      told = item;
+    }
     if (!last || !sameDay(last.at, at)) items.push({ kind: "day", key: `day:${at}`, at });
     items.push(item);
     last = { at };
@@ -61,6 +71,10 @@ function follows(before: Item | undefined, { author, agent, by_link, created_at 
   const close = Date.parse(created_at) - Date.parse(message.created_at) < FOLLOWS_WITHIN_MS;
   const same = message.agent?.id === agent?.id && message.by_link === by_link;
   return close && message.author === author && same;
+}
+
+function standsAlone(delivery: Delivery): boolean {
+  return isForCustomer(delivery) || delivery.kind === "handed_over";
 }
 
 interface Placed {

@@ -1,0 +1,40 @@
+/** Notices in a few words: "Texted Sam and Ana · 3 not". Pure. */
+import type { Delivery } from "../../../api/types.ts";
+import { isMail } from "../../notifications/way.ts";
+
+const NAMES_MAX = 3;
+const hasLeft = ({ step }: Delivery) => step === "sending" || step === "sent" || step === "delivered";
+
+/** Each person stands once, under the first of these that is true of one of their notices. */
+const WAYS: readonly [words: string, applies: (delivery: Delivery) => boolean][] = [
+  ["Texted", (delivery) => hasLeft(delivery) && !isMail(delivery)],
+  ["Mailed", hasLeft],
+  ["Perhaps reached", ({ step }) => step === "unknown"],
+  ["Dry run for", ({ step }) => step === "simulated"],
+  ["A notice waits for", ({ step }) => step === "queued"],
+];
+
+export function whoWasTold(deliveries: readonly Delivery[]): {
+  told: string;
+  others: string;
+  hasFailed: boolean;
+} {
+  const personOf = ({ recipient }: Delivery) => recipient?.id ?? recipient?.name;
+  let rest = deliveries.filter(personOf);
+  const parts: string[] = [];
+  for (const [words, applies] of WAYS) {
+    const people = new Map(rest.filter(applies).map((one) => [personOf(one), one.recipient?.name ?? ""]));
+    rest = rest.filter((one) => !people.has(personOf(one)));
+    if (people.size > 0) parts.push(`${words} ${listed([...people.values()])}`);
+  }
+  const count = new Set(rest.map(personOf)).size;
+  const hasFailed = rest.some(({ step }) => step === "failed");
+  if (parts.length === 0)
+    return { told: "Nobody was texted", others: hasFailed ? "it failed" : "", hasFailed };
+  return { told: parts.join(" · "), others: count > 0 ? `${count} not` : "", hasFailed };
+}
+
+function listed(names: readonly string[]): string {
+  const shown = names.length > NAMES_MAX ? [...names.slice(0, 2), `${names.length - 2} others`] : names;
+  return new Intl.ListFormat("en-GB").format(shown);
+}

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import type { Delivery } from "../src/api/types.ts";
+import { whoWasTold } from "../src/features/inbox/chat/told.ts";
+
+/** "Sam delivered", "Ana sent mail". */
+function line(...notices: string[]): string {
+  const deliveries = notices.map((notice) => {
+    const [name, step, provider = "twilio"] = notice.split(" ");
+    return { recipient: name ? { id: name, name } : null, step, provider } as Delivery;
+  });
+  const { told, others } = whoWasTold(deliveries);
+  return others ? `${told} · ${others}` : told;
+}
+
+test("each person stands once, and nobody is said to be texted who was not", () => {
+  expect(line("Sam failed", "Sam delivered", "Sam sent mail", "Ana not_sent")).toBe("Texted Sam · 1 not");
+  expect(line("Sam failed", "Sam sent mail", "Ana queued")).toBe("Mailed Sam · A notice waits for Ana");
+  expect(line("Sam simulated", "Ana unknown")).toBe("Perhaps reached Ana · Dry run for Sam");
+  expect(line("A sent", "B sent", "C sent", "D sent")).toBe("Texted A, B and 2 others");
+  expect(line("Sam failed")).toBe("Nobody was texted · it failed");
+  expect(line(" not_sent")).toBe("Nobody was texted");
+});

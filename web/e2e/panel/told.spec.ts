@@ -1,0 +1,41 @@
+/** Who was texted about a chat. */
+import { randomUUID } from "node:crypto";
+import { ago } from "../fake/admin/desk.ts";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { PHONE } from "../website.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+
+test.use(PHONE);
+
+test("an emergency that has rung again and again opens on the customer's words", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("José", "I smell gas in the cellar", { minutesAgo: 60, urgent_since: ago(60) });
+  const notices = noticesOf(desk);
+  const people = ["Sam", "Ana", "Ben", "Eva", "Uli"].map((name, place) =>
+    notices.recipient(name, `+1415555267${place}`),
+  );
+  const explanation = { title: "The number is not registered", remedy: "Register it (A2P 10DLC)." };
+  const failed = { state: "failed", step: "failed", code: 30034, explanation } as const;
+  for (let minutesAgo = 59; minutesAgo > 0; minutesAgo -= 5) {
+    const event_id = randomUUID();
+    for (const [place, person] of people.entries()) {
+      const delivery = notices.text("urgent_chat", person, minutesAgo, {
+        event_id,
+        ...(place > 1 && failed),
+      });
+      desk.note(id, { type: "notice", delivery }, ago(minutesAgo));
+    }
+  }
+  await page.goto(`${server.url}/inbox/${id}`);
+  const log = page.getByRole("log");
+  await expect(log.locator("summary")).toHaveText("Texted Sam and Ana · 3 not");
+  await expect(log.getByText("I smell gas")).toBeInViewport({ ratio: 1 });
+  await expect(log.getByText("A2P 10DLC").first()).toBeHidden();
+  await expect(page.getByRole("textbox", { name: "Answer" }), "no keyboard covers them").not.toBeFocused();
+  await expectAccessible(page);
+  await log.locator("summary").tap();
+  await expect(log.getByText("A2P 10DLC").first()).toBeInViewport();
+});
