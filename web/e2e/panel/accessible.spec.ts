@@ -14,6 +14,7 @@ test("no such page, the keys, the details", async ({ page, server, desk }) => {
   await expectAccessibleEverywhere(page);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toBeHidden();
+  await page.getByRole("textbox", { name: "Answer" }).press("Escape");
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
   await expectAccessibleEverywhere(page);

@@ -1,5 +1,5 @@
 import { ago } from "../fake/admin/desk.ts";
-import { chatOf, expect, test } from "./fixtures.ts";
+import { chatOf, closeAnyway, expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 import { fill } from "./scene.ts";
 
@@ -48,12 +48,12 @@ test("a chat is taken, handed over, closed, taken back and reopened", async ({ p
   await expect(chatOf(page).locator("header")).toContainText("with Luis Ortega");
 
   const name = chatOf(page).locator("h1");
-  await page.getByRole("button", { name: "Close", exact: true }).click();
+  await closeAnyway(page);
   await expect(name, "the next one who waits").toHaveText("Visitor");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(name).toHaveText("Maria Keller");
   await expect.poll(() => desk.find(maria).status).toBe("waiting");
-  await page.getByRole("button", { name: "Close", exact: true }).click();
+  await closeAnyway(page);
   await expect(name).toHaveText("Visitor");
   await page.goto(`${server.url}/inbox/${maria}`);
   await page.getByRole("button", { name: "Reopen" }).click();
@@ -166,8 +166,8 @@ test("a closed chat can be taken back from the next one", async ({ page, server,
     await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
     await route.continue();
   });
-  await page.keyboard.press("e");
-  await page.keyboard.press("j");
+  await closeAnyway(page);
+  await page.getByRole("link", { name: "do you work weekends" }).click();
   await page.getByRole("button", { name: "Undo" }).click();
   await expect.poll(() => desk.find(maria).status).toBe("waiting");
 });

@@ -1,7 +1,7 @@
 /** The panel as an app: installed, opened without a network, brought up to date. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
-import { expect, expectAccessible, test } from "./fixtures.ts";
+import { closeAnyway, expect, expectAccessible, test } from "./fixtures.ts";
 
 test.use({ serviceWorkers: "allow" });
 
@@ -86,7 +86,7 @@ test.describe("over plain HTTP, where the browser keeps nothing", () => {
     await page.route(/toast-list|menu-of-entries/, (route) => route.abort());
     await page.goto(`${server.url}/inbox/${id}`);
     await page.getByRole("button", { name: "Assign", exact: true }).click();
-    await page.getByRole("button", { name: "Close", exact: true }).click();
+    await closeAnyway(page);
     await expect(page.getByText("This chat is closed.")).toBeVisible();
   });
 });

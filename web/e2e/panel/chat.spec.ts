@@ -179,10 +179,12 @@ test("a note is for colleagues alone", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
+  await page.keyboard.press("Escape");
   await page.keyboard.press("n");
   await page.keyboard.type("Pays late");
   await page.keyboard.press("Control+Enter");
   await expect(page.getByRole("log")).toContainText("internal note");
+  await page.getByRole("button", { name: "Note", exact: true }).click();
   await expect(note(page)).toHaveValue("");
   expect(desk.messagesOf(id)).toHaveLength(1);
 });
@@ -201,6 +203,7 @@ test("a note that is being saved leaves alone what is written meanwhile", async 
   await page.getByRole("button", { name: "Note", exact: true }).click();
   await note(page).fill("Pays late");
   await page.keyboard.press("Control+Enter");
+  await page.getByRole("button", { name: "Note", exact: true }).click();
   await note(page).fill("Pays late, calls often");
   await page.getByRole("button", { name: "Answer", exact: true }).click();
   await answer(page).fill("Half an ans");
@@ -241,6 +244,7 @@ test("a note is saved once when the answer to it was lost, and can be changed th
   expect(notes()).toEqual(["Pays late"]);
   await note(page).fill("Pays late, but pays");
   await save.click();
+  await writeNote.click();
   await expect(note(page)).toHaveValue("");
   expect(notes()).toEqual(["Pays late", "Pays late, but pays"]);
 });

@@ -39,5 +39,11 @@ export function chatOf(page: Page): Locator {
   return page.getByRole("region", { name: "Chat", exact: true });
 }
 
+/** Closes the open chat, whose customer waits. */
+export async function closeAnyway(page: Page): Promise<void> {
+  await chatOf(page).getByRole("button", { name: "Close", exact: true }).click();
+  await page.getByRole("button", { name: "Close anyway" }).click();
+}
+
 export { expectAccessible } from "../accessible.ts";
 export { expect };

@@ -146,6 +146,9 @@ test("one says whether one is there, and sees who else is", async ({ page, serve
     .toBe(tom);
 });
 
+/** Faster, it would be a word. */
+const KEY_BY_KEY = { delay: 400 };
+
 test("everything goes by keyboard", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(server.url);
@@ -154,7 +157,7 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.press("j");
   await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
-  await page.keyboard.press("k");
+  await page.keyboard.press("k", KEY_BY_KEY);
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.press("t");
   await expect(chatOf(page).locator("header")).toContainText("yours");
@@ -170,6 +173,7 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await page.keyboard.press("n");
   await expect(page.getByRole("textbox", { name: "Internal note" })).toBeFocused();
   await page.keyboard.press("Escape");
+  await expect(chatOf(page).locator("header")).toContainText("answered");
   await page.keyboard.press("e");
   await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
   expect(desk.find(maria).status).toBe("closed");
@@ -178,7 +182,7 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeHidden();
   await page.keyboard.press("g");
-  await page.keyboard.press("n");
+  await page.keyboard.press("n", KEY_BY_KEY);
   await expect(page.getByRole("heading", { name: "Mobile Notifications", level: 1 })).toBeVisible();
   await page.keyboard.press("g");
   await page.keyboard.press("c");

@@ -52,7 +52,7 @@ test("a visit from logging in to logging out", async ({ page, server, desk }) =>
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await expectFocusSeen(page);
 
-  await tabTo(page, chatOf(page).getByRole("button", { name: "Take chat" }));
+  await tabTo(page, chatOf(page).getByRole("button", { name: "Take chat" }), "Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(chatOf(page).locator("header")).toContainText("yours");
   const answer = page.getByRole("textbox", { name: "Answer" });
@@ -90,8 +90,12 @@ test("single keys can be switched off; the others go on working", async ({ page,
   await page.getByRole("link", { name: "Live Chat" }).click();
   await page.getByRole("link", { name: "Maria Keller" }).click();
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
-  await page.keyboard.press("j");
-  await page.keyboard.press("e");
+  for (const key of "je") {
+    await page.keyboard.press("Escape");
+    await page.keyboard.press(key);
+    await expect(page.getByRole("textbox", { name: "Answer" })).toBeFocused();
+  }
+  await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
   await expect(page.getByText("No chat is open")).toBeVisible();
   await expect(page.getByText("press j")).toBeHidden();

@@ -1,6 +1,6 @@
 /** Live Chat under a thumb. */
 import type { Page } from "@playwright/test";
-import { expect, test } from "./fixtures.ts";
+import { closeAnyway, expect, test } from "./fixtures.ts";
 import { fill } from "./scene.ts";
 
 const TARGET_PX = 44;
@@ -93,7 +93,7 @@ test("whatever can be tapped has room for a thumb", async ({ page, server, desk 
   await expect(page.getByRole("menu")).toBeVisible();
   expect(await smallTargets(page)).toEqual([]);
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Close", exact: true }).tap();
+  await closeAnyway(page);
   await expect(page.getByRole("heading", { name: "Maria Keller" })).toBeVisible();
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(page.getByText("This chat is closed.")).toBeVisible();

@@ -49,7 +49,6 @@ export function Words({
     setTyped("");
   };
   const onKey = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return;
     if (event.key === "Enter" || event.key === ",") {
       event.preventDefault();
       add(typed);

@@ -14,7 +14,7 @@ const HELP = [
   { keys: ["e"], text: "Close or reopen the chat" },
   { keys: ["Enter"], text: "Send" },
   { keys: ["Shift", "Enter"], text: "Begin a new line" },
-  { keys: ["Esc"], text: "Leave the text field" },
+  { keys: ["Esc"], text: "Leave the answer field, to use these keys" },
   { keys: ["g", "c"], text: "Live Chat; n, q, h, w, t: the pages below it" },
   { keys: ["?"], text: "This help" },
 ] as const;

@@ -1,19 +1,22 @@
 /** One chat: who it is, what was said, the answer, and on a wide screen the details. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useParams } from "@tanstack/react-router";
-import { lazy, useEffect, useState } from "react";
+import { lazy, useEffect, useEffectEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import type { Conversation } from "../../../api/types.ts";
+import { useMe } from "../../../app/session.ts";
 import { useShortcuts } from "../../../app/shortcuts.ts";
 import { useEngine } from "../../../live/provider.tsx";
+import { isWatched, onReturn } from "../../../ui/attention.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Empty } from "../../../ui/empty.tsx";
 import { Late, part } from "../../../ui/part.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import { toastMissing } from "../../../ui/toast.tsx";
-import { useActions } from "../actions.ts";
+import { type Actions, useActions } from "../actions.ts";
 import { conversationQuery } from "../data.ts";
 import type { Kind } from "../drafts.ts";
+import { handedTo } from "../words.ts";
 import styles from "./chat.module.css";
 import { Composer } from "./composer.tsx";
 import { Details } from "./details.tsx";
@@ -22,6 +25,10 @@ import { Messages } from "./messages.tsx";
 
 const DetailsDialog = lazy(
   part(() => import("./details-dialog.tsx").then((module) => ({ default: module.DetailsDialog }))),
+);
+
+const CloseDialog = lazy(
+  part(() => import("./close-dialog.tsx").then((module) => ({ default: module.CloseDialog }))),
 );
 
 export function ChatPage() {
@@ -53,7 +60,7 @@ export function ChatPage() {
 }
 
 function Chat({ conversation }: { conversation: Conversation }) {
-  const [showing, setShowing] = useState(false);
+  const [dialog, setDialog] = useState<"details" | "close" | null>(null);
   const [kind, setKind] = useState<Kind>("reply");
   const actions = useActions();
   const navigate = useNavigate();
@@ -62,34 +69,37 @@ function Chat({ conversation }: { conversation: Conversation }) {
     setKind(next);
     document.getElementById("composer")?.focus();
   };
+  useTakingUp(conversation, actions);
+  const close = () => (conversation.waiting_since ? setDialog("close") : actions.close(conversation));
   const closed = conversation.status === "closed";
   useShortcuts({
     r: () => write("reply"),
     n: () => write("note"),
     a: () => document.getElementById("hand-over")?.click(),
     t: () => actions.claim(conversation),
-    e: () => (closed ? actions.reopen(conversation) : actions.close(conversation)),
+    e: () => (closed ? actions.reopen(conversation) : close()),
     Escape: () => void navigate({ to: "/inbox", search: true }),
   });
+  const Asked = dialog === "close" ? CloseDialog : DetailsDialog;
   return (
     <div className={styles.chat}>
       <section className={styles.main} aria-label="Chat">
-        <ChatHeader conversation={conversation} onDetails={() => setShowing(true)} />
-        <ChatActions conversation={conversation} actions={actions} />
+        <ChatHeader conversation={conversation} onDetails={() => setDialog("details")} />
+        <ChatActions conversation={conversation} actions={{ ...actions, close }} />
         <Messages conversation={conversation} />
         <Composer conversation={conversation} kind={kind} onKind={setKind} />
       </section>
       <section className={styles.details} aria-label="Details">
         <Details conversation={conversation} actions={actions} />
       </section>
-      {showing && (
+      {dialog && (
         <Late
           onMissing={() => {
-            setShowing(false);
+            setDialog(null);
             toastMissing();
           }}
         >
-          <DetailsDialog conversation={conversation} actions={actions} onClose={() => setShowing(false)} />
+          <Asked conversation={conversation} actions={actions} onClose={() => setDialog(null)} />
         </Late>
       )}
     </div>
@@ -113,4 +123,20 @@ function useFollowing(conversation: Conversation): void {
       engine.dispatch({ type: "looked", conversationId: null });
     };
   }, [engine, id]);
+}
+
+/** Whoever looks at a chat that was handed to them has taken it, and needs no text about it. */
+function useTakingUp(conversation: Conversation, actions: Actions): void {
+  const handOver = handedTo(useMe().id, conversation)?.id;
+  const claim = useEffectEvent(() => actions.claim(conversation));
+  useEffect(() => {
+    if (!handOver) return;
+    if (isWatched() && document.hasFocus()) return claim();
+    const stop = onReturn(claim);
+    addEventListener("focus", claim);
+    return () => {
+      stop();
+      removeEventListener("focus", claim);
+    };
+  }, [handOver]);
 }

@@ -4,6 +4,7 @@ import { type KeyboardEvent, useRef } from "react";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
+import { HAS_KEYBOARD, useAnswerField } from "../../../app/shortcuts.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { toastError } from "../../../ui/toast.tsx";
@@ -13,9 +14,6 @@ import { Away } from "./away.tsx";
 import styles from "./composer.module.css";
 import { HeldUp } from "./held-up.tsx";
 import { QuickReplyBar } from "./quick-replies.tsx";
-
-/** Where one writes on the screen, Enter begins a line. */
-const HAS_KEYBOARD = matchMedia("(hover: hover) and (pointer: fine)");
 
 const BODY_MAX = 4_000;
 const WARN_FROM = 3_600;
@@ -34,7 +32,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const { draft, write: setText } = useDraft(id, kind);
   const { text } = draft;
   const box = useRef<HTMLTextAreaElement>(null);
-  const note = useNote(id);
+  const note = useNote(id, onKind);
   const busy = kind === "note" && note.busy;
   const empty = text.trim() === "";
   const left = BODY_MAX - text.trim().length;
@@ -42,15 +40,17 @@ export function Composer({ conversation, kind, onKind }: Props) {
 
   const send = () => {
     if (empty || tooLong || busy) return;
-    if (kind === "note") return note.save(draft);
-    engine.write(id, text.trim());
-    setText("");
+    if (kind === "note") note.save(draft);
+    else {
+      engine.write(id, text.trim());
+      setText("");
+    }
     box.current?.focus();
   };
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Escape") box.current?.blur();
-    // While Japanese or Chinese is written, Enter chooses a word.
-    if (event.key !== "Enter" || event.nativeEvent.isComposing) return;
+    if (event.key !== "Enter") return;
+    // Where one writes on the screen, Enter begins a line.
     if (!(event.ctrlKey || event.metaKey) && (event.shiftKey || !HAS_KEYBOARD.matches)) return;
     event.preventDefault();
     send();
@@ -63,6 +63,11 @@ export function Composer({ conversation, kind, onKind }: Props) {
     onKind(next);
     box.current?.focus();
   };
+  useAnswerField(id, (typed) => {
+    if (typed) write(text + typed);
+    box.current?.focus();
+    box.current?.setSelectionRange(BODY_MAX, BODY_MAX);
+  });
 
   return (
     <footer className={styles.composer} data-kind={kind}>
@@ -126,10 +131,12 @@ export function Composer({ conversation, kind, onKind }: Props) {
   );
 }
 
-/** Notes are saved at once; one that was not saved stays where it was written. */
-function useNote(conversationId: string) {
+/** Notes are saved at once; one that was not saved stays where it was written. What is written next is for the customer. */
+function useNote(conversationId: string, onKind: Props["onKind"]) {
   const queries = useQueryClient();
   const { done } = useDraft(conversationId, "note");
+  const answer = useDraft(conversationId, "reply").draft;
+  const answerBefore = useRef(answer);
   const { mutate, isPending } = useMutation({
     mutationFn: ({ id, text }: Draft) =>
       api.POST("/api/v1/conversations/{id}/notes", {
@@ -140,7 +147,16 @@ function useNote(conversationId: string) {
       done(draft);
       void queries.invalidateQueries({ queryKey: ["timeline", conversationId] });
     },
-    onError: (error) => toastError("The note was not saved", error),
+    onError: (error) => {
+      toastError("The note was not saved, and is kept under Note", error);
+      // Not in the middle of an answer.
+      if (answer === answerBefore.current) onKind("note");
+    },
   });
-  return { save: mutate, busy: isPending };
+  const save = (note: Draft) => {
+    answerBefore.current = answer;
+    mutate(note);
+    onKind("reply");
+  };
+  return { save, busy: isPending };
 }

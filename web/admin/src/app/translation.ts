@@ -1,0 +1,57 @@
+/**
+ * A browser that translates the page puts `<font>` in place of text nodes. React goes on with the nodes that it made: it
+ * fails to remove them, or changes them unseen. So they are put back when React touches them, and are translated anew.
+ */
+
+const isFont = (node: Node | null): node is Element => node?.nodeName === "FONT";
+
+export function surviveTranslation(): void {
+  const fonts = new WeakMap<Node, Element>();
+  const texts = new WeakMap<Node, Node[]>();
+
+  const note = (changes: MutationRecord[]) => {
+    for (const { target, addedNodes, removedNodes, previousSibling, nextSibling } of changes) {
+      for (const text of removedNodes) {
+        if (!(text instanceof Text)) continue;
+        // Neighbours may become one.
+        const font = [...addedNodes, previousSibling, nextSibling, ...target.childNodes].find(isFont);
+        if (!font) continue;
+        fonts.set(text, font);
+        texts.set(font, [...(texts.get(font) ?? []), text]);
+      }
+    }
+  };
+  const observer = new MutationObserver(note);
+  observer.observe(document.body, { childList: true, subtree: true });
+
+  const putBack = (text: Node | null) => {
+    if (!(text instanceof Text) || text.parentNode) return;
+    note(observer.takeRecords());
+    const parent = fonts.get(text)?.parentNode;
+    for (const font of [...(parent?.childNodes ?? [])].filter(isFont))
+      font.replaceWith(...(texts.get(font) ?? []));
+  };
+
+  const { removeChild, insertBefore } = Node.prototype;
+  const nodeValue = Object.getOwnPropertyDescriptor(Node.prototype, "nodeValue");
+  Node.prototype.removeChild = function <Child extends Node>(this: Node, child: Child) {
+    putBack(child);
+    // Where the translator has left no trace of it, or has moved an element, the page still goes on.
+    if (child.parentNode) removeChild.call(child.parentNode, child);
+    // It is gone for good, and belongs to no `<font>` beside it.
+    note(observer.takeRecords().filter(({ removedNodes }) => removedNodes[0] !== child));
+    return child;
+  };
+  Node.prototype.insertBefore = function <Child extends Node>(this: Node, child: Child, next: Node | null) {
+    putBack(next);
+    insertBefore.call(this, child, next?.parentNode === this ? next : null);
+    return child;
+  };
+  Object.defineProperty(Text.prototype, "nodeValue", {
+    ...nodeValue,
+    set(this: Text, value: string) {
+      putBack(this);
+      this.data = value;
+    },
+  });
+}

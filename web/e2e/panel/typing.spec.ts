@@ -1,0 +1,142 @@
+/** Whatever is typed in Live Chat is an answer, unless commands were asked for. */
+import type { Page } from "@playwright/test";
+import type { Desk } from "../fake/admin/desk.ts";
+import { translate } from "../translate.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
+import { fill } from "./scene.ts";
+
+const SENTENCE = "Yes, we are there at three";
+const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+const row = (page: Page, name: string) =>
+  page.getByRole("navigation", { name: /chats$/ }).getByRole("link", { name });
+const standing = (desk: Desk) =>
+  [...desk.conversations.values()].map(({ status, assignee }) => [status, assignee?.name]);
+
+test("after a click one writes: on a row, on the messages, and before the chat has come", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { tom } = fill(desk);
+  const before = standing(desk);
+  await page.goto(`${server.url}/inbox`);
+  await row(page, "Maria Keller").click();
+  await expect(answer(page)).toBeFocused();
+  await page.keyboard.type(SENTENCE);
+  await page.getByRole("log").click({ position: { x: 5, y: 5 } });
+  await page.keyboard.type("ish");
+  await expect(answer(page)).toHaveValue(`${SENTENCE}ish`);
+
+  let release = () => {};
+  const read = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(`**/conversations/${tom}`, (route) => read.then(() => route.continue()));
+  await row(page, "Tom Baker").click();
+  await page.keyboard.type("just a");
+  release();
+  await expect(answer(page)).toHaveValue("just a");
+  await page.keyboard.type(" moment");
+  await expect(answer(page)).toHaveValue("just a moment");
+  await expect(chatOf(page).locator("h1")).toHaveText("Tom Baker");
+  expect(standing(desk)).toEqual(before);
+});
+
+test("after Escape a single letter is a command, and a word is still an answer", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { jonas } = fill(desk);
+  const before = standing(desk);
+  await page.clock.install();
+  await page.goto(`${server.url}/inbox/${jonas}`);
+  await expect(answer(page)).toBeFocused();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  for (const words of ["every day", "thanks", "3 pm", "Hello"]) {
+    await answer(page).fill("");
+    await page.keyboard.press("Escape");
+    await page.keyboard.type(words);
+    await page.clock.runFor(1_000);
+    await expect(answer(page)).toHaveValue(words);
+  }
+  expect(standing(desk)).toEqual(before);
+  await page.clock.resume();
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("e");
+  await expect.poll(() => desk.find(jonas).status).toBe("closed");
+});
+
+test("a chat whose customer waits is closed only after a question", async ({ page, server, desk }) => {
+  const { maria } = fill(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await expect(answer(page)).toBeFocused();
+  const question = page.getByRole("dialog", { name: "Close this urgent chat without an answer?" });
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("e");
+  await expect(question).toContainText("Maria Keller still waits: Water is coming");
+  await expectAccessible(page);
+  await page.keyboard.press("Enter");
+  await expect(question, "Enter does not close it").toBeHidden();
+  expect(desk.find(maria).status).toBe("waiting");
+
+  await chatOf(page).getByRole("button", { name: "Close", exact: true }).click();
+  await question.getByRole("button", { name: "Close anyway" }).click();
+  await expect.poll(() => desk.find(maria).status).toBe("closed");
+});
+
+test("what is written after a note goes to the customer", async ({ page, server, desk }) => {
+  const { maria } = fill(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await page.getByRole("button", { name: "Note", exact: true }).click();
+  await page.keyboard.type("Third time this year\nWe are on our way\n");
+  await expect
+    .poll(() =>
+      desk
+        .messagesOf(maria)
+        .map(({ body }) => body)
+        .slice(1),
+    )
+    .toEqual(["We are on our way"]);
+  await expect(page.getByRole("log")).toContainText(/internal note.*Third time this year/);
+});
+
+test("keys that belong to a Japanese word do nothing else", async ({ page, server, desk }) => {
+  const { maria } = fill(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  for (const field of [answer(page), page.getByRole("searchbox")]) {
+    await field.fill("水漏れ");
+    for (const composing of [{ keyCode: 229 }, { isComposing: true }])
+      for (const key of ["Enter", "Escape"]) await field.dispatchEvent("keydown", { key, ...composing });
+    await expect(field).toHaveValue("水漏れ");
+    await expect(field).toBeFocused();
+  }
+  expect(desk.messagesOf(maria)).toHaveLength(1);
+});
+
+test("a panel that the browser has translated goes on, and shows what changes", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { maria } = fill(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  const header = chatOf(page).locator("header");
+  await expect(header).toContainText("unassigned");
+  await translate(page);
+  await expect(header.locator("h1")).toHaveText("»Maria Keller");
+  await answer(page).fill("Ya vamos");
+  await page.keyboard.press("Enter");
+  await expect(header).toContainText("answered · yours");
+  await expect(header).not.toContainText("unassigned");
+  await expect(row(page, "Maria Keller")).toContainText(/You.*: .*Ya vamos/);
+  await expect(row(page, "Maria Keller")).not.toContainText("Water");
+  desk.visitorSees(maria);
+  await expect(page.getByRole("log")).toContainText("Seen");
+  await page.getByRole("button", { name: /^»?Note$/ }).click();
+  await expect(page.getByRole("button", { name: "Save note" })).toHaveText("»Save note");
+
+  await page.getByRole("link", { name: "Notifications" }).first().click();
+  await page.getByRole("region", { name: "Text messages" }).getByRole("switch").click();
+  await expect(page.getByText("whatever happens")).toBeVisible();
+});

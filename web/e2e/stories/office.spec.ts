@@ -1,0 +1,100 @@
+/** The office on the real servers: handing over, searching, the website's look, and a cellar without a network. */
+import { translate } from "../translate.ts";
+import { complaintsOf, expectFitForAPhone, linkIn, logIn, PHONE, person, sign, writes } from "./people.ts";
+import { expect, test } from "./stage.ts";
+
+test("a chat is found by its note and handed to a phone, which is translated and in a dead spot", async ({
+  page,
+  browser,
+  stage,
+}) => {
+  const [mark, question] = [sign(), `${sign()} No hot water`];
+  const [visitorsContext, visitor] = await writes(browser, stage, question);
+  await logIn(page, stage);
+  await page.getByRole("link", { name: question }).click();
+  await page.getByRole("button", { name: "Note", exact: true }).click();
+  await page.keyboard.type(`José ${mark} knows the house\n`);
+  await expect(page.getByRole("log")).toContainText("knows the house");
+  await page.getByRole("searchbox").fill(`jose ${mark}`);
+  const row = page.getByRole("link", { name: `Note: José ${mark} knows` });
+  await expect(row.locator("mark")).toHaveText(`José ${mark}`);
+
+  await page.getByRole("button", { name: "Assign" }).click();
+  await page.getByRole("menuitem", { name: "by text" }).first().click();
+  const [phonesContext, phone] = await person(browser, PHONE);
+  const complaints = complaintsOf(phone);
+  await phone.goto(await linkIn(stage, `hands it to you. "${question.slice(0, 8)}`));
+  await phone.getByRole("button", { name: "Open the chat" }).click();
+  await expect(phone.getByText("you have it")).toBeVisible();
+  await phone.getByText("More", { exact: true }).click();
+  await expect(phone.getByRole("button", { name: "Close the chat" })).toBeHidden();
+  await phone.getByText("Close without an answer?").click();
+  await expect(phone.getByRole("button", { name: "Close the chat" })).toBeInViewport();
+  await expectFitForAPhone(phone);
+  await phone.getByText("More", { exact: true }).click();
+
+  await translate(phone);
+  // The phone believes that it has a network, and its socket stays open.
+  await phone.route("**/reply", (route) => route.abort());
+  await phone.getByRole("textbox").fill("I come at five");
+  await phone.getByRole("button", { name: /^»?Send$/ }).click();
+  await expect(phone.getByText("Not sent")).toBeVisible();
+  await phone.unroute("**/reply");
+  await expect(visitor.page.locator(".bubble")).toHaveText([question, "I come at five"]);
+  await expect(phone.getByText("»I come at five")).toBeVisible();
+  await expect(row.locator("mark"), "the hit stays while the chat changes").toBeVisible();
+  expect(complaints).toEqual([]);
+  for (const context of [visitorsContext, phonesContext]) await context.close();
+});
+
+test("the first address leads to demo and panel, and the panel's corner reaches the website", async ({
+  page,
+  browser,
+  stage,
+  visitor,
+}) => {
+  await page.goto(stage.scene.chat);
+  await expectFitForAPhone(page);
+  await expect(page.getByRole("link", { name: "Open the panel" })).toHaveAttribute(
+    "href",
+    `${stage.scene.admin}/`,
+  );
+  await page.getByRole("link", { name: "Open the demo website" }).click();
+  await expect(visitor.button).toBeVisible();
+  expect((await page.request.get(`${stage.scene.chat}/deskbell-react.tgz`)).status()).toBe(200);
+
+  const [context, panel] = await person(browser);
+  await logIn(panel, stage);
+  await panel.getByRole("link", { name: "Website" }).first().click();
+  for (const [corner, x] of [
+    ["Left", 20],
+    ["Automatic", 1200],
+  ] as const) {
+    await panel.getByRole("radio", { name: corner }).check();
+    await panel.getByRole("button", { name: /^Save/ }).click();
+    // With a route the browser keeps no script.
+    await page.route("**/widget.js", (route) => route.continue());
+    await expect(async () => {
+      await page.reload();
+      expect((await visitor.button.boundingBox())?.x).toBe(x);
+    }).toPass();
+  }
+  await context.close();
+});
+
+test("the panel opens without a network, and goes on when there is one", async ({ page, context, stage }) => {
+  await logIn(page, stage);
+  await expect
+    .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state))
+    .toBe("activated");
+  await stage.tell("kill", "admin-api");
+  await context.setOffline(true);
+  try {
+    await page.goto(`${stage.scene.admin}/inbox?view=mine`);
+    await expect(page.getByRole("heading", { name: "The server cannot be reached" })).toBeVisible();
+  } finally {
+    await context.setOffline(false);
+    await stage.tell("start", "admin-api");
+  }
+  await expect(page.getByRole("heading", { name: "Live Chat" })).toBeVisible();
+});

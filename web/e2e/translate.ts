@@ -1,0 +1,34 @@
+/** Does to a page what Chrome's translator does: `<font>` takes the place of text, now and whenever text comes. */
+import type { Page } from "@playwright/test";
+
+/** Every text gets a "»" before it. The translator has a world of its own, in which the page's scripts change nothing. */
+export async function translate(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const { frameTree } = await session.send("Page.getFrameTree");
+  const world = await session.send("Page.createIsolatedWorld", { frameId: frameTree.frame.id });
+  const expression = `(${translator})()`;
+  await session.send("Runtime.evaluate", { contextId: world.executionContextId, expression });
+}
+
+function translator(): void {
+  const pass = () => {
+    for (const element of document.body.querySelectorAll("*:not(font, textarea, option, script, noscript)")) {
+      for (const text of [...element.childNodes]) {
+        if (!(text instanceof Text) || !text.parentNode || !text.data.trim()) continue;
+        const font = document.createElement("font");
+        const inner = font.appendChild(document.createElement("font"));
+        inner.textContent = "»";
+        element.insertBefore(font, text);
+        for (let next = font.nextSibling; next instanceof Text; next = font.nextSibling) {
+          inner.textContent += next.data;
+          next.remove();
+        }
+      }
+    }
+  };
+  new MutationObserver(() => requestAnimationFrame(pass)).observe(document.body, {
+    childList: true,
+    subtree: true,
+  });
+  pass();
+}
