@@ -8,6 +8,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use bytes::Bytes;
 use deskbell_domain::phone::tel_uri;
+use deskbell_domain::site::WidgetPosition;
 use deskbell_http::{ClientIp, WebFile};
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -36,10 +37,14 @@ impl Loader {
     fn served(&self, state: &AppState) -> String {
         let site = state.settings.site();
         let country = state.settings.current().country.unwrap_or(state.default_country);
-        let mut served =
-            json!({ "src": self.src, "colour": site.widget.colour, "position": site.widget.position });
+        let mut served = json!({ "src": self.src, "colour": site.widget.colour });
+        let corner = Some(site.widget.position).filter(|corner| *corner != WidgetPosition::End);
         let phone = site.emergency_phone.as_deref().and_then(|phone| tel_uri(phone, country));
-        for (name, value) in [("locale", site.widget.locale.clone()), ("fallbackUrl", phone)] {
+        for (name, value) in [
+            ("position", corner.map(WidgetPosition::as_str)),
+            ("locale", site.widget.locale.as_deref()),
+            ("fallbackUrl", phone.as_deref()),
+        ] {
             if let Some(value) = value {
                 served[name] = value.into();
             }

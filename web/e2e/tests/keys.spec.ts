@@ -63,9 +63,14 @@ const TRAPS: Record<string, (site: FakeServer) => [body: string, head: string, o
     "void focusTrap.createFocusTrap('#trap').activate()",
   ],
   "a trap that takes the focus back when it leaves": () => [
-    OFFER,
+    `<div role="dialog">${OFFER}</div>`,
     "",
     "inside.focus(); document.addEventListener('focusout', () => inside.focus())",
+  ],
+  "two modal <dialog>s, the earlier one on top": () => [
+    `<dialog id="upper">${OFFER}</dialog><dialog id="lower"><button>Cookies</button></dialog>`,
+    "",
+    "lower.showModal(); upper.showModal()",
   ],
   "a modal <dialog> with a style of its own": () => [
     `<dialog>${OFFER}</dialog>`,
@@ -139,4 +144,21 @@ test("Enter and Escape that belong to a Japanese word neither send nor close", a
   await page.keyboard.insertText("です");
   await page.keyboard.press("Enter");
   await expect(page.locator(".bubble")).toHaveText([/sink/, "水漏れです"]);
+});
+
+test("the page's own fields hear the focus come from the chat and go to it", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  const script = `<script>window.heard = [];
+    for (const type of ["focusin", "focusout"]) document.addEventListener(type, () => heard.push(type))</script>`;
+  site.page("/", withChat(server, '<input aria-label="Street">', script));
+  await page.goto(site.url);
+  await visitor.open();
+  await page.evaluate("heard = []");
+  await page.getByLabel("Street").click();
+  await page.locator("#body").click();
+  expect(await page.evaluate("heard")).toEqual(["focusin", "focusout"]);
 });

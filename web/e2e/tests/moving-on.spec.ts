@@ -1,13 +1,20 @@
 /** The visitor goes from page to page, and back. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, test } from "../fixtures.ts";
+import { expect, test, Visitor } from "../fixtures.ts";
 import { library, PHONE, withChat } from "../website.ts";
 
 function twoPages(site: FakeServer, server: FakeServer, head = ""): void {
   site.page("/", withChat(server, '<h1>Shop</h1><a href="/prices">Prices</a>', head));
   site.page("/prices", withChat(server, '<h1>Prices</h1><a href="/">Shop</a>', head));
 }
+
+/** Playwright cannot follow a page into the browser's cache and out of it, so the events are told. */
+const tellOf = (page: Page) => (type: string) =>
+  page.evaluate(`dispatchEvent(new PageTransitionEvent("${type}", { persisted: true }))`);
+
+const stepIsMade = (page: Page) =>
+  expect.poll(() => page.evaluate("history.state?.['deskbell:open']?.open")).toBe(true);
 
 async function follow(page: Page, link: string): Promise<void> {
   await page.getByRole("link", { name: link }).click();
@@ -42,9 +49,7 @@ test("a page that is left closes its socket; back on it, the chat is as the page
   site,
   visitor,
 }) => {
-  // Playwright cannot follow a page into the browser's cache and out of it, so the events are told.
-  const tell = (type: string) =>
-    page.evaluate(`dispatchEvent(new PageTransitionEvent("${type}", { persisted: true }))`);
+  const tell = tellOf(page);
   twoPages(site, server);
   await page.goto(site.url);
   await visitor.begin();
@@ -63,6 +68,29 @@ test("a page that is left closes its socket; back on it, the chat is as the page
   await expect(visitor.panel).toBeHidden();
   await visitor.open();
   await expect(page.locator("#body"), "they have logged out meanwhile").toHaveValue("");
+});
+
+test("back on a page whose window was never loaded, nobody is known, and a chat that was begun since is there", async ({
+  page,
+  context,
+  server,
+  site,
+  visitor,
+}) => {
+  twoPages(site, server);
+  await page.goto(site.url);
+  await expect(visitor.button).toBeVisible();
+  await page.evaluate("deskbell.identify({ name: 'Ada', phone: '415 555 0123' })");
+  await tellOf(page)("pagehide");
+  const next = new Visitor(await context.newPage());
+  await next.page.goto(`${site.url}/prices`);
+  await next.begin("Hello", false, "Bob");
+  await expect(next.page.locator(".who")).toContainText("Dana");
+  await next.page.close();
+  server.chat.agentSays("Hello Bob");
+  await tellOf(page)("pageshow");
+  await expect(visitor.button).toHaveAccessibleName("Chat with us, 1 new");
+  expect(await page.evaluate("localStorage['deskbell:visitor']")).toBe("{}");
 });
 
 const SWAPPING = {
@@ -102,6 +130,7 @@ test.describe("on a phone", () => {
     await follow(page, "Prices");
     await page.evaluate("history.replaceState({ route: 7 }, '')");
     await visitor.open();
+    await stepIsMade(page);
     await page.goBack();
     await expect(visitor.panel).toBeHidden();
     await expect(page.locator("h1")).toHaveText("Prices");
@@ -121,12 +150,52 @@ test.describe("on a phone", () => {
     await follow(page, "Prices");
     for (const reloads of [false, true]) {
       await visitor.open();
+      await stepIsMade(page);
       if (reloads) await page.reload();
       await page.getByRole("button", { name: "Minimise chat" }).tap();
       await expect.poll(() => page.evaluate("history.state")).toBeNull();
     }
     await page.goBack();
     await expect(page.locator("h1")).toHaveText("Shop");
+  });
+
+  test("a link to # opens the window, and Turbo leaves its page alone when that closes", async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    const body =
+      '<input aria-label="Street"><a href="#" data-turbo="false" onclick="deskbell.open()">Ask</a>';
+    site.page("/", withChat(server, body, SWAPPING.Turbo(site)));
+    await page.goto(site.url);
+    await page.getByLabel("Street").fill("12 Elm St");
+    await page.evaluate("addEventListener('turbo:visit', () => (window.visited = true))");
+    for (const open of [visitor.button, page.getByRole("link", { name: "Ask" })]) {
+      await open.tap();
+      await stepIsMade(page);
+      await page.getByRole("button", { name: "Minimise chat" }).tap();
+      await expect.poll(() => page.evaluate("history.state?.['deskbell:open']")).toBeUndefined();
+    }
+    expect(await page.evaluate("window.visited")).toBeUndefined();
+    await expect(page.getByLabel("Street")).toHaveValue("12 Elm St");
+  });
+
+  test("a page that opens and closes the window again and again makes one step", async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
+    twoPages(site, server);
+    await page.goto(site.url);
+    const before = await page.evaluate<number>("history.length");
+    for (let round = 0; round < 3; round += 1) {
+      await visitor.open();
+      await stepIsMade(page);
+      await page.evaluate("deskbell.close()");
+    }
+    expect(await page.evaluate("history.length")).toBe(before + 1);
   });
 
   test("a page that closes the window and goes elsewhere gets there", async ({

@@ -48,7 +48,7 @@ async function shortened(text, module) {
 }
 
 /** The window is bundled twice: its lists can be taken from the page's hands only when everything is in one text. */
-async function bundleWindow(wordsFiles) {
+async function bundleWindow(wordsHash) {
   const whole = await build({
     ...shared,
     entryPoints: [path(new URL("src/window/main.tsx", root))],
@@ -59,7 +59,7 @@ async function bundleWindow(wordsFiles) {
     jsxFactory: "h",
     jsxFragment: "Fragment",
     inject: [path(new URL("jsx.mjs", import.meta.url))],
-    define: { WORDS_FILES: JSON.stringify(wordsFiles) },
+    define: { WORDS_HASH: JSON.stringify(wordsHash) },
   });
   const code = ownLists(whole.outputFiles[0].text);
   const { outputFiles } = await build({
@@ -96,22 +96,20 @@ await emit("chat/page.css", pageStyle.outputFiles[0].text);
 await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ...ANY_BROWSER }));
 await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
-const wordsFiles = {};
-const languages = {};
-for (const file of await readdir(new URL("src/window/words/", root))) {
-  const locale = file.replace(".ts", "");
-  const code = await bundle(`src/window/words/${file}`, { format: "esm" });
-  wordsFiles[locale] = `./words-${locale}-${hashOf(code)}.js`;
-  await emit(`widget/${wordsFiles[locale]}`, code);
-  languages[locale] = (await import(new URL(`widget/${wordsFiles[locale]}`, dist))).words;
-}
+const modules = new Map();
+for (const file of await readdir(new URL("src/window/words/", root)))
+  modules.set(file.replace(".ts", ""), await bundle(`src/window/words/${file}`, { format: "esm" }));
+const wordsHash = hashOf([...modules.values()].join());
 
-const window = await bundleWindow(wordsFiles);
+const window = await bundleWindow(wordsHash);
 const nearMisses = await bundle("src/loader/near-misses.ts", { format: "esm" });
-// The window has the names of the words' files, so this stands for every language.
+// The window has the hash of the words, so this stands for every language.
 const hash = hashOf(window + nearMisses);
 await emit(`widget/near-misses-${hash}.js`, nearMisses);
-for (const [locale, words] of Object.entries(languages)) {
+for (const [locale, module] of modules) {
+  const file = `widget/words-${locale}-${wordsHash}.js`;
+  await emit(file, module);
+  const { words } = await import(new URL(file, dist));
   const builtIn = await shortened(`BUILT_IN=${JSON.stringify([locale, words])}`);
   const code = window.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
   await emit(`widget/window${locale === "en" ? "" : `-${locale}`}-${hash}.js`, code);

@@ -14,7 +14,7 @@ const windows = files
   .map((name) => weigh(new URL(name, modules)));
 
 const loader = await readFile(new URL("widget/dist/widget.js", web), "utf8");
-const served = { colour: "#0b5c8a", position: "end", src: "https://chat.example.com/widget.js" };
+const served = { colour: "#0b5c8a", src: "https://chat.example.com/widget.js" };
 const sizes = [
   ["loader", gzipped(loader.replace("__SERVED__", JSON.stringify(served))), 3_000],
   ["window in its largest language", Math.max(...(await Promise.all(windows))), 24_000],

@@ -205,9 +205,18 @@ function load(served: Served): Api {
   update(dataset as Settings);
   keepOnPage(host);
   // Whoever has a conversation sees what is new in it; nobody else costs a request.
-  try {
-    if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) warm();
-  } catch {}
+  const carryOn = () => {
+    try {
+      if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) warm();
+    } catch {}
+  };
+  carryOn();
+  addEventListener("pageshow", (event) => {
+    if (!event.persisted) return;
+    // The browser has kept this page for "back". Whoever it spoke of may have logged out since.
+    options.visitor = {};
+    carryOn();
+  });
   return api;
 }
 

@@ -14,7 +14,7 @@ const colour: Reader = (value) => {
 };
 
 const position: Reader = (value) => {
-  const side = /^(?:bottom\W*)?(left|right|end)(?:\W*bottom)?$/.exec(value)?.[1];
+  const side = /^(?:bottom\W*)?(left|right|start|center|end)(?:\W*bottom)?$/.exec(value)?.[1];
   return side ? { position: side as "left" } : undefined;
 };
 

@@ -8,10 +8,11 @@ export function keepOnPage(host: HTMLElement): void {
   let frame = 0;
   const place = () => {
     frame = 0;
-    let dialog: Element | undefined;
+    let dialog: Element | null | undefined;
     // Older browsers know neither `:modal` nor popovers.
     try {
-      for (dialog of document.querySelectorAll("dialog:modal"));
+      // Of several, the one on top has the focus.
+      dialog = document.querySelector("dialog:modal:focus-within") || document.querySelector("dialog:modal");
     } catch {}
     const parent = dialog || document.documentElement;
     if (host.parentNode === parent || !document.body) return;

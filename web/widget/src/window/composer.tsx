@@ -1,10 +1,10 @@
 /** Where the visitor writes. */
 import type { RefObject } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { fill } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { Emergency } from "./notices.tsx";
 import { excess, type View } from "./view.ts";
-import { fill } from "./words.ts";
 
 const HEIGHT_MAX_PX = 140;
 

@@ -4,13 +4,12 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { unread } from "../chat/step.ts";
 import { Bubble } from "./bubble.tsx";
 import { Composer } from "./composer.tsx";
-import { day } from "./format.ts";
+import { day, fill } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { itemsOf } from "./items.ts";
 import { Notices } from "./notices.tsx";
 import { isToBeAsked, Question, Reach } from "./reach.tsx";
 import type { View } from "./view.ts";
-import { fill } from "./words.ts";
 
 /** Within this distance of the last message, the reader is at the end. */
 const NEAR_END_PX = 48;

@@ -2,10 +2,10 @@
 import type { WidgetInfo } from "@deskbell/api-client";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Given } from "../chat/state.ts";
+import { fill } from "./format.ts";
 import { link } from "./links.tsx";
 import { excess, type View } from "./view.ts";
 import { named } from "./visitor.ts";
-import { fill } from "./words.ts";
 
 type Field = "body" | "name" | "phone" | "email";
 

@@ -1,5 +1,5 @@
-/** Times and durations in the visitor's language. */
-import { fill, type Words } from "./words.ts";
+/** Times, durations and other values in the visitor's language. */
+import type { Words } from "./words.ts";
 
 const MINUTE_S = 60;
 const HOUR_S = 3_600;
@@ -37,4 +37,9 @@ export function backAt(iso: string, words: Words, locale: string): string {
 
 export function midnight(at: Date): number {
   return new Date(at).setHours(0, 0, 0, 0);
+}
+
+/** Puts a value in the place that the words leave for it. */
+export function fill(text: string, value: string): string {
+  return text.replace("%", () => value);
 }

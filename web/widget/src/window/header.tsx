@@ -1,8 +1,7 @@
 /** Whom the visitor talks to, and whether somebody is there. */
-import { backAt, duration } from "./format.ts";
+import { backAt, duration, fill } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { troubleOf, type View } from "./view.ts";
-import { fill } from "./words.ts";
 
 export const TITLE_ID = "title";
 

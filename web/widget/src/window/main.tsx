@@ -12,13 +12,14 @@ import { onWake } from "../ports/wake.ts";
 import { addStyle } from "../style.ts";
 import { App } from "./app.tsx";
 import { drawBadge } from "./badge.ts";
+import { fill } from "./format.ts";
 import { keepOpenness, wasOpen } from "./openness.ts";
 import { keepEventsIn } from "./own-events.ts";
 import { chime } from "./sound.ts";
 import { styles } from "./style.ts";
 import type { Actions, Contact } from "./view.ts";
 import { isSomebodyElse, named } from "./visitor.ts";
-import { builtIn, fill, wordsOf } from "./words.ts";
+import { builtIn, wordsOf } from "./words.ts";
 
 const INFO_FRESH_MS = 60_000;
 const INFO_RETRY_MS = 1_000;
@@ -27,7 +28,7 @@ export function start(launcher: Launcher): ChatWindow {
   const { options } = launcher;
   const api = new URL("api/v1/", launcher.src);
   const mount = draw(launcher);
-  const showUnread = drawBadge(launcher);
+  const showOnButton = drawBadge(launcher);
   let open = false;
   let informedAt = 0;
   let drawn = 0;
@@ -136,7 +137,7 @@ export function start(launcher: Launcher): ChatWindow {
     const count = unread(state);
     if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     heard = count;
-    showUnread(open ? 0 : count, fill(words.unread, `${count}`));
+    showOnButton(open, open ? 0 : count, fill(words.unread, `${count}`));
     const seen = isStranger
       ? { state: { ...INITIAL, info: state.info, unreachable: state.unreachable, busy: true }, ...next }
       : { state, draft, typed };
@@ -171,11 +172,9 @@ export function start(launcher: Launcher): ChatWindow {
   function comeBack({ persisted }: PageTransitionEvent): void {
     if (!persisted) return;
     if (engine.state.identity?.token === memory.load().identity?.token) share();
-    else {
-      options.visitor = {};
-      beginAnew();
-    }
+    else beginAnew();
     draft = memory.draft();
+    typed = {};
     visit = {};
     if (!launcher.host.hidden) engine.dispatch({ type: "resumed" });
     engine.dispatch({ type: "woke" });

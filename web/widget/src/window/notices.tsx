@@ -1,8 +1,8 @@
 /** What the visitor should know beside the messages. */
 import type { ComponentChildren } from "preact";
+import { fill } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { troubleOf, type View } from "./view.ts";
-import { fill } from "./words.ts";
 
 export function Notices({ state, options, words }: View) {
   const { info, presence, gone, timeline, identity } = state;

@@ -3,34 +3,54 @@ import { OPEN_KEY } from "../contract.ts";
 import { attempt } from "../ports/memory.ts";
 import { isFullScreen } from "./viewport.ts";
 
-const isOwnStep = () => !!history.state?.[OPEN_KEY];
+interface Step {
+  open: boolean;
+  href: string;
+  /** The state of the page's own entry. That has none meanwhile: Turbo and the like would load their page anew on return. */
+  below: unknown;
+}
+
+const ownStep = (): Step | undefined => history.state?.[OPEN_KEY];
 
 /** On a phone only after a reload: it would hide the next page. */
 export function wasOpen(): boolean {
-  return isFullScreen() ? isOwnStep() : !!attempt(() => sessionStorage.getItem(OPEN_KEY));
+  return !!(isFullScreen() ? ownStep()?.open : attempt(() => sessionStorage.getItem(OPEN_KEY)));
 }
 
 export interface Openness {
   opened(): void;
-  /** A page that closes the window may be about to go elsewhere, which a step back would cancel. */
+  /** A page that closes the window may be about to go elsewhere, which a step back would cancel. The step is used again. */
   closed(byVisitor: boolean): void;
 }
 
 export function keepOpenness(wentBack: () => void): Openness {
-  let hasStep = false;
-  window.addEventListener("popstate", () => hasStep && !isOwnStep() && wentBack());
+  let step = ownStep();
+  let stepping: ReturnType<typeof setTimeout> | undefined;
+  const mark = (open: boolean) => {
+    const own = ownStep();
+    const { state } = history;
+    step = { href: location.href, below: state, ...own, open };
+    if (!own) history.replaceState(null, "");
+    history[own ? "replaceState" : "pushState"]({ ...state, [OPEN_KEY]: step }, "");
+  };
+  window.addEventListener("popstate", () => {
+    const left = step;
+    step = ownStep();
+    if (!left || step) return;
+    if (left.href === location.href) history.replaceState(left.below, "");
+    if (left.open) wentBack();
+  });
   return {
     opened() {
       attempt(() => sessionStorage.setItem(OPEN_KEY, "1"));
-      hasStep = isFullScreen();
-      // Routers keep their own facts in the state.
-      if (hasStep && !isOwnStep())
-        attempt(() => history.pushState({ ...history.state, [OPEN_KEY]: true }, ""));
+      // A link such as `href="#"` that opens the window makes its own step first.
+      if (isFullScreen()) stepping = setTimeout(() => attempt(() => mark(true)));
     },
     closed(byVisitor) {
+      clearTimeout(stepping);
       attempt(() => sessionStorage.removeItem(OPEN_KEY));
-      if (!isOwnStep()) return;
-      history.replaceState({ ...history.state, [OPEN_KEY]: false }, "");
+      if (!ownStep()) return;
+      mark(false);
       if (byVisitor) history.back();
     },
   };

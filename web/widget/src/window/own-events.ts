@@ -12,7 +12,10 @@ export function keepEventsIn(host: HTMLElement): void {
   const stop = (event: Event) => {
     const { type, target, relatedTarget, key, keyCode, shiftKey, isComposing } = event as KeyboardEvent &
       FocusEvent;
-    if (target !== host && relatedTarget !== host) return;
+    // Some traps take the focus back as it leaves. Other fields of the page are to hear that it does.
+    const leavesTrap =
+      type === "focusout" && relatedTarget === host && (target as Element).closest("[role*=dialog]");
+    if (target !== host && !leavesTrap) return;
     event.stopImmediatePropagation();
     // Safari ends the composing before the Enter that chooses a word, and gives that key the code 229.
     if (type !== "keydown" || isComposing || keyCode === 229) return;

@@ -4,9 +4,9 @@ import type { words as en } from "./words/en.ts";
 
 export type Words = Record<keyof typeof en, string>;
 
-/** Filled in by the build: this window's language, and the modules of all, for pages that change theirs. */
+/** Filled in by the build: this window's language, and what the names of all languages' modules end in. */
 declare const BUILT_IN: [Locale, Words];
-declare const WORDS_FILES: Record<Locale, string>;
+declare const WORDS_HASH: string;
 
 const [ownLocale, own] = BUILT_IN;
 
@@ -17,15 +17,12 @@ export function builtIn(locale: Locale): Words | null {
 /** The words of a language; the window's own for what cannot be had, since the file may be that of another release. */
 export async function wordsOf(locale: Locale): Promise<Words> {
   if (locale === ownLocale) return own;
+  // Apart from the import, where the bundler would look for such files.
+  const file = `./words-${locale}-${WORDS_HASH}.js`;
   try {
-    const { words }: { words: Partial<Words> } = await import(WORDS_FILES[locale]);
+    const { words }: { words: Partial<Words> } = await import(file);
     return Object.assign(words, { ...own, ...words });
   } catch {
     return own;
   }
-}
-
-/** Puts a value in the place that the words leave for it. */
-export function fill(text: string, value: string): string {
-  return text.replace("%", () => value);
 }

@@ -33,7 +33,7 @@ export function Snippet() {
           <TabPanel id="react">
             <Steps text="Run this in your project, and commit the file that it downloads." />
             <CopyBox text={data.react_install} what="the commands" />
-            <Steps text="Then put this into the layout that every page has, such as app/layout.tsx." />
+            <Steps text="Then put this into the layout that every page has, such as app/layout.tsx. If people log in on your website, pass their name, and loggedOut when they have left." />
             <CopyBox text={data.react} what="the snippet" />
           </TabPanel>
         </Tabs>
