@@ -58,6 +58,8 @@ pub(crate) struct HealthFacts<'a> {
     pub(crate) unrecorded: Option<Duration>,
     /// What is wrong with the settings, if anything is.
     pub(crate) settings: Option<&'a Check>,
+    /// Whether the company has switched off all texts about chats.
+    pub(crate) is_switched_off: bool,
     /// Whether the database takes what is written.
     pub(crate) takes_writes: bool,
     /// Which services are not running, if any are.
@@ -125,6 +127,12 @@ impl HealthFacts<'_> {
     }
 
     fn of_sms(self) -> HealthItem {
+        if self.is_switched_off {
+            return HealthItem {
+                title: "Nobody's phone rings: texts are switched off.".to_owned(),
+                ..warning(Part::Sms, "Switch them on under Mobile Notifications, with one kind at least.")
+            };
+        }
         let is_held_back = self.notices.circuit_until.is_some() || self.notices.over_cap > 0;
         refusal(self.notices)
             .filter(|_| !is_held_back)
@@ -308,6 +316,7 @@ mod tests {
             late,
             unrecorded: None,
             settings: None,
+            is_switched_off: false,
             takes_writes: true,
             missing: None,
         };
@@ -336,6 +345,7 @@ mod tests {
             late: None,
             unrecorded,
             settings: None,
+            is_switched_off: false,
             takes_writes: true,
             missing: None,
         };
@@ -350,6 +360,7 @@ mod tests {
         let notices = &NoticeHealth::default();
         let settings = Some(&settings);
         let facts = HealthFacts {
+            is_switched_off: false,
             notices,
             broker: &WELL,
             late: None,

@@ -71,6 +71,36 @@ async fn a_dead_letter_is_replayed_once_or_dismissed(mut app: TestApp) {
     assert_eq!(events.iter().filter_map(Envelope::id).collect::<Vec<_>>(), [event_id.as_uuid()]);
 }
 
+#[tokio::test]
+async fn texts_that_are_switched_off_are_not_called_good() {
+    let app = TestApp::on_sqlite().await;
+    let (admin, path) = (app.admin().await, "/api/v1/notifications/settings");
+    for (enabled, types, is_off) in
+        [(false, json!(["new_chat"]), true), (true, json!([]), true), (true, json!(["new_chat"]), false)]
+    {
+        let mut settings = admin.get(path).await.ok(200);
+        (settings["enabled"], settings["types"]) = (enabled.into(), types);
+        admin.put(path, settings).await.ok(200);
+        let words = admin.get("/api/v1/health").await.ok(200)["words"].to_string();
+        assert_eq!(words.contains("texts are switched off"), is_off, "{words}");
+    }
+}
+
+#[tokio::test]
+async fn links_that_no_phone_opens_are_an_alarm() {
+    for (url, status) in [("http://localhost:8081", "alarm"), ("http://desk.example.com", "ok")] {
+        let settings = [
+            ("PUBLIC_ADMIN_URL", url),
+            ("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000"),
+            ("TWILIO_AUTH_TOKEN", "token"),
+            ("TWILIO_PHONE_NUMBER", "+14155550100"),
+        ];
+        let app = TestApp::with(Database::sqlite(), &settings).await;
+        let health = app.admin().await.get("/api/v1/health").await.ok(200);
+        assert_eq!(health["status"], status, "{health}");
+    }
+}
+
 async fn a_due_notice_that_does_not_get_out_is_an_alarm(app: TestApp) {
     add_recipient(&app).await;
     let agent = app.agent("Ada").await;

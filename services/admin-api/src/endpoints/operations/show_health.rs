@@ -70,6 +70,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let trouble = state.site.doctor.trouble_with_settings();
     let is_misset = trouble.as_ref().is_some_and(|check| check.status == Status::Failed);
     let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing || is_misset;
+    let settings = state.store.settings().await.map_err(store_problem)?.settings;
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -87,6 +88,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
             late,
             unrecorded,
             settings: trouble.as_ref(),
+            is_switched_off: !settings.enabled || settings.types.is_empty(),
             takes_writes,
             missing: services.as_ref().filter(|_| takes_writes && is_missing),
         }

@@ -6,7 +6,7 @@ import { latestDeliveriesQuery } from "./data.ts";
 import type { Delivery } from "./types.ts";
 import { isForCustomer, isMail } from "./way.ts";
 
-export function LastText() {
+export function LastText({ isOn }: { isOn: boolean }) {
   const { data, isPending } = useQuery(latestDeliveriesQuery);
   // In its place from the start, so that nothing below it moves.
   if (isPending) return <Notice>Looking whether texts arrive…</Notice>;
@@ -21,9 +21,10 @@ export function LastText() {
   const who = <bdi>{last.recipient?.name ?? "somebody who was removed"}</bdi>;
   if (last.step === "delivered")
     return (
-      <Notice kind="good">
+      <Notice kind={isOn ? "good" : "warning"}>
         <p>
-          <b>Texts arrive.</b> The last one reached {who} after {took(last)}, <Ago at={last.updated_at} />.
+          <b>{isOn ? "Texts arrive." : "Texts are off."}</b> The last one reached {who} after {took(last)},{" "}
+          <Ago at={last.updated_at} />.
         </p>
       </Notice>
     );

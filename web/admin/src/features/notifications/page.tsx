@@ -82,7 +82,7 @@ function Setup() {
             <b>{trouble.title}</b> {trouble.remedy}
           </Notice>
         ) : (
-          <LastText />
+          <LastText isOn={settings.enabled} />
         )}
       </div>
       <Master settings={settings} recipients={recipients} readOnly={readOnly} />
