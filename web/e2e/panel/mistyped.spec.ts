@@ -7,6 +7,8 @@ test("the number that was given at the set-up can be changed there", async ({ pa
   const notices = noticesOf(desk);
   notices.recipient("Dana", "+14155552617", { role: "owner" });
   await page.goto(`${server.url}/setup?step=test`);
+  await page.getByRole("button", { name: "Send a test" }).click();
+  await expect(page.getByRole("button", { name: "Send another" })).toBeVisible();
   await page.getByRole("button", { name: "Change number" }).click();
   const field = page.getByLabel("Mobile number of Dana");
   await expect(field).toHaveValue("+1 415 555 2617");

@@ -8,6 +8,7 @@ import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useAdd, useEdit } from "../notifications/recipients/changes.ts";
 import { PhoneField } from "../notifications/recipients/phone-field.tsx";
+import { useTest } from "../notifications/test/run.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { readable } from "../notifications/words.ts";
 import styles from "./page.module.css";
@@ -26,6 +27,7 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
   const [phone, setPhone] = useState(changed ? readable(changed.phone) : "");
   const [pressed, setPressed] = useState(false);
   const [add, edit] = [useAdd(), useEdit()];
+  const test = useTest();
   const saving = changed ? edit : add;
   const isKnown = recipients.length > 0 && !changed;
   const change = (recipient: Recipient) => {
@@ -40,8 +42,13 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
     const role = isKnown ? "manager" : "owner";
     // Whoever types in their own number need not confirm that it is theirs.
     const number = { phone: phone.trim(), verified: true };
-    if (changed) edit.mutate({ id: changed.id, change: number }, { onSuccess: onDone });
-    else add.mutate({ name: me.name, role, ...number }, { onSuccess: onDone });
+    const onSuccess = () => {
+      // It was that of another number.
+      test.forget();
+      onDone();
+    };
+    if (changed) edit.mutate({ id: changed.id, change: number }, { onSuccess });
+    else add.mutate({ name: me.name, role, ...number }, { onSuccess });
   };
   const refused = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
   return (

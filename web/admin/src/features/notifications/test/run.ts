@@ -31,6 +31,7 @@ export function useTest() {
   return {
     last: start.isPending ? null : (last ?? null),
     start: start.mutate,
+    forget: () => queries.setQueryData(KEY, null),
     isStarting: start.isPending,
     error: start.error,
   };
