@@ -67,6 +67,58 @@ test("after Escape a single letter is a command, and a word is still an answer",
   await expect.poll(() => desk.find(jonas).status).toBe("closed");
 });
 
+test("the chat that opens by itself after closing takes no typing until it is chosen", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { jonas, maria } = fill(desk);
+  await page.goto(`${server.url}/inbox/${jonas}`);
+  await expect(row(page, "Maria Keller")).toBeVisible();
+  await chatOf(page).getByRole("button", { name: "Close", exact: true }).click();
+  await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
+  await page.keyboard.type("right, Jonas: your door code is 4711\n");
+  await expect(answer(page)).toHaveValue("");
+  await row(page, "Maria Keller").click();
+  await page.keyboard.type("We come\n");
+  await expect.poll(() => desk.messagesOf(maria).slice(1)).toMatchObject([{ body: "We come" }]);
+});
+
+test("typing while a menu is open chooses nothing from it", async ({ page, server, desk }) => {
+  const { maria } = fill(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  for (const words of ["no problem at all", "Luis will come"]) {
+    await answer(page).fill("");
+    await page.getByRole("button", { name: "Assign" }).click();
+    await expect(page.getByRole("menuitem", { name: "Luis Ortega" })).toBeVisible();
+    await page.keyboard.type(words);
+    await expect(answer(page)).toHaveValue(words);
+    await expect(page.getByRole("menu")).toBeHidden();
+    await expect(answer(page)).toBeFocused();
+  }
+  expect(desk.find(maria)).toMatchObject({ status: "waiting", assignee: null });
+});
+
+test("a note that was begun goes on as a note, and what is typed into a chat that never came is kept", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { tom } = fill(desk);
+  await page.route(`**/conversations/${tom}`, () => {});
+  await page.goto(`${server.url}/inbox`);
+  await row(page, "Maria Keller").click();
+  await page.getByRole("button", { name: "Note", exact: true }).click();
+  await page.keyboard.type("difficult,");
+  await row(page, "Tom Baker").click();
+  await page.keyboard.type("At ten");
+  await expect(page.getByText("Not sent yet: At ten")).toBeVisible();
+  await row(page, "Maria Keller").click();
+  await page.keyboard.type("never pays");
+  await expect(page.getByRole("textbox", { name: "Internal note" })).toHaveValue("difficult,never pays");
+  await expect(row(page, "Tom Baker")).toContainText("Draft");
+});
+
 test("a chat whose customer waits is closed only after a question", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);

@@ -39,7 +39,9 @@ async fn what_is_no_note_is_refused(app: TestApp) {
 
 async fn a_search_finds_notes_and_shows_where(app: TestApp) {
     let ada = app.agent("Ada").await;
-    let (noted, _said) = (app.chat("Maria", "Hello").await, app.chat("Tom", "My Boiler hums").await);
+    let noted = app.chat("Maria", "Hello").await;
+    app.clock.advance(std::time::Duration::from_secs(1));
+    app.chat("Tom", "My Boiler hums").await;
     let note = json!({ "client_note_id": Uuid::new_v4(), "body": "Old bóiler, bring parts" });
     ada.post(&noted.path("/notes"), note).await.ok(201);
     let found = ada.get("/api/v1/conversations?q=boiler").await.ok(200);

@@ -20,7 +20,8 @@ export function useMe(): Me {
 /** Leads to the login page when there is no session, and back afterwards. */
 export async function needSession({ location }: { location: { href: string } }): Promise<void> {
   try {
-    await queries.ensureQueryData(meQuery);
+    // Without a network, that is said at once.
+    await queries.ensureQueryData(navigator.onLine ? meQuery : { ...meQuery, retry: false });
   } catch (error) {
     if (!(error instanceof Problem) || error.status !== 401) throw error;
     const next = location.href === "/" || location.href === "/inbox" ? {} : { next: location.href };

@@ -17,7 +17,8 @@ const MOVES = "jk";
 
 const commands = new Set<{ current: Keys }>();
 const places = new Set<{ current: Keys }>();
-let isCommanding = false;
+/** `writing`: letters have just gone into the answer. `unchosen`: the chat has opened by itself, and takes no typing. */
+let mode: "ready" | "writing" | "commanding" | "unchosen" = "ready";
 let last = { key: "", at: Number.NEGATIVE_INFINITY, isInWord: false };
 let waiting: { key: string; timer: ReturnType<typeof setTimeout> } | null = null;
 let answer: { chat: string; add: (text: string) => void } | null = null;
@@ -30,6 +31,11 @@ export const useShortcuts = (keys: Keys): void => useKeys(commands, keys);
 /** `g` and then a letter lead to a place. */
 export const useGoKeys = (keys: Keys): void => useKeys(places, keys);
 
+/** The next chat opens by itself. What is typed now may still be meant for the customer before. */
+export function holdTyping(): void {
+  mode = "unchosen";
+}
+
 /** Where letters go that are no commands. `add` puts them into the field, and the cursor too. */
 export function useAnswerField(chat: string, add: (text: string) => void): void {
   const current = useRef(add);
@@ -39,7 +45,7 @@ export function useAnswerField(chat: string, add: (text: string) => void): void 
     const typed = early.chat === chat ? early.text : "";
     early = { chat: "", text: "" };
     // On a touch screen the keyboard would cover what the customer wrote.
-    if (typed || (!isCommanding && HAS_KEYBOARD.matches && !isBusy(document.activeElement)))
+    if (typed || (!isCommanding() && HAS_KEYBOARD.matches && !isBusy(document.activeElement)))
       answer.add(typed);
     return () => {
       answer = null;
@@ -62,12 +68,13 @@ function find(all: typeof commands, key: string): (() => void) | undefined {
   return [...all].map(({ current }) => current[key]).find(Boolean);
 }
 
+const isCommanding = () => mode === "commanding" || mode === "unchosen";
 const openChat = () => /^\/inbox\/([^/]+)/.exec(location.pathname)?.[1];
 
 function write(text: string): boolean {
   const chat = openChat();
-  if (!chat) return false;
-  isCommanding = false;
+  if (!chat || mode === "unchosen") return false;
+  mode = "writing";
   if (answer?.chat === chat) answer.add(text);
   else early = { chat, text: (early.chat === chat ? early.text : "") + text };
   return true;
@@ -86,23 +93,22 @@ function take({ key: typed, timeStamp: at }: KeyboardEvent): boolean {
     return write(first + typed);
   }
   // A space presses the button that has the focus.
-  if (key === " " && !early.text) return false;
-  if ((!isCommanding || !singleKeys()) && write(typed)) return true;
+  if (key === " " && mode !== "writing") return false;
+  if ((!isCommanding() || !singleKeys()) && write(typed)) return true;
   if (!singleKeys()) return false;
   const goes = before.key === "g" && !before.isInWord && at - before.at < GO_MS;
   const go = goes ? find(places, key) : undefined;
   const command = go ?? find(commands, key);
   if (!go && (last.isInWord || key === "g")) return false;
   if (!command) return write(typed);
-  if (MOVES.includes(key)) isCommanding = true;
-  if (go || AT_ONCE.includes(key)) command();
-  else {
-    const run = () => {
-      waiting = null;
-      find(commands, key)?.();
-    };
-    waiting = { key: typed, timer: setTimeout(run, WORD_MS) };
-  }
+  const run = () => {
+    waiting = null;
+    if (MOVES.includes(key)) mode = "commanding";
+    // Looked up anew: the chat may have changed.
+    (go ?? find(commands, key))?.();
+  };
+  if (go || (AT_ONCE.includes(key) && mode !== "unchosen")) run();
+  else waiting = { key: typed, timer: setTimeout(run, WORD_MS) };
   return true;
 }
 
@@ -117,20 +123,43 @@ function isBusy(target: EventTarget | null): boolean {
   return target.closest("input, textarea, select, [role=menu], [role=dialog], [contenteditable]") !== null;
 }
 
+const isPlain = (event: KeyboardEvent) =>
+  !(event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented);
+const openMenu = () => document.querySelector<HTMLElement>("[aria-haspopup=menu][aria-expanded=true]");
+
+// In a menu, letters would choose an entry, and the next space would run it.
+addEventListener(
+  "keydown",
+  (event) => {
+    if (!isPlain(event) || !openChat() || !/^\S$/.test(event.key)) return;
+    const menu = openMenu();
+    if (!menu) return;
+    event.stopPropagation();
+    event.preventDefault();
+    menu.click();
+    write(event.key);
+  },
+  true,
+);
 addEventListener("keydown", (event) => {
-  if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+  if (!isPlain(event)) return;
   if (event.key === "Escape") {
-    isCommanding ||= !(event.target as Element).closest?.("[role=menu], [role=dialog]");
-    last = { ...last, at: Number.NEGATIVE_INFINITY };
     stopWaiting();
+    last = { ...last, at: Number.NEGATIVE_INFINITY };
+    if (event.target instanceof Element && event.target.closest("[role=menu], [role=dialog]")) return;
+    // Its program may still be on the way.
+    const menu = openMenu();
+    if (menu) return menu.click();
+    if (mode !== "unchosen") mode = "commanding";
     if (!isBusy(event.target)) find(commands, "Escape")?.();
-  } else if (event.key?.length === 1 && !isBusy(event.target) && take(event)) event.preventDefault();
+  } else if (event.key === "Tab" && mode === "writing") mode = "ready";
+  else if (event.key?.length === 1 && !isBusy(event.target) && take(event)) event.preventDefault();
 });
 addEventListener(
   "click",
   ({ isTrusted }) => {
     if (!isTrusted) return;
-    isCommanding = false;
+    mode = "ready";
     stopWaiting();
   },
   true,

@@ -5,6 +5,7 @@ import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import type { Assign, Conversation, EditContact } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
+import { holdTyping } from "../../app/shortcuts.ts";
 import { forget, learn } from "../../live/news.ts";
 import { toast, toastError } from "../../ui/toast.tsx";
 import { nextToAnswer, type Pages } from "./lists.ts";
@@ -92,7 +93,9 @@ export function useActions(): Actions {
         lists.map(([, list]) => list),
         conversation.id,
       );
-      if (next && router.state.location.pathname.endsWith(conversation.id)) open(next.id);
+      if (!next || !router.state.location.pathname.endsWith(conversation.id)) return;
+      holdTyping();
+      open(next.id);
     },
     onError: (error, { id, verb }) => {
       void queries.invalidateQueries({ queryKey: ["conversation", id] });

@@ -81,6 +81,12 @@ export function useDraft(conversationId: string, kind: Kind): Writing {
   };
 }
 
+/** What was being written when a chat was left: the rest of a note must not go to the customer. */
+export function useKindBegun(conversationId: string): Kind {
+  const [note, reply] = [useDraft(conversationId, "note").draft, useDraft(conversationId, "reply").draft];
+  return note.text.trim() && note.writtenAt >= reply.writtenAt ? "note" : "reply";
+}
+
 export function useHasDraft(conversationId: string): boolean {
   const store = useStore();
   return useSyncExternalStore(store.subscribe, () =>

@@ -5,7 +5,7 @@ import { lazy, useEffect, useEffectEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
-import { useShortcuts } from "../../../app/shortcuts.ts";
+import { useAnswerField, useShortcuts } from "../../../app/shortcuts.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { isWatched, onReturn } from "../../../ui/attention.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -15,7 +15,7 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { toastMissing } from "../../../ui/toast.tsx";
 import { type Actions, useActions } from "../actions.ts";
 import { conversationQuery } from "../data.ts";
-import type { Kind } from "../drafts.ts";
+import { type Kind, useDraft, useKindBegun } from "../drafts.ts";
 import { handedTo } from "../words.ts";
 import styles from "./chat.module.css";
 import { Composer } from "./composer.tsx";
@@ -35,12 +35,7 @@ export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });
   const { data, error, refetch } = useQuery(conversationQuery(id));
   if (data) return <Chat key={id} conversation={data} />;
-  if (!error)
-    return (
-      <div className="centred">
-        <Spinner label="The chat is being read" />
-      </div>
-    );
+  if (!error) return <Loading id={id} />;
   const gone = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
     <div className="centred">
@@ -59,9 +54,21 @@ export function ChatPage() {
   );
 }
 
+/** What is typed before the chat is there becomes its draft. */
+function Loading({ id }: { id: string }) {
+  const { draft, write } = useDraft(id, useKindBegun(id));
+  useAnswerField(id, (typed) => typed && write(draft.text + typed));
+  return (
+    <div className="centred">
+      <Spinner label="The chat is being read" />
+      {draft.text && <p dir="auto">Not sent yet: {draft.text}</p>}
+    </div>
+  );
+}
+
 function Chat({ conversation }: { conversation: Conversation }) {
   const [dialog, setDialog] = useState<"details" | "close" | null>(null);
-  const [kind, setKind] = useState<Kind>("reply");
+  const [kind, setKind] = useState(useKindBegun(conversation.id));
   const actions = useActions();
   const navigate = useNavigate();
   useFollowing(conversation);

@@ -188,8 +188,19 @@ function HandOver({ conversation, actions }: Omit<Props, "onDetails">) {
     entries.push({ icon: "check", label: "No answer needed", run: () => actions.endWait(conversation) });
   if (status !== "closed") {
     if (assignee?.id !== me.id) entries.push({ icon: "person", label: "Take it myself", run: to(me.id) });
-    for (const { id, name } of others)
-      entries.push({ icon: "person", label: <bdi>{name}</bdi>, run: to(id) });
+    for (const { id, name, away_until } of others) {
+      const isAway = away_until && Date.parse(away_until) > Date.now();
+      entries.push({
+        icon: "person",
+        label: (
+          <span>
+            <bdi>{name}</bdi>
+            {isAway && ", away"}
+          </span>
+        ),
+        run: to(id),
+      });
+    }
     for (const { id, name } of phones)
       entries.push({
         icon: "sms",
