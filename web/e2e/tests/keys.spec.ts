@@ -72,6 +72,11 @@ const TRAPS: Record<string, (site: FakeServer) => [body: string, head: string, o
     "",
     "lower.showModal(); upper.showModal()",
   ],
+  "a modal <dialog> within another": () => [
+    `<dialog id="outer"><dialog id="inner">${OFFER}</dialog></dialog>`,
+    "",
+    "outer.showModal(); inner.showModal()",
+  ],
   "a modal <dialog> with a style of its own": () => [
     `<dialog>${OFFER}</dialog>`,
     "<style>dialog { transform: scale(.9); overflow: hidden } ::backdrop { background: #0008 }</style>",

@@ -128,13 +128,15 @@ test.describe("on a phone", () => {
     twoPages(site, server);
     await page.goto(site.url);
     await follow(page, "Prices");
-    await page.evaluate("history.replaceState({ route: 7 }, '')");
+    await page.evaluate(
+      "history.replaceState({ route: 7 }, ''); onpopstate = ({ state }) => (window.told = state)",
+    );
     await visitor.open();
     await stepIsMade(page);
     await page.goBack();
     await expect(visitor.panel).toBeHidden();
     await expect(page.locator("h1")).toHaveText("Prices");
-    expect(await page.evaluate("history.state")).toEqual({ route: 7 });
+    expect(await page.evaluate("[history.state, told]")).toEqual([{ route: 7 }, { route: 7 }]);
     await page.goBack();
     await expect(page.locator("h1")).toHaveText("Shop");
   });

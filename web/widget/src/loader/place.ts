@@ -12,7 +12,8 @@ export function keepOnPage(host: HTMLElement): void {
     // Older browsers know neither `:modal` nor popovers.
     try {
       // Of several, the one on top has the focus.
-      dialog = document.querySelector("dialog:modal:focus-within") || document.querySelector("dialog:modal");
+      dialog =
+        (document.activeElement as Element).closest("dialog:modal") || document.querySelector("dialog:modal");
     } catch {}
     const parent = dialog || document.documentElement;
     if (host.parentNode === parent || !document.body) return;

@@ -6,7 +6,7 @@ import { isFullScreen } from "./viewport.ts";
 interface Step {
   open: boolean;
   href: string;
-  /** The state of the page's own entry. That has none meanwhile: Turbo and the like would load their page anew on return. */
+  /** The state of the page's own entry. */
   below: unknown;
 }
 
@@ -30,7 +30,8 @@ export function keepOpenness(wentBack: () => void): Openness {
     const own = ownStep();
     const { state } = history;
     step = { href: location.href, below: state, ...own, open };
-    if (!own) history.replaceState(null, "");
+    // These would load their page anew on return, unless it has no state.
+    if (!own && (state?.turbo || state?.turbolinks || state?.htmx)) history.replaceState(null, "");
     history[own ? "replaceState" : "pushState"]({ ...state, [OPEN_KEY]: step }, "");
   };
   window.addEventListener("popstate", () => {
