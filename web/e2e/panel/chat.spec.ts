@@ -126,9 +126,9 @@ test("every chat keeps its own draft, also across a reload", async ({ page, serv
   await expect(answer(page)).toHaveValue("For Tom");
   await expect(page.locator("nav[aria-label$=chats] a", { hasText: "Draft" })).toHaveCount(2);
   await page.goto(`${server.url}/inbox/${maria}`);
-  await expect(answer(page)).toHaveValue("For Maria");
-  await page.getByRole("button", { name: "Note" }).click();
   await expect(page.getByRole("textbox", { name: "Internal note" })).toHaveValue("Call back");
+  await page.getByRole("button", { name: "Answer", exact: true }).click();
+  await expect(answer(page)).toHaveValue("For Maria");
   expect(desk.messagesOf(tom)).toHaveLength(1);
 });
 

@@ -177,6 +177,7 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await page.keyboard.press("e");
   await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
   expect(desk.find(maria).status).toBe("closed");
+  await page.keyboard.press("Escape");
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
   await page.keyboard.press("Escape");

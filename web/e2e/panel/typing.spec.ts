@@ -24,8 +24,8 @@ test("after a click one writes: on a row, on the messages, and before the chat h
   await expect(answer(page)).toBeFocused();
   await page.keyboard.type(SENTENCE);
   await page.getByRole("log").click({ position: { x: 5, y: 5 } });
-  await page.keyboard.type("ish");
-  await expect(answer(page)).toHaveValue(`${SENTENCE}ish`);
+  await page.keyboard.type(" sharp");
+  await expect(answer(page)).toHaveValue(`${SENTENCE} sharp`);
 
   let release = () => {};
   const read = new Promise<void>((resolve) => {
@@ -77,7 +77,9 @@ test("the chat that opens by itself after closing takes no typing until it is ch
   await expect(row(page, "Maria Keller")).toBeVisible();
   await chatOf(page).getByRole("button", { name: "Close", exact: true }).click();
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
+  await page.keyboard.type("r 1\n", { delay: 450 });
   await page.keyboard.type("right, Jonas: your door code is 4711\n");
+  await expect(answer(page)).toHaveAttribute("placeholder", "Click here to answer Maria Keller");
   await expect(answer(page)).toHaveValue("");
   await row(page, "Maria Keller").click();
   await page.keyboard.type("We come\n");
@@ -87,10 +89,10 @@ test("the chat that opens by itself after closing takes no typing until it is ch
 test("typing while a menu is open chooses nothing from it", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  for (const words of ["no problem at all", "Luis will come"]) {
+  for (const words of ["no problem at all", "Luis will come", " at five"]) {
     await answer(page).fill("");
     await page.getByRole("button", { name: "Assign" }).click();
-    await expect(page.getByRole("menuitem", { name: "Luis Ortega" })).toBeVisible();
+    await page.getByRole("menuitem", { name: "Luis Ortega" }).hover();
     await page.keyboard.type(words);
     await expect(answer(page)).toHaveValue(words);
     await expect(page.getByRole("menu")).toBeHidden();

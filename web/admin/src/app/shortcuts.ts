@@ -17,7 +17,7 @@ const MOVES = "jk";
 
 const commands = new Set<{ current: Keys }>();
 const places = new Set<{ current: Keys }>();
-/** `writing`: letters have just gone into the answer. `unchosen`: the chat has opened by itself, and takes no typing. */
+/** `writing`: letters have just gone into the answer. `unchosen`: the chat has opened by itself, and takes no keys until a click or Escape. */
 let mode: "ready" | "writing" | "commanding" | "unchosen" = "ready";
 let last = { key: "", at: Number.NEGATIVE_INFINITY, isInWord: false };
 let waiting: { key: string; timer: ReturnType<typeof setTimeout> } | null = null;
@@ -36,6 +36,8 @@ export function holdTyping(): void {
   mode = "unchosen";
 }
 
+export const isTypingHeld = () => mode === "unchosen";
+
 /** Where letters go that are no commands. `add` puts them into the field, and the cursor too. */
 export function useAnswerField(chat: string, add: (text: string) => void): void {
   const current = useRef(add);
@@ -45,7 +47,10 @@ export function useAnswerField(chat: string, add: (text: string) => void): void 
     const typed = early.chat === chat ? early.text : "";
     early = { chat: "", text: "" };
     // On a touch screen the keyboard would cover what the customer wrote.
-    if (typed || (!isCommanding() && HAS_KEYBOARD.matches && !isBusy(document.activeElement)))
+    if (
+      typed ||
+      ((mode === "ready" || mode === "writing") && HAS_KEYBOARD.matches && !isBusy(document.activeElement))
+    )
       answer.add(typed);
     return () => {
       answer = null;
@@ -68,7 +73,6 @@ function find(all: typeof commands, key: string): (() => void) | undefined {
   return [...all].map(({ current }) => current[key]).find(Boolean);
 }
 
-const isCommanding = () => mode === "commanding" || mode === "unchosen";
 const openChat = () => /^\/inbox\/([^/]+)/.exec(location.pathname)?.[1];
 
 function write(text: string): boolean {
@@ -81,7 +85,8 @@ function write(text: string): boolean {
 }
 
 /** Tells whether the key was used. */
-function take({ key: typed, timeStamp: at }: KeyboardEvent): boolean {
+function take({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
+  if (isTypingHeld() && openChat()) return false;
   const key = typed.toLowerCase();
   const before = last;
   const isSoon = at - before.at < WORD_MS;
@@ -93,21 +98,22 @@ function take({ key: typed, timeStamp: at }: KeyboardEvent): boolean {
     return write(first + typed);
   }
   // A space presses the button that has the focus.
-  if (key === " " && mode !== "writing") return false;
-  if ((!isCommanding() || !singleKeys()) && write(typed)) return true;
+  const isOnButton = target instanceof Element && target.closest("button, summary");
+  if (key === " " && mode !== "writing" && (isOnButton || mode === "commanding")) return false;
+  if ((mode !== "commanding" || !singleKeys()) && write(typed)) return true;
   if (!singleKeys()) return false;
   const goes = before.key === "g" && !before.isInWord && at - before.at < GO_MS;
   const go = goes ? find(places, key) : undefined;
   const command = go ?? find(commands, key);
   if (!go && (last.isInWord || key === "g")) return false;
   if (!command) return write(typed);
+  if (MOVES.includes(key)) mode = "commanding";
   const run = () => {
     waiting = null;
-    if (MOVES.includes(key)) mode = "commanding";
     // Looked up anew: the chat may have changed.
     (go ?? find(commands, key))?.();
   };
-  if (go || (AT_ONCE.includes(key) && mode !== "unchosen")) run();
+  if (go || AT_ONCE.includes(key)) run();
   else waiting = { key: typed, timer: setTimeout(run, WORD_MS) };
   return true;
 }
@@ -127,11 +133,11 @@ const isPlain = (event: KeyboardEvent) =>
   !(event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented);
 const openMenu = () => document.querySelector<HTMLElement>("[aria-haspopup=menu][aria-expanded=true]");
 
-// In a menu, letters would choose an entry, and the next space would run it.
+// In a menu, letters would choose an entry, and a space would run it.
 addEventListener(
   "keydown",
   (event) => {
-    if (!isPlain(event) || !openChat() || !/^\S$/.test(event.key)) return;
+    if (!isPlain(event) || !openChat() || event.key?.length !== 1) return;
     const menu = openMenu();
     if (!menu) return;
     event.stopPropagation();
@@ -150,8 +156,9 @@ addEventListener("keydown", (event) => {
     // Its program may still be on the way.
     const menu = openMenu();
     if (menu) return menu.click();
-    if (mode !== "unchosen") mode = "commanding";
-    if (!isBusy(event.target)) find(commands, "Escape")?.();
+    const wasHeld = isTypingHeld();
+    mode = "commanding";
+    if (!wasHeld && !isBusy(event.target)) find(commands, "Escape")?.();
   } else if (event.key === "Tab" && mode === "writing") mode = "ready";
   else if (event.key?.length === 1 && !isBusy(event.target) && take(event)) event.preventDefault();
 });

@@ -1,5 +1,5 @@
 /** What was begun and not sent, a text for each chat and kind; kept in the browser until it is sent. */
-import { useSyncExternalStore } from "react";
+import { useState, useSyncExternalStore } from "react";
 import { Kept } from "../../app/kept.ts";
 import { useMe } from "../../app/session.ts";
 import { newId } from "../../live/ports.ts";
@@ -81,10 +81,17 @@ export function useDraft(conversationId: string, kind: Kind): Writing {
   };
 }
 
-/** What was being written when a chat was left: the rest of a note must not go to the customer. */
-export function useKindBegun(conversationId: string): Kind {
-  const [note, reply] = [useDraft(conversationId, "note").draft, useDraft(conversationId, "reply").draft];
-  return note.text.trim() && note.writtenAt >= reply.writtenAt ? "note" : "reply";
+const leftAs = new Map<string, Kind>();
+
+/** What is being written in a chat. Whoever comes back to a note goes on with it: the rest must not go to the customer. */
+export function useKind(conversationId: string): [Kind, (kind: Kind) => void] {
+  const note = useDraft(conversationId, "note").draft;
+  const [kind, setKind] = useState(note.text.trim() ? (leftAs.get(conversationId) ?? "note") : "reply");
+  const choose = (next: Kind) => {
+    leftAs.set(conversationId, next);
+    setKind(next);
+  };
+  return [kind, choose];
 }
 
 export function useHasDraft(conversationId: string): boolean {

@@ -15,7 +15,7 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { toastMissing } from "../../../ui/toast.tsx";
 import { type Actions, useActions } from "../actions.ts";
 import { conversationQuery } from "../data.ts";
-import { type Kind, useDraft, useKindBegun } from "../drafts.ts";
+import { type Kind, useDraft, useKind } from "../drafts.ts";
 import { handedTo } from "../words.ts";
 import styles from "./chat.module.css";
 import { Composer } from "./composer.tsx";
@@ -35,7 +35,7 @@ export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });
   const { data, error, refetch } = useQuery(conversationQuery(id));
   if (data) return <Chat key={id} conversation={data} />;
-  if (!error) return <Loading id={id} />;
+  if (!error) return <Loading key={id} id={id} />;
   const gone = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
     <div className="centred">
@@ -56,7 +56,7 @@ export function ChatPage() {
 
 /** What is typed before the chat is there becomes its draft. */
 function Loading({ id }: { id: string }) {
-  const { draft, write } = useDraft(id, useKindBegun(id));
+  const { draft, write } = useDraft(id, useKind(id)[0]);
   useAnswerField(id, (typed) => typed && write(draft.text + typed));
   return (
     <div className="centred">
@@ -68,7 +68,7 @@ function Loading({ id }: { id: string }) {
 
 function Chat({ conversation }: { conversation: Conversation }) {
   const [dialog, setDialog] = useState<"details" | "close" | null>(null);
-  const [kind, setKind] = useState(useKindBegun(conversation.id));
+  const [kind, setKind] = useKind(conversation.id);
   const actions = useActions();
   const navigate = useNavigate();
   useFollowing(conversation);

@@ -1,15 +1,15 @@
 /** Where an answer or an internal note is written. What was begun is kept until it is sent. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { type KeyboardEvent, useRef } from "react";
+import { type KeyboardEvent, useRef, useState } from "react";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
-import { HAS_KEYBOARD, useAnswerField } from "../../../app/shortcuts.ts";
+import { HAS_KEYBOARD, isTypingHeld, useAnswerField } from "../../../app/shortcuts.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { toastError } from "../../../ui/toast.tsx";
 import { type Draft, type Kind, useDraft } from "../drafts.ts";
-import { keeperOf } from "../words.ts";
+import { keeperOf, nameOf } from "../words.ts";
 import { Away } from "./away.tsx";
 import styles from "./composer.module.css";
 import { HeldUp } from "./held-up.tsx";
@@ -32,6 +32,9 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const { draft, write: setText } = useDraft(id, kind);
   const { text } = draft;
   const box = useRef<HTMLTextAreaElement>(null);
+  const [isHeld, setHeld] = useState(isTypingHeld);
+  const invitation =
+    isHeld && HAS_KEYBOARD.matches ? `Click here to answer ${nameOf(conversation)}` : "Write an answer";
   const note = useNote(id, onKind);
   const busy = kind === "note" && note.busy;
   const empty = text.trim() === "";
@@ -101,10 +104,11 @@ export function Composer({ conversation, kind, onKind }: Props) {
             rows={1}
             dir="auto"
             aria-label={kind === "reply" ? "Answer" : "Internal note"}
-            placeholder={kind === "reply" ? "Write an answer" : "Only you and your colleagues see this"}
+            placeholder={kind === "reply" ? invitation : "Only you and your colleagues see this"}
             value={text}
             onChange={(event) => write(event.target.value)}
             onKeyDown={onKey}
+            onFocus={() => setHeld(false)}
           />
         </div>
         <div className={styles.tools}>
