@@ -181,7 +181,7 @@ test("a text is shown as it would be, with its segments and what it costs", asyn
   server,
   desk,
 }) => {
-  noticesOf(desk).fill();
+  noticesOf(desk).fill().luis.types = null;
   await page.goto(`${server.url}/notifications`);
   const card = page.getByRole("region", { name: "What a text says" });
   await expect(card).toContainText("Harbor Plumbing: New chat from Maria:");
@@ -393,7 +393,7 @@ test("a page that could not be read is tried again", async ({ page, server, desk
   await page.getByRole("link", { name: "Mobile Notifications" }).click();
   await expect(page.getByText("The server cannot be reached").first()).toBeVisible({ timeout: 30_000 });
   server.down = false;
-  await expect(page.getByText("2 people are texted")).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByText("1 person is texted")).toBeVisible({ timeout: 20_000 });
   // React tells the console of every page that could not be shown.
   for (const complaint of complaints.splice(0)) expect(complaint).toContain("The server cannot be reached");
 });

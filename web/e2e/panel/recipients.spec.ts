@@ -80,7 +80,7 @@ test("who is switched off says why, and is switched on again; who is not confirm
   expect(old.disabled_reason).toBeNull();
   await page.getByRole("button", { name: "Confirm the number: Luis Ortega" }).click();
   await expect(page.getByText("Not confirmed")).toBeHidden();
-  await expect(page.getByText("3 people are texted")).toBeVisible();
+  await expect(page.getByText("2 people are texted")).toBeVisible();
 });
 
 test("whose texts do not arrive is told apart, and the log says why", async ({ page, server, desk }) => {

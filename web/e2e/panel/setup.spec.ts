@@ -131,8 +131,8 @@ test("goes on where it was left, and steps can be left for later", async ({ page
   await page.getByRole("button", { name: /Send a test/ }).click();
   await expect(page.getByText("Dry run: nothing was sent.")).toBeVisible();
   await page.getByRole("button", { name: "Change number" }).click();
-  await expect(page.getByRole("list", { name: "Texted already" })).toContainText("+1 415 555 2671");
-  await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByLabel("Mobile number of")).toHaveValue("+1 415 555 2671");
+  await page.getByRole("button", { name: "Keep the old one" }).click();
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "The last step" })).toBeVisible();
 });

@@ -96,6 +96,7 @@ async fn links_that_no_phone_opens_are_an_alarm() {
             ("TWILIO_PHONE_NUMBER", "+14155550100"),
         ];
         let app = TestApp::with(Database::sqlite(), &settings).await;
+        add_recipient(&app).await;
         let health = app.admin().await.get("/api/v1/health").await.ok(200);
         assert_eq!(health["status"], status, "{health}");
     }

@@ -167,7 +167,7 @@ async fn other_methods_and_addresses_are_refused(app: TestApp) {
         (Method::GET, "/api/v1/conversations".to_owned(), 405),
         (Method::DELETE, "/api/v1/conversations".to_owned(), 405),
         (Method::PUT, chat.messages_path(), 405),
-        (Method::GET, "/".to_owned(), 404),
+        (Method::GET, "/nowhere".to_owned(), 404),
         (Method::GET, "/api/v1".to_owned(), 404),
         (Method::GET, format!("/api/v1/conversations/{}", chat.id), 404),
         (Method::POST, "/api/v2/conversations".to_owned(), 404),
