@@ -1,4 +1,4 @@
-//! Puts the chat's loader, its window and the demo page into the program.
+//! Embeds the chat's loader, its window and the demo page in the binary.
 
 fn main() {
     deskbell_embed::embed("../../web/widget", &["widget.js", "demo/index.html", "chat/index.html"]);

@@ -1,4 +1,4 @@
-//! How long a first answer takes, as it was lately: visitors are told what is true or nothing.
+//! The recent time to a first answer, as shown to customers.
 
 use std::time::Duration;
 
@@ -7,22 +7,17 @@ use deskbell_store::model::live::FirstAnswer;
 use deskbell_store::{Store, StoreResult};
 use tokio::sync::Mutex;
 
-/// How far back is looked.
 const LOOK_BACK: Duration = Duration::from_secs(30 * 86_400);
-/// How many answers are looked at, at most.
 const SAMPLE_MAX: u16 = 50;
-/// How many there must be.
 const SAMPLE_MIN: usize = 3;
-/// How long a figure holds.
 const HOLDS_FOR: Duration = Duration::from_secs(30);
 
-/// The figure, asked of the database now and then.
+/// Caches the median for `HOLDS_FOR`.
 #[derive(Debug, Default)]
 pub(crate) struct AnswerTime(Mutex<Option<(Timestamp, Option<Duration>)>>);
 
 impl AnswerTime {
-    /// The median of the latest first answers; `None` when there are too few. Those who ask at the same time share one
-    /// query.
+    /// The median of the latest first answers; `None` when there are too few. Concurrent callers share one query.
     pub(crate) async fn median(&self, store: &Store, now: Timestamp) -> StoreResult<Option<Duration>> {
         let mut known = self.0.lock().await;
         if let Some((at, median)) = *known

@@ -1,5 +1,3 @@
-//! The service as a whole: built from settings, store and bus, run until it is told to stop.
-
 use std::sync::Arc;
 
 use actix_web::web::Data;
@@ -35,11 +33,7 @@ pub struct Application {
 }
 
 impl Application {
-    /// Takes the listener's address and starts what runs beside it: the writer of messages, the relay of their events,
-    /// the watch over unanswered chats and over the settings. Store and bus may be shared with other services.
-    ///
-    /// # Errors
-    /// When the settings cannot be read from the store, or the address cannot be taken.
+    /// Binds the listener and starts the background tasks. Store and bus may be shared with other services.
     pub async fn build(
         settings: &Settings,
         store: Store,
@@ -47,7 +41,7 @@ impl Application {
         clock: Arc<dyn Clock>,
         shutdown: CancellationToken,
     ) -> anyhow::Result<Self> {
-        // A proxy may leave the port out of what it says of the address that was called.
+        // Allow our own origin explicitly: a proxy may drop the port from the Host header.
         let own = settings.public.chat_url.origin().ascii_serialization();
         let origins = Origins::new(&[settings.chat_api.allowed_origins(), vec![own.clone()]].concat());
         let (watch, refresher) = SettingsWatch::load(store.clone(), &bus, origins.clone())
@@ -106,21 +100,16 @@ impl Application {
         Ok(Self { server, probes, background, shutdown })
     }
 
-    /// How the service is, for [`deskbell_http::monitoring`].
     pub fn probes(&self) -> Probes {
         self.probes.clone()
     }
 
-    /// The port that was taken.
     pub fn port(&self) -> u16 {
         self.server.port()
     }
 
-    /// Serves until the token given to [`build`](Self::build) is cancelled. Then accepts nothing more, answers what is
-    /// in flight, and has messages written and events published that were accepted; all of it bounded in time.
-    ///
-    /// # Errors
-    /// When the server or what runs beside it fails; what was accepted is finished even then.
+    /// Serves until the token given to [`build`](Self::build) is cancelled. Then finishes requests in flight and
+    /// flushes accepted messages and events, within a timeout. The flush also runs if the server failed.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let served = self.server.run_until_stopped().await;
         self.shutdown.cancel();

@@ -1,4 +1,4 @@
-//! The tasks beside the listener, and the order in which they end: timers, then the writer, then the relay.
+//! Background tasks. They stop in this order: timers, then the writer, then the relay.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,10 +19,9 @@ use crate::settings_watch::{Refresher, SettingsWatch};
 use crate::state::AppState;
 use crate::waiting::WaitWatch;
 
-/// How long all of it may take once the last request is answered. What is not finished then lies in the outbox.
+/// Time allowed for draining after the last request. Unpublished events stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The running tasks.
 #[derive(Debug)]
 pub(crate) struct Background {
     tasks: Tasks,
@@ -31,8 +30,7 @@ pub(crate) struct Background {
 }
 
 impl Background {
-    /// Starts everything; also hands out the way to the writer. The timers end with `shutdown`, the writer when nobody can
-    /// send to it any more.
+    /// The timers stop on `shutdown`; the writer stops when the last `IngestWriter` is dropped.
     pub(crate) fn spawn(
         settings: &Settings,
         store: &Store,
@@ -41,7 +39,7 @@ impl Background {
         (watch, refresher): (&SettingsWatch, Refresher),
         shutdown: &CancellationToken,
     ) -> (Self, IngestWriter) {
-        // Requests in flight still raise events while the server stops, so the relay does not end with it.
+        // Requests in flight still raise events during shutdown, so the relay has its own token.
         let relay_stop = CancellationToken::new();
         let Relay { events, task: relay } = Relay::spawn(
             store.clone(),
@@ -70,17 +68,14 @@ impl Background {
         (Self { tasks, relay: relaying, relay_stop }, ingest)
     }
 
-    /// Runs the recorder of installations, until `stop`.
     pub(crate) fn record(&mut self, recorder: Recorder, stop: &CancellationToken) {
         self.tasks.spawn("noting websites", recorder.run(stop.clone()));
     }
 
-    /// Brings customers' texts into their chats, until `stop`.
     pub(crate) fn take_texts(&mut self, state: Arc<AppState>, stop: &CancellationToken) {
         self.tasks.spawn("taking customers' texts", customer_texts::run(state, stop.clone()));
     }
 
-    /// Runs the tasks of live connections, until `stop`.
     pub(crate) fn spawn_live_tasks(
         &mut self,
         live: &Live,
@@ -97,10 +92,7 @@ impl Background {
         self.tasks.spawn("keeping connections", async move { registry.run_keepalive(registry_stop).await });
     }
 
-    /// Waits until everything that was accepted is written and handed to the bus, within bounds.
-    ///
-    /// # Errors
-    /// When one of the tasks had failed.
+    /// Waits up to `DRAIN_TIMEOUT` for accepted messages to be stored and published. Fails if a task failed.
     pub(crate) async fn finish(self) -> anyhow::Result<()> {
         let mut ended = Ok(());
         drain("what was accepted before the stop", DRAIN_TIMEOUT, async {

@@ -1,5 +1,3 @@
-//! Whether the company is open, and from when on it will be.
-
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,18 +9,15 @@ use tokio::time::MissedTickBehavior;
 
 use crate::settings_watch::SettingsWatch;
 
-/// How often it is looked whether the company has opened or closed.
 const LOOK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Open or closed now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Availability {
     pub(crate) open: bool,
-    /// When it opens again, if that is known.
+    /// `None` while open, or if unknown.
     pub(crate) open_again_at: Option<Timestamp>,
 }
 
-/// Tells it, from the settings in force and the time.
 #[derive(Clone)]
 pub(crate) struct BusinessHours {
     settings: SettingsWatch,
@@ -34,7 +29,6 @@ impl BusinessHours {
         Self { settings, clock }
     }
 
-    /// How it is now.
     pub(crate) fn now(&self) -> Availability {
         let (settings, now) = (self.settings.current(), self.clock.now());
         let hours = settings.opening_hours.as_ref();
@@ -43,12 +37,12 @@ impl BusinessHours {
         Availability { open, open_again_at }
     }
 
-    /// Whether phones have rung for a chat that last was urgent then, and may ring again, whatever the hours are.
+    /// Whether the conversation is still urgent, so phones ring regardless of opening hours.
     pub(crate) fn are_alerted(&self, urgent_since: Option<Timestamp>) -> bool {
         urgent_since.is_some_and(|at| stays_urgent(at, self.clock.now()))
     }
 
-    /// Tells everybody when it changes, until told to stop.
+    /// Pushes the status to all rooms whenever availability changes.
     pub(crate) async fn announce(self, rooms: Arc<Rooms>, stop: CancellationToken) {
         let mut interval = tokio::time::interval(LOOK_INTERVAL);
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);

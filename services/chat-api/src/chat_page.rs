@@ -11,7 +11,7 @@ use maud::Render as _;
 use crate::state::AppState;
 use crate::web_files::{FILES, PAGE_POLICY};
 
-/// The path of `PUBLIC_CHAT_URL`, without a slash at its end.
+/// The path of `PUBLIC_CHAT_URL`, without a trailing slash.
 #[derive(Clone)]
 pub(crate) struct BasePath(pub(crate) String);
 

@@ -1,7 +1,7 @@
-//! Brings what customers text to the company's number into their chats; whoever has none begins one.
+//! Moves customers' inbound texts into their conversations, starting one where there is none.
 //!
-//! A text is deleted only after it stands in its chat, and has the same message id each time: processes may be killed, or take
-//! the same text at once.
+//! Idempotent: a text is deleted only after it is stored, and always gets the same message id. Processes may
+//! be killed, or take the same text concurrently.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -30,7 +30,7 @@ pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     poll("texts of customers", &stop, || take_all(&state)).await;
 }
 
-/// One that fails holds up the later ones of its sender, and no others.
+/// A failed text blocks only later texts from the same sender.
 async fn take_all(state: &AppState) -> Result<(), Problem> {
     let (mut result, mut held_up) = (Ok(()), HashSet::new());
     for text in read(state.store.inbound_texts(BATCH)).await? {

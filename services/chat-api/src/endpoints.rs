@@ -1,5 +1,3 @@
-//! One file for each endpoint, and what a message looks like.
-
 pub(crate) mod change_contact;
 pub(crate) mod decline_link;
 pub(crate) mod follow_conversation;

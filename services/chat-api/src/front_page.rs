@@ -1,4 +1,4 @@
-//! `GET /`, where there is a demo page: the first address that whoever has just started Deskbell tries.
+//! `GET /`: a landing page for new installations, served only when the demo page is.
 
 use actix_web::HttpResponse;
 use actix_web::http::header::{self, ContentType};

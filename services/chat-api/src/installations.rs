@@ -1,8 +1,8 @@
-//! Where the chat was seen: which websites' pages load it, for whoever has just put it on one and wonders whether it works.
+//! Records which websites load the chat, so the owner can see that an installation works.
 //!
-//! Noted beside the requests, never in their way. Of each website one sighting a minute is written down, of at most a
-//! hundred websites in that minute; whatever else comes is passed over. Anybody may claim to be on any website, so what one
-//! network tells has a bound of its own: nobody hides a new website behind invented ones.
+//! Recording never blocks a request. Each website is recorded at most once a minute, for at most 100 websites;
+//! the rest is dropped. Origins can be forged, so each network has its own limit, which keeps invented websites
+//! from crowding out a real one.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -17,14 +17,11 @@ use deskbell_store::Store;
 use deskbell_store::model::site::WidgetLoad;
 use tokio::sync::mpsc;
 
-/// A website is noted again after this long.
 const AGAIN_AFTER: Duration = Duration::from_secs(60);
-/// Most websites in that time.
 const WEBSITES_MAX: usize = 100;
-/// Most sightings that one network may tell of in an hour, however wide it is: an agency may look at the websites that it has made.
+/// Per network, at its widest prefix. Leaves room for an agency checking the websites it has built.
 const SIGHTINGS_PER_HOUR: u32 = 30;
 
-/// Takes sightings.
 #[derive(Clone)]
 pub(crate) struct Installations {
     clock: Arc<dyn Clock>,
@@ -35,14 +32,13 @@ pub(crate) struct Installations {
     sightings: mpsc::Sender<WidgetLoad>,
 }
 
-/// Writes sightings down.
 pub(crate) struct Recorder {
     store: Store,
     sightings: mpsc::Receiver<WidgetLoad>,
 }
 
 impl Installations {
-    /// `own` is where this API is reached, as browsers write it.
+    /// `own` is this API's origin, as browsers serialize it.
     pub(crate) fn new(
         store: Store,
         clock: Arc<dyn Clock>,
@@ -63,7 +59,7 @@ impl Installations {
         )
     }
 
-    /// Notes the website that a request comes from, if it is one of a website's pages and not our own.
+    /// Records the request's origin unless it is our own.
     pub(crate) fn note(&self, headers: &HeaderMap, network: NetworkKey) {
         let host = headers.get(header::HOST);
         let Some(origin) = origin_of(headers) else { return };
@@ -80,7 +76,7 @@ impl Installations {
                      Website, or in ALLOWED_ORIGINS"
                 );
             }
-            // When the database is slow this sighting is lost; the next minute has another.
+            // Dropped if the database is slow; the website is recorded again a minute later.
             let _dropped = self.sightings.try_send(WidgetLoad { origin, allowed, at: now });
         }
     }
@@ -101,14 +97,13 @@ impl Installations {
     }
 }
 
-/// As the browser says: `Origin` with modules and requests, the page's address with the plain script of the loader.
+/// Browsers send `Origin` for modules and API calls, but only `Referer` for the loader's classic script.
 fn origin_of(headers: &HeaderMap) -> Option<WebOrigin> {
     let text = |name: HeaderName| headers.get(name).and_then(|value| value.to_str().ok());
     WebOrigin::of_page(text(header::ORIGIN).or_else(|| text(header::REFERER))?).ok()
 }
 
 impl Recorder {
-    /// Runs until it is told to stop.
     pub(crate) async fn run(mut self, stop: CancellationToken) {
         while let Some(Some(sighting)) = stop.run_until_cancelled(self.sightings.recv()).await {
             if let Err(error) = self.store.note_installation(&sighting).await {

@@ -1,7 +1,7 @@
 //! The visitors' API: takes messages from websites and stores each together with the event that it raises.
 //!
-//! It publishes nothing from an endpoint and knows no recipient's number: events go through the outbox, and who is told about
-//! them is decided elsewhere. What an endpoint has acknowledged is committed.
+//! Endpoints never publish events directly and know no recipient's number: events go through the outbox, and the
+//! notifier decides who is told. A message is committed before it is acknowledged.
 
 mod answer_time;
 mod application;

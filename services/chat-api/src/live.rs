@@ -1,4 +1,4 @@
-//! Open chat windows: what visitors say over their live connections, and what they are told.
+//! WebSocket connections of open chat windows.
 
 mod encoder;
 pub(crate) mod frames;
@@ -18,18 +18,13 @@ use crate::business_hours::BusinessHours;
 pub(crate) use presence::{VisitorPresence, Visits};
 pub(crate) use session::{Visit, visit};
 
-/// All open chat windows of this process.
 pub(crate) struct Live {
-    /// The conversations that they follow.
     pub(crate) rooms: Arc<Rooms>,
-    /// Their connections.
     pub(crate) registry: Arc<ConnectionRegistry>,
-    /// Who was here a moment ago.
     pub(crate) visits: Arc<Visits>,
 }
 
 impl Live {
-    /// Creates it, with no connections yet.
     pub(crate) async fn open(
         settings: &ChatApiSettings,
         store: &Store,

@@ -1,4 +1,4 @@
-//! `GET /widget.js`: what a website's one line loads, with what the panel has set.
+//! `GET /widget.js`: the script that websites embed, with the panel's settings filled in.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::io::Write as _;
@@ -17,15 +17,15 @@ use serde_json::json;
 use crate::state::AppState;
 use crate::web_files::{FILES, for_websites};
 
-/// Websites name the loader for years, so it is asked for anew soon.
+/// Short, because the loader's URL never changes.
 const CACHED: &str = "public, max-age=300";
-/// Stands for the settings in the built file: `Served` in `web/widget/src/contract.ts`.
+/// Replaced by the settings in the built file: `Served` in `web/widget/src/contract.ts`.
 const PLACEHOLDER: &str = "__SERVED__";
 
 pub(crate) struct Loader {
-    /// Its public address, by which a copy of it finds the server.
+    /// The loader's public URL, so that a copied script still finds the server.
     src: String,
-    /// The file that was made last, and the settings in it.
+    /// The last rendered file, keyed by its settings.
     made: Mutex<Option<(String, WebFile<Bytes, u64>)>>,
 }
 
@@ -49,7 +49,7 @@ impl Loader {
                 served[name] = value.into();
             }
         }
-        // Some paste the script into their page, where `</script>` would end it.
+        // Some sites inline the script, where `</script>` would end it.
         served.to_string().replace('<', "\\u003c")
     }
 }

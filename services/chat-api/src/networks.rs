@@ -1,4 +1,4 @@
-//! The networks that visitors write from: what is counted of them for all processes together.
+//! Per-network emergency limits, shared by all processes.
 
 use deskbell_domain::conversation::Urgency;
 use deskbell_domain::network::{DailySecret, EmergencyShare, NetworkShare};
@@ -10,28 +10,27 @@ use tokio::sync::Mutex;
 
 use crate::problems::read;
 
-/// How many times the emergencies of one address a wide network may raise: with more, one alone would use up what a phone may ring
-/// for in ten minutes.
+/// A wide network's emergency allowance, as a multiple of one address's. Any higher, and one network could use
+/// up a phone's ten-minute limit.
 const EMERGENCY_TIMES_MAX: u32 = 3;
 /// The first seven bits of private IPv6 networks (RFC 4193).
 const UNIQUE_LOCAL: u64 = 0xfc >> 1;
 
-/// Where a message comes from.
 #[derive(Clone, Copy)]
 pub(crate) enum Source {
     Network(NetworkKey),
-    /// The digits of a number that has sent a text.
+    /// The digits of the sender's number.
     Phone(u64),
 }
 
-/// No network has so many bits, so no number is hashed like one.
+/// An impossible prefix length, so a phone number never hashes like a network.
 const PHONE_BITS: u32 = u32::MAX;
 
-/// Hashes networks with the secret of the day, and counts their emergencies.
+/// Hashes networks with the daily secret and counts their emergencies.
 pub(crate) struct Networks {
     store: Store,
     emergencies_per_hour: u32,
-    /// The secret, and until when it holds.
+    /// The cached secret and its expiry.
     secret: Mutex<Option<(Timestamp, DailySecret)>>,
 }
 
@@ -40,10 +39,7 @@ impl Networks {
         Self { store, emergencies_per_hour, secret: Mutex::default() }
     }
 
-    /// The networks that somebody writes from, the narrowest first.
-    ///
-    /// # Errors
-    /// When the database is away.
+    /// The networks that contain `source`, narrowest first.
     pub(crate) async fn of(
         &self,
         source: Source,
@@ -60,11 +56,8 @@ impl Networks {
         })
     }
 
-    /// Counts a message that is urgent, and tells what its networks had raised before; none if it is an ordinary one after all:
-    /// what only its visitor calls urgent is not, once the share is used up.
-    ///
-    /// # Errors
-    /// When the database is away.
+    /// Counts an urgent message and returns its networks' share before it. `None` downgrades the message: it is only
+    /// marked urgent by the customer, and the share is used up.
     pub(crate) async fn admit(
         &self,
         urgency: Urgency,
@@ -83,7 +76,7 @@ impl Networks {
         Ok(is_admitted.then_some(share))
     }
 
-    /// The same for all processes. Those who ask at the same time share one query.
+    /// The same for all processes. Concurrent callers share one query.
     async fn secret(&self, settings: &NotificationSettings, now: Timestamp) -> StoreResult<DailySecret> {
         let mut known = self.secret.lock().await;
         if let Some((_, secret)) = known.filter(|(ends_at, _)| now < *ends_at) {
@@ -97,7 +90,7 @@ impl Networks {
     }
 }
 
-/// As a number in an event; 0 for an address of this machine or of a private network: it is a proxy's, and many write from it.
+/// The network's hash for an event; 0 for loopback and private addresses, which are proxies shared by many.
 pub(crate) fn told(source: Source, shares: &[NetworkShare]) -> i64 {
     let is_private = match source {
         Source::Phone(_) => false,

@@ -1,5 +1,3 @@
-//! The OpenAPI document, put together from the endpoints.
-
 use std::collections::BTreeMap;
 
 use deskbell_http::{PROBLEM_JSON, ProblemBody};
@@ -10,7 +8,6 @@ use utoipa::{IntoResponses, Modify, OpenApi};
 use crate::live::frames::{ClientFrame, ServerFrame};
 use crate::routes::Operations;
 
-/// Describes the visitors' API to people and to client generators.
 pub fn document() -> utoipa::openapi::OpenApi {
     Document::openapi().merge_from(Operations::openapi())
 }
@@ -44,7 +41,6 @@ impl Modify for VisitorTokenScheme {
     }
 }
 
-/// What can be wrong with a request that brings a message.
 pub(crate) struct MessageProblems;
 
 impl IntoResponses for MessageProblems {
@@ -64,7 +60,6 @@ impl IntoResponses for MessageProblems {
     }
 }
 
-/// What can be wrong with the visitor's credentials.
 pub(crate) struct VisitorProblems;
 
 impl IntoResponses for VisitorProblems {
@@ -76,7 +71,6 @@ impl IntoResponses for VisitorProblems {
     }
 }
 
-/// What can be wrong with a request that only reads.
 pub(crate) struct QueryProblems;
 
 impl IntoResponses for QueryProblems {
@@ -89,7 +83,6 @@ impl IntoResponses for QueryProblems {
     }
 }
 
-/// What can be wrong with a request for something that stands in the database.
 pub(crate) struct StorageProblem;
 
 impl IntoResponses for StorageProblem {
@@ -98,7 +91,6 @@ impl IntoResponses for StorageProblem {
     }
 }
 
-/// What can be wrong with the link in a text.
 pub(crate) struct LinkProblem;
 
 impl IntoResponses for LinkProblem {
@@ -107,7 +99,6 @@ impl IntoResponses for LinkProblem {
     }
 }
 
-/// What can be wrong with a request that brings a visitor's details.
 pub(crate) struct ContactProblems;
 
 impl IntoResponses for ContactProblems {
@@ -120,7 +111,6 @@ impl IntoResponses for ContactProblems {
     }
 }
 
-/// What can be wrong with a handshake.
 pub(crate) struct HandshakeProblems;
 
 impl IntoResponses for HandshakeProblems {
@@ -133,7 +123,6 @@ impl IntoResponses for HandshakeProblems {
     }
 }
 
-/// The answer to a website that is not allowed.
 pub(crate) struct OriginProblem;
 
 impl IntoResponses for OriginProblem {

@@ -1,4 +1,4 @@
-//! The problems that only this service has, and which of the store's errors becomes which.
+//! This service's error responses, and the mapping from store errors.
 
 use std::time::Duration;
 
@@ -7,25 +7,24 @@ use deskbell_http::Problem;
 use deskbell_store::{IngestError, StoreError, StoreResult};
 use tokio::time::timeout;
 
-/// How long a request waits for the database. The message of one that gave up may be stored all the same, and sending
-/// it again with the same `client_message_id` finds out.
+/// How long a request waits for the database. A message may still be stored after a timeout; a retry with the
+/// same `client_message_id` finds out.
 pub(crate) const STORAGE_TIMEOUT: Duration = Duration::from_secs(4);
 
 const RETRY_AFTER: Duration = Duration::from_secs(2);
 
-/// 404, whether there is no such conversation or the token is not its own.
+/// The same 404 for an unknown conversation and for a wrong token.
 pub(crate) fn conversation_not_found() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "No such conversation")
         .with_detail("there is no conversation with this id and visitor token")
 }
 
-/// 404, whether a link is too old, cut off, withdrawn, or never was one.
+/// The same 404 for an expired, truncated, revoked or unknown link.
 pub(crate) fn link_not_found() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "link_not_found", "This link opens no chat")
         .with_detail("use the link in the latest text message, or begin a new chat")
 }
 
-/// What became of a message that was not stored.
 pub(crate) fn not_stored(error: IngestError) -> Problem {
     match error {
         IngestError::NotFound => conversation_not_found(),
@@ -43,21 +42,16 @@ pub(crate) fn not_stored(error: IngestError) -> Problem {
     }
 }
 
-/// The database took longer than [`STORAGE_TIMEOUT`].
 pub(crate) fn storage_timeout() -> Problem {
     storage_unavailable(format!("no answer within {} s", STORAGE_TIMEOUT.as_secs()))
 }
 
-/// Waits for the answer of a query, within bounds.
-///
-/// # Errors
-/// A 503 when the database is away, a bare 500 for what should never happen.
+/// Runs a query with [`STORAGE_TIMEOUT`]: 503 if the database is unavailable, a bare 500 for other errors.
 pub(crate) async fn read<T>(query: impl Future<Output = StoreResult<T>>) -> Result<T, Problem> {
     let answer = timeout(STORAGE_TIMEOUT, query).await.map_err(|_elapsed| storage_timeout())?;
     answer.map_err(unreadable)
 }
 
-/// Why a query has no answer.
 pub(crate) fn unreadable(error: StoreError) -> Problem {
     match error {
         StoreError::Unavailable(cause) => storage_unavailable(cause),

@@ -1,5 +1,3 @@
-//! The chat API as a process of its own.
-
 use deskbell_bus::Role;
 use deskbell_http::monitoring;
 use deskbell_relay::open_servers;
@@ -7,10 +5,7 @@ use deskbell_runtime::{CancellationToken, Settings};
 
 use crate::Application;
 
-/// Runs it on the PostgreSQL and the RabbitMQ of the settings until `shutdown`.
-///
-/// # Errors
-/// When the settings name no such servers, the database stays away, or an address cannot be taken.
+/// Runs the chat API as its own process until `shutdown`. Requires PostgreSQL and RabbitMQ.
 pub async fn run(settings: Settings, shutdown: CancellationToken) -> anyhow::Result<()> {
     let (store, bus, clock) = open_servers(&settings, "chat-api", Role::Publisher, &shutdown).await?;
     let application = Application::build(&settings, store, bus.clone(), clock, shutdown.clone()).await?;

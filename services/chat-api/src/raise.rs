@@ -1,4 +1,4 @@
-//! The events that messages raise, in the envelope in which they travel.
+//! Builds the events that messages raise.
 
 use std::sync::Arc;
 
@@ -16,19 +16,14 @@ use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{PendingEvent, Visitor};
 use prost::Message as _;
 
-/// Most characters of a message that an event carries.
 pub(crate) const PREVIEW_MAX_CHARS: usize = 200;
-/// The number of a conversation's first message.
 const FIRST_SEQ: u64 = 1;
 
-/// When, and by which request, something is raised.
 #[derive(Clone, Copy)]
 pub(crate) struct EventContext<'a> {
-    /// Mints the event's id.
     pub(crate) clock: &'a dyn Clock,
     /// When the message came in.
     pub(crate) now: Timestamp,
-    /// The request that brought it.
     pub(crate) trace: RequestTrace,
 }
 
@@ -39,7 +34,6 @@ impl EventContext<'_> {
     }
 }
 
-/// The one event of a first message.
 pub(crate) fn first_message(
     context: EventContext<'_>,
     raised: RaisedNotice,
@@ -53,12 +47,12 @@ pub(crate) fn first_message(
         (None, _) => Event::NewChat(chat),
     };
     let name = event.name().as_str();
-    // The number is known, so the bytes are made here, by a worker, and not by the one writer.
+    // The sequence number is known, so encode here on the worker and spare the single writer.
     let bytes = context.envelope(event_id, event).encode_to_vec();
     PendingEvent { event_id, name, encode: Arc::new(move |_seq| bytes.clone()) }
 }
 
-/// The event of a further message that is urgent; the writer knows its number.
+/// The event for a later urgent message. Encoded by the writer, which assigns the sequence number.
 pub(crate) fn urgent_message(context: EventContext<'_>, urgency: Urgency, chat: ChatEvent) -> PendingEvent {
     let event_id = EventId::mint(context.clock);
     let envelope = context.envelope(event_id, urgent(chat.clone(), urgency));
@@ -69,7 +63,7 @@ pub(crate) fn urgent_message(context: EventContext<'_>, urgency: Urgency, chat: 
     PendingEvent { event_id, name: NoticeType::UrgentChat.as_str(), encode: Arc::new(encode) }
 }
 
-/// The event about a customer who waits since their message `first`.
+/// The event for a wait that began with the message `first`.
 pub(crate) fn waiting(
     clock: &dyn Clock,
     WaitingCustomer { conversation, unanswered, .. }: &WaitingCustomer,
@@ -95,7 +89,7 @@ pub(crate) fn waiting(
     };
     let event = match (notice.is_urgent, is_reminder) {
         (true, _) => {
-            // Nobody has answered, and no word is urgent: so it can only be the visitor's mark.
+            // With no answer yet and no urgent word, only the customer's mark can have made it urgent.
             let is_only_marked = first.seq.unsigned_abs() == FIRST_SEQ
                 && !said.iter().any(|body| urgent_words.matches(body).is_some());
             let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
@@ -112,10 +106,10 @@ pub(crate) fn waiting(
     }
 }
 
-/// Most characters of the first message, where there is no room for all.
+/// Limit for the first message when not all messages fit.
 const FIRST_MAX_CHARS: usize = 60;
 
-/// What a customer has said, with the latest in any case: "it has reached the fuse box" is the news.
+/// Joins the messages into a preview that always includes the latest, which may be the important one.
 fn in_short(said: &[&str]) -> String {
     let all = said.join(" / ");
     let (Some((first, later)), true) = (said.split_first(), all.chars().count() > PREVIEW_MAX_CHARS) else {
@@ -134,7 +128,6 @@ fn in_short(said: &[&str]) -> String {
     first + &shown
 }
 
-/// What is told of a chat that begins with this message.
 pub(crate) fn new_chat_event(
     id: ConversationId,
     message_id: MessageId,
@@ -153,7 +146,6 @@ pub(crate) fn new_chat_event(
     }
 }
 
-/// What is told of a chat that goes on with this message.
 pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, preview: String) -> ChatEvent {
     let of = |detail: &Option<String>| detail.clone().unwrap_or_default();
     ChatEvent {
@@ -167,7 +159,6 @@ pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, pre
     }
 }
 
-/// What the networks of an emergency had raised before, as an event tells it.
 pub(crate) fn told_share(share: EmergencyShare) -> i32 {
     let told = match share {
         EmergencyShare::Untouched => v1::EmergencyShare::Unspecified,

@@ -6,7 +6,6 @@ use deskbell_store::Store;
 
 use crate::openapi;
 
-/// The probes of this service.
 pub(crate) fn probes(store: &Store, bus: &Bus) -> Probes {
     let dependencies = vec![database(store.clone()), broker(bus.clone())];
     Probes::new("chat-api", dependencies, &openapi::document())

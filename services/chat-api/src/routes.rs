@@ -1,5 +1,3 @@
-//! Every route of the service.
-
 use actix_web::Scope;
 use actix_web::web::{Data, ServiceConfig, get, head, resource, scope};
 use deskbell_http::{Origins, Probes, StrictTransport};
@@ -28,7 +26,7 @@ deskbell_http::documented_routes! {
     show_widget,
 }
 
-/// What the routes need; cloned for each worker.
+/// Cloned for each worker.
 #[derive(Clone)]
 pub(crate) struct Routes {
     pub(crate) state: Data<AppState>,
@@ -36,7 +34,7 @@ pub(crate) struct Routes {
     pub(crate) origins: Origins,
     pub(crate) strict_transport: StrictTransport,
     pub(crate) loader: Data<Loader>,
-    /// Set where there is a demo page.
+    /// `None` when the demo page is hidden.
     pub(crate) demo: Option<PanelUrl>,
     pub(crate) base_path: BasePath,
 }

@@ -1,4 +1,4 @@
-//! How a visitor's further message is stored, however it came: over HTTP, over a live connection, or by text.
+//! Stores a customer's later messages, whether they came over HTTP, a WebSocket or by text.
 
 use actix_web::ResponseError as _;
 use deskbell_domain::body::MessageBody;
@@ -18,29 +18,21 @@ use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
 use crate::state::AppState;
 use crate::storing::{Stored, stored};
 
-/// Who writes, and where.
 #[derive(Clone, Copy)]
 pub(crate) struct Sender {
     pub(crate) conversation_id: ConversationId,
     pub(crate) token_hash: TokenHash,
-    /// What limits count by.
     pub(crate) network: NetworkKey,
-    /// The request that brought the message, or the connection.
     pub(crate) trace: RequestTrace,
 }
 
-/// What they write.
 pub(crate) struct Draft<'a> {
     pub(crate) client_message_id: ClientMessageId,
     pub(crate) body: &'a str,
-    /// Whether they say that it is urgent.
     pub(crate) urgent: bool,
 }
 
-/// Stores a message; the same one again is the same message.
-///
-/// # Errors
-/// Too often, not acceptable, not theirs to write, or the database is away.
+/// Rate-limits, validates and stores a message. Idempotent by `client_message_id`.
 pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> Result<Stored, Problem> {
     state.limits.count_message(sender.network, sender.token_hash)?;
     let body = MessageBody::parse(draft.body)
@@ -64,7 +56,6 @@ pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> 
     stored
 }
 
-/// A further message that can be stored.
 pub(crate) struct FurtherMessage {
     pub(crate) conversation_id: ConversationId,
     pub(crate) token_hash: TokenHash,
@@ -72,7 +63,7 @@ pub(crate) struct FurtherMessage {
     pub(crate) body: MessageBody,
     pub(crate) urgent: bool,
     pub(crate) by_text: Option<TextPrivacy>,
-    /// Whether it rings nobody: a phone has written it by itself, or is blocked.
+    /// Notifies nobody: the text is an auto-reply, or its sender is blocked.
     pub(crate) is_quiet: bool,
 }
 
@@ -106,8 +97,8 @@ pub(crate) async fn append(
     stored(state, emergency, write(state, command)).await
 }
 
-/// The writer knows a conversation's first token only, which spares nearly all messages a query. Those that links gave are
-/// looked up when it has refused them.
+/// The writer checks only a conversation's first token, which saves most messages a query. Link tokens are
+/// looked up after it rejects them.
 async fn write(state: &AppState, command: AppendMessage) -> Result<Ingested, IngestError> {
     match state.ingest.append(command.clone()).await {
         Err(IngestError::NotFound) => {
@@ -121,7 +112,8 @@ async fn write(state: &AppState, command: AppendMessage) -> Result<Ingested, Ing
     }
 }
 
-/// The event of an urgent message, unless it is an ordinary one after all. It names the customer, so the conversation is read, for this rare kind only.
+/// The event for an urgent message; `None` if it is downgraded or blocked. Only this rare path reads the
+/// conversation, for the customer's name.
 async fn urgent(
     state: &AppState,
     context: EventContext<'_>,
@@ -140,7 +132,7 @@ async fn urgent(
         let networks = state.networks.of(source, &state.settings.current(), context.now).await?;
         state.networks.admit(urgency, message_id, networks, context.now).await?
     } else {
-        // The phones have just rung for this chat, and will not again.
+        // Phones just rang for this conversation and will not ring again, so nothing is counted.
         Some(EmergencyShare::Begun)
     };
     let chat = raise::chat_event(&conversation, message_id, message.body.preview(PREVIEW_MAX_CHARS));

@@ -1,7 +1,7 @@
-//! The owner's settings, as this process knows them: of notifications, and of the chat on websites.
+//! This process's cache of the notification and website settings.
 //!
-//! Read from the store at the start, whenever another process hints at a change, and every few seconds in case a hint
-//! got lost. While the store does not answer, the last ones known stay in force.
+//! Loaded at startup, on every change hint, and every few seconds in case a hint is lost. While the store is
+//! unavailable, the last known settings stay in force.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,10 +22,9 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A new installation gets its first settings from admin-api, which starts at the same time.
 const FIRST_INTERVAL: Duration = Duration::from_millis(250);
 
-/// Of texts, and of mails.
+/// Text and mail capabilities, in that order.
 type Senders = (Option<SenderKind>, Option<MailAudience>);
 
-/// Reads the settings in force.
 #[derive(Debug, Clone)]
 pub(crate) struct SettingsWatch {
     settings: watch::Receiver<Arc<NotificationSettings>>,
@@ -33,7 +32,6 @@ pub(crate) struct SettingsWatch {
     sender: watch::Receiver<Senders>,
 }
 
-/// Keeps a [`SettingsWatch`] up to date.
 pub(crate) struct Refresher {
     store: Store,
     hints: broadcast::Receiver<Hint>,
@@ -47,12 +45,9 @@ pub(crate) struct Refresher {
 }
 
 impl SettingsWatch {
-    /// Reads the settings for the first time. The websites that they list are among `origins` from now on.
-    ///
-    /// # Errors
-    /// When the store does not answer.
+    /// Loads the settings, and keeps `origins` in sync with the websites they list.
     pub(crate) async fn load(store: Store, bus: &Bus, origins: Origins) -> StoreResult<(Self, Refresher)> {
-        // Listening comes first: a change between the two is not missed.
+        // Subscribe before reading, so a change in between is not missed.
         let hints = bus.hints();
         let stored = store.settings().await?;
         let (stored_site, site_version) = store.site_section().await?;
@@ -75,26 +70,23 @@ impl SettingsWatch {
         Ok((Self { settings: watched, site: watched_site, sender: watched_sender }, refresher))
     }
 
-    /// The settings in force.
     pub(crate) fn current(&self) -> Arc<NotificationSettings> {
         Arc::clone(&self.settings.borrow())
     }
 
-    /// What the notifier can do for customers.
+    /// What the notifier can send to customers.
     pub(crate) fn senders(&self) -> Senders {
         *self.sender.borrow()
     }
 
-    /// How the chat is to be on websites.
     pub(crate) fn site(&self) -> Arc<SiteSettings> {
         Arc::clone(&self.site.borrow())
     }
 }
 
 impl Refresher {
-    /// Runs until it is told to stop.
     pub(crate) async fn run(mut self, stop: CancellationToken) {
-        // An error says that the token was cancelled, which is how this ends.
+        // Cancellation is the normal way out.
         let _stopped = stop.run_until_cancelled(self.follow()).await;
     }
 

@@ -1,4 +1,4 @@
-//! How a first message begins a conversation, however it came: from a website or by text.
+//! Starts a conversation with a first message, from a website or by text.
 
 use deskbell_domain::body::MessageBody;
 use deskbell_domain::conversation::{notice_for_first_message, urgency_of};
@@ -13,7 +13,6 @@ use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
 use crate::state::AppState;
 use crate::storing::{Stored, stored};
 
-/// A first message that can be stored.
 pub(crate) struct FirstMessage {
     pub(crate) client_message_id: ClientMessageId,
     pub(crate) body: MessageBody,

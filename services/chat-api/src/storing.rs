@@ -1,4 +1,4 @@
-//! The last steps of every message: wait until it is committed, tell live connections, acknowledge.
+//! The last steps for every message: await the commit, notify live connections, acknowledge.
 
 use actix_web::http::StatusCode;
 use deskbell_domain::MessageId;
@@ -11,14 +11,13 @@ use tokio::time::timeout;
 use crate::problems::{STORAGE_TIMEOUT, not_stored, read, storage_timeout};
 use crate::state::AppState;
 
-/// A message that is committed.
 pub(crate) struct Stored {
     pub(crate) message: Message,
     /// 201 when this request stored it, 200 when an earlier one had.
     pub(crate) status: StatusCode,
 }
 
-/// Waits for the writer, within bounds. Only a new message counts as the emergency that it raises.
+/// Awaits the writer, with a timeout. Refunds the emergency count unless the message is new.
 pub(crate) async fn stored(
     state: &AppState,
     emergency: Option<MessageId>,
@@ -30,7 +29,7 @@ pub(crate) async fn stored(
         read(state.store.discount_emergency(message_id)).await?;
     }
     if let (Some(_), Ok(Stored { message, .. })) = (emergency, &stored) {
-        // The customer's windows say that phones ring.
+        // Makes the customer's windows show that phones are ringing.
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
     }
     stored

@@ -1,5 +1,3 @@
-//! The visitor who asks, by the token in `Authorization: Bearer`.
-
 use std::future::{Ready, ready};
 
 use actix_web::dev::Payload;
@@ -12,13 +10,12 @@ use deskbell_store::Store;
 
 use crate::problems::{conversation_not_found, read};
 
-/// The hash of a well-formed token; which conversation it opens is the store's to say.
+/// The hash of a well-formed bearer token, not yet checked against any conversation.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct VisitorAuth(pub(crate) TokenHash);
 
 impl VisitorAuth {
-    /// # Errors
-    /// When the token does not open this conversation, or the database is away.
+    /// Fails with 404 if the token does not open this conversation.
     pub(crate) async fn check(self, store: &Store, id: ConversationId) -> Result<(), Problem> {
         read(store.visitor_may_read(id, self.0)).await?.then_some(()).ok_or_else(conversation_not_found)
     }
@@ -38,7 +35,7 @@ impl FromRequest for VisitorAuth {
     }
 }
 
-/// The credentials of the scheme `Bearer` (RFC 6750 §2.1; schemes have no case).
+/// RFC 6750 §2.1; the scheme is case-insensitive.
 fn bearer(header: &str) -> Option<&str> {
     let (scheme, token) = header.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then_some(token)

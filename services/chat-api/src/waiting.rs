@@ -1,8 +1,7 @@
-//! Looks after the customers who wait for an answer: who is told of them, and of what they add, is
-//! [`deskbell_domain::waiting`]'s to say.
+//! Raises events for customers who wait for an answer. The rules are in [`deskbell_domain::waiting`].
 //!
-//! When to look at a conversation again is a column of its row, so nothing is forgotten by a restart, and instances
-//! that look at the same time skip each other's rows.
+//! The next check time is a column of the conversation, so it survives restarts. Concurrent instances skip each
+//! other's locked rows.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,23 +21,20 @@ use tokio::time::MissedTickBehavior;
 use crate::raise;
 use crate::settings_watch::SettingsWatch;
 
-/// How often they are looked for.
 const LOOK_INTERVAL: Duration = Duration::from_secs(1);
 /// Most conversations in one transaction.
 const BATCH_MAX: u8 = 100;
 
-/// Looks for waits that are due.
 pub(crate) struct WaitWatch {
     pub(crate) store: Store,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) settings: SettingsWatch,
     pub(crate) events: mpsc::Sender<OutboxEvent>,
-    /// How long the relay has events to itself before a sweeper may take them.
+    /// How long the relay holds events before a sweeper may take them.
     pub(crate) publish_lease: Duration,
 }
 
 impl WaitWatch {
-    /// Runs until it is told to stop.
     pub(crate) async fn run(self, stop: CancellationToken) {
         let mut interval = tokio::time::interval(LOOK_INTERVAL);
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -55,7 +51,7 @@ impl WaitWatch {
         }
     }
 
-    /// One batch after the other, until one is not full.
+    /// Processes batches until one is not full.
     async fn look(&self) -> StoreResult<()> {
         loop {
             let settings = self.settings.current();
@@ -78,7 +74,7 @@ impl WaitWatch {
     }
 }
 
-/// The event about a customer who waits, if people are to be told of them now, and when to look again.
+/// Returns the event to raise for a wait, if one is due, and when to check again.
 pub fn look_at(
     waiting: &WaitingCustomer,
     settings: &NotificationSettings,
@@ -92,7 +88,7 @@ pub fn look_at(
     (notice.map(event), again_at)
 }
 
-/// The same for what a customer has added since people were last told of them.
+/// Like `look_at`, for messages added since the last notice.
 fn look_at_added(
     AddedMessages { waiting, told_seq, is_reminder_due }: &AddedMessages,
     settings: &NotificationSettings,
@@ -111,7 +107,7 @@ fn look_at_added(
     (look.notice.map(event), look)
 }
 
-/// How the wait that began with a message stands; none when it is over.
+/// `None` when the wait is over.
 fn wait_of(waiting: &WaitingCustomer, first: &Message) -> Option<Wait> {
     let WaitingCustomer { conversation: chat, last_answer, .. } = waiting;
     let since = chat.waiting_since.filter(|_| chat.status != ConversationStatus::Closed)?;

@@ -1,4 +1,4 @@
-//! The files that browsers load: the chat's window, its pages, and the React component. They are part of the program.
+//! Static files embedded in the binary: the chat window, its pages and the React component.
 
 use actix_web::http::header::{self, HeaderName, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse};
@@ -8,26 +8,24 @@ use deskbell_runtime::settings::{DemoPage, Reach};
 
 pub(crate) static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
 
-/// A name that holds a hash of the content never means anything else.
 const HASHED_CACHED: &str = "public, max-age=31536000, immutable";
-/// What a name stands for only until the next release.
+/// For URLs whose content changes with a release.
 const STAND_IN_CACHED: &str = "no-cache";
 const PAGE_CACHED: &str = "no-cache";
 const DEMO_INDEX: &str = "/demo/index.html";
 
-/// What our own pages may load: the chat, and nothing from anywhere else.
 pub(crate) const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                            connect-src 'self' ws: wss:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
                            require-trusted-types-for 'script'";
 
 const RESOURCE_POLICY: HeaderName = HeaderName::from_static("cross-origin-resource-policy");
 
-/// `GET /deskbell-react.tgz`: the React component, as `npm install` takes it.
+/// `GET /deskbell-react.tgz`: the React component as an npm tarball.
 pub(crate) async fn react_package(request: HttpRequest) -> HttpResponse {
     FILES.answer(&request, request.path(), STAND_IN_CACHED)
 }
 
-/// `GET /widget/{file}`: what the loader loads.
+/// `GET /widget/{file}`: the chunks that the loader imports.
 pub(crate) async fn part(request: HttpRequest) -> HttpResponse {
     let path = request.path();
     if FILES.find(path).is_none()
@@ -38,20 +36,20 @@ pub(crate) async fn part(request: HttpRequest) -> HttpResponse {
     for_websites(FILES.answer(&request, path, HASHED_CACHED))
 }
 
-/// A page that was loaded before a new release asks for parts of the release before. The new ones will do: a window
-/// understands every loader, and makes do with any words.
+/// Pages opened before a release ask for old chunks. The new ones are compatible: a window works with any
+/// loader and any translations.
 fn current_version_of(files: &WebFiles, path: &str) -> Option<&'static str> {
     let wanted = name_of(path)?;
     files.files.iter().map(|file| file.path).find(|known| name_of(known) == Some(wanted))
 }
 
-/// What a part is called whatever its hash is.
+/// A chunk's name without its hash.
 fn name_of(path: &str) -> Option<&str> {
     let (name, _hash) = path.strip_prefix("/widget/")?.strip_suffix(".js")?.rsplit_once('-')?;
     Some(name)
 }
 
-/// `GET /demo` and what belongs to it, or to `/chat`.
+/// `GET /demo`, and the assets of `/demo` and `/chat`.
 pub(crate) async fn of_page(request: HttpRequest) -> HttpResponse {
     let path = if request.path() == "/demo" { DEMO_INDEX } else { request.path() };
     let mut response = FILES.answer(&request, path, PAGE_CACHED);
@@ -60,7 +58,7 @@ pub(crate) async fn of_page(request: HttpRequest) -> HttpResponse {
     response
 }
 
-/// Whether there is a demo page: as set, or while no customer can reach it.
+/// `Auto` shows it only while the chat URL points at this machine.
 pub(crate) fn demo_is_shown(settings: &Settings) -> bool {
     match settings.chat_api.demo {
         DemoPage::Shown => true,
@@ -69,7 +67,7 @@ pub(crate) fn demo_is_shown(settings: &Settings) -> bool {
     }
 }
 
-/// A file that pages of any website may load; modules are loaded with CORS.
+/// Lets any website load the file; modules are fetched with CORS.
 pub(crate) fn for_websites(mut response: HttpResponse) -> HttpResponse {
     let headers = response.headers_mut();
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));

@@ -1,5 +1,3 @@
-//! The service put together.
-
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -22,7 +20,7 @@ use crate::reception::Reception;
 use crate::routes::{AppState, configure, document};
 use crate::{consumer, dispatcher, maintenance, providers};
 
-/// A service that has taken its address and is ready to run.
+/// The service, bound to its address but not yet running.
 pub struct Application {
     bound: BoundServer,
     probes: Probes,
@@ -38,10 +36,7 @@ pub struct Application {
 }
 
 impl Application {
-    /// Puts the service together; nothing is consumed or sent yet.
-    ///
-    /// # Errors
-    /// When the address is taken or the settings contradict themselves.
+    /// Fails if the address is taken or the settings are inconsistent. Nothing is consumed or sent yet.
     pub fn build(
         settings: &Settings,
         store: Store,
@@ -107,26 +102,21 @@ impl Application {
         })
     }
 
-    /// How the service is, for [`deskbell_http::monitoring`].
     pub fn probes(&self) -> Probes {
         self.probes.clone()
     }
 
-    /// The port that was taken.
     pub fn port(&self) -> u16 {
         self.bound.port()
     }
 
-    /// Works until told to stop, and until requests in flight have ended and are written down.
-    ///
-    /// # Errors
-    /// When the HTTP server or what runs beside it fails.
+    /// Runs until shutdown, then waits for requests in flight to end and be recorded.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let wake = Arc::new(Notify::new());
         let (engine, bus, stop) = (|| self.engine.clone(), || self.bus.clone(), || self.shutdown.clone());
         let mut tasks = Tasks::new(stop());
         if let Some(engine) = self.mail_engine {
-            // Three connections at once, which is what Microsoft allows a mailbox.
+            // Microsoft allows three concurrent connections per mailbox.
             let lanes = self
                 .lanes
                 .map(|lane| LaneOptions { in_flight: if lane.urgent_only { 1 } else { 2 }, ..lane });
@@ -155,7 +145,7 @@ impl Application {
     }
 }
 
-/// What readiness depends on. A late notice is told there, but a service that is behind is no less ready to work.
+/// Readiness checks. Late notices are reported but do not make the service unready.
 fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration) -> Vec<Dependency> {
     let (database, notices, bus) = (store.clone(), store.clone(), bus.clone());
     vec![

@@ -1,4 +1,5 @@
-//! Consumes events: each batch is recorded in one transaction, with the attempts that may start at once, and acknowledged after it.
+//! Consumes events. Each batch is recorded in one transaction, with the attempts that can start at once, and
+//! acknowledged after the commit.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,15 +14,14 @@ use tokio_util::sync::CancellationToken;
 use crate::dispatcher::Lane;
 use crate::engine::{Engine, RawEvent, StepError, TakenUp};
 
-/// Most events recorded in one transaction.
 const BATCH_MAX: usize = 64;
-/// How long to wait when the database does not answer; the events stay unacknowledged meanwhile.
+/// Retry delay after a database error; the events stay unacknowledged meanwhile.
 const PAUSE: Duration = Duration::from_millis(500);
-/// How often an event is tried at most, with those deliveries after which the broker gave it up: newer ones go on counting. Each
-/// try may end the process, as those before did.
+/// Most deliveries of an event, including those before it was dead-lettered (newer brokers keep counting).
+/// Bounded because the event may be what crashes the process.
 const TRIES_MAX: u32 = DELIVERY_LIMIT + 4;
 
-/// Runs until told to stop. What is due at once is sent by `lane`; `wake` is notified when there is more.
+/// Notices due at once are sent through `lane`; `wake` is notified when there are more.
 pub(crate) async fn run(
     engine: Engine,
     bus: Bus,
@@ -32,7 +32,7 @@ pub(crate) async fn run(
     let mut events = bus.events();
     while let Some(Some(first)) = shutdown.run_until_cancelled(events.next()).await {
         let mut slots = lane.slots_for_events().await;
-        // No more than can be sent at once; when nothing can, they are at least recorded.
+        // Take only what can be sent at once. With no free slots, still record a full batch.
         let most = if slots.num_permits() == 0 { BATCH_MAX } else { slots.num_permits().min(BATCH_MAX) };
         let batch = gather(first, &mut events, most);
         let taken = loop {
@@ -41,7 +41,7 @@ pub(crate) async fn run(
                 Err(error) => error,
             };
             tracing::error!(error = %error, events = batch.len(), "events could not be recorded, trying again");
-            // What keeps notices from being claimed keeps no event from being recorded, and no slot from others.
+            // Retry without claiming, so a failing claim neither blocks recording nor holds slots.
             slots = lane.no_slots();
             if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
                 return;
@@ -55,7 +55,6 @@ pub(crate) async fn run(
     }
 }
 
-/// The first one and whatever else is there already, up to `most`.
 pub fn gather(first: Delivery, events: &mut EventConsumer, most: usize) -> Vec<Delivery> {
     let mut batch = vec![first];
     while batch.len() < most {
@@ -67,24 +66,20 @@ pub fn gather(first: Delivery, events: &mut EventConsumer, most: usize) -> Vec<D
     batch
 }
 
-/// Records a batch and claims what may be sent at once. It may be acknowledged afterwards, never before.
-///
-/// # Errors
-/// When the batch could not be recorded.
+/// Records a batch and claims what can be sent at once. Acknowledge only after this succeeds.
 pub async fn take_up(engine: &Engine, batch: &[Delivery], slots: usize) -> Result<TakenUp, StepError> {
     let events: Vec<RawEvent<'_>> =
         batch.iter().map(|delivery| RawEvent { name: &delivery.event_name, body: &delivery.body }).collect();
     engine.take_up(&events, slots).await
 }
 
-/// Lets the broker forget a batch.
 pub async fn acknowledge(batch: Vec<Delivery>) {
-    // A session that is over delivers again; the inbox knows the events.
+    // If the session is gone the broker redelivers, and the inbox deduplicates.
     let _over = join_all(batch.into_iter().map(Delivery::ack)).await;
 }
 
-/// Takes up what the broker has given up delivering: what kept it back may have passed. What cannot be recorded even now is kept
-/// where people can see and replay it.
+/// Retries events that the broker gave up on, since the cause may have passed. Those that still fail are stored
+/// as dead letters for inspection and replay.
 pub(crate) async fn run_dead(engine: Engine, bus: Bus, wake: Arc<Notify>, shutdown: CancellationToken) {
     let mut dead = bus.dead_letters();
     while let Some(Some(delivery)) = shutdown.run_until_cancelled(dead.next()).await {
@@ -99,10 +94,7 @@ pub(crate) async fn run_dead(engine: Engine, bus: Bus, wake: Arc<Notify>, shutdo
     }
 }
 
-/// Records a dead letter as the event that it is, or puts it aside. It may be acknowledged afterwards.
-///
-/// # Errors
-/// When the database does not answer.
+/// Records the event, or else stores it as a dead letter. Acknowledge only after this succeeds.
 pub async fn consume_dead(engine: &Engine, delivery: &Delivery) -> Result<(), StepError> {
     let event = RawEvent { name: &delivery.event_name, body: &delivery.body };
     if delivery.delivery_count < TRIES_MAX {

@@ -1,4 +1,4 @@
-//! Sending what is due, in two lanes: urgent notices have slots of their own, so that nothing else holds them back.
+//! Sends due notices in two lanes. Urgent notices have their own slots, so nothing else delays them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,27 +11,22 @@ use tokio_util::sync::CancellationToken;
 use crate::engine::{Ended, Engine};
 use crate::slots::Slots;
 
-/// Ended requests that wait to be written down; senders wait when there are more.
+/// Ended requests waiting to be recorded; senders block when the queue is full.
 const SETTLE_QUEUE_MAX: usize = 256;
-/// Most requests written down in one transaction.
 const SETTLE_BATCH_MAX: usize = 64;
-/// How long events wait for slots before they are only recorded: urgent ones are for the other lane to find.
+/// How long events wait for slots before they are only recorded. The urgent lane then finds the urgent ones.
 const SLOTS_WITHIN: Duration = Duration::from_millis(20);
-/// How long to wait when the database does not answer.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// One lane's bounds.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LaneOptions {
-    /// Requests at once.
+    /// Most concurrent requests.
     pub(crate) in_flight: usize,
-    /// Only urgent notices.
     pub(crate) urgent_only: bool,
     /// How often to look for due notices when nothing wakes the lane.
     pub(crate) poll: Duration,
 }
 
-/// Sends notices, so many at a time.
 pub(crate) struct Lane {
     engine: Engine,
     options: LaneOptions,
@@ -39,7 +34,7 @@ pub(crate) struct Lane {
     ended: mpsc::Sender<Ended>,
 }
 
-/// The lanes, and what writes down how their requests ended: it runs until both are gone and no request is in flight.
+/// Returns the lanes and the task that records outcomes. It ends when both are dropped and nothing is in flight.
 pub(crate) fn open(
     engine: &Engine,
     options: [LaneOptions; 2],
@@ -57,12 +52,11 @@ pub(crate) fn open(
 }
 
 impl Lane {
-    /// Sends whatever is due, until told to stop.
     pub(crate) async fn run(self: Arc<Self>, wake: Arc<Notify>, shutdown: CancellationToken) {
-        // The first claim makes the sender known, to which notifiers without an account leave their notices.
+        // Always claim once: it registers the sender, so notifiers without an account leave notices to it.
         let mut expects_work = true;
         while let Some(slots) = shutdown.run_until_cancelled(self.slots.claim()).await {
-            // Listening before looking: what is planned in between is not missed.
+            // Register for the wake-up before checking, so nothing planned in between is missed.
             let woken = wake.notified();
             let Some(pause) = self.dispatch(slots, expects_work).await else {
                 expects_work = true;
@@ -76,17 +70,16 @@ impl Lane {
         }
     }
 
-    /// Slots for what follows from events that have come; none while requests are slow.
+    /// Slots for newly arrived events; empty while requests are slow.
     pub(crate) async fn slots_for_events(&self) -> OwnedSemaphorePermit {
         tokio::time::timeout(SLOTS_WITHIN, self.slots.claim()).await.unwrap_or_else(|_late| self.no_slots())
     }
 
-    /// For events that are only recorded.
     pub(crate) fn no_slots(&self) -> OwnedSemaphorePermit {
         self.slots.none()
     }
 
-    /// Makes the requests of claimed notices, each in one of the slots. They begin in this order.
+    /// Starts the requests in order, each in one of the slots.
     pub(crate) fn start(self: &Arc<Self>, claimed: Vec<ClaimedAttempt>, mut slots: OwnedSemaphorePermit) {
         let lane = Arc::clone(self);
         drop(slots.split(slots.num_permits().saturating_sub(claimed.len())));
@@ -105,7 +98,7 @@ impl Lane {
     ) {
         match self.engine.send(&claimed).await {
             Ok(end) => {
-                // Freed before it is written down: the slots are for requests in flight.
+                // Release before recording the outcome: slots only limit requests in flight.
                 drop(slots);
                 let _stopped = self.ended.send(end).await;
             }
@@ -113,7 +106,7 @@ impl Lane {
         }
     }
 
-    /// Starts requests for what is due; tells how long to wait, or `None` when more may be due at once.
+    /// Starts requests for due notices. Returns how long to wait, or `None` if more may be due now.
     async fn dispatch(self: &Arc<Self>, slots: OwnedSemaphorePermit, expects_work: bool) -> Option<Duration> {
         let claim = match self.claim(slots.num_permits(), expects_work).await {
             Ok(claim) => claim,
@@ -129,7 +122,7 @@ impl Lane {
     }
 
     /// Checks for due notices first, as that takes no lock, but skips the check when work is expected. The
-    /// urgent lane always looks, for what wakes it is mostly not for it.
+    /// urgent lane always checks, because most wake-ups are not for it.
     async fn claim(&self, limit: usize, expects_work: bool) -> Result<Claim, Duration> {
         let urgent_only = self.options.urgent_only;
         if urgent_only || !expects_work {
@@ -138,7 +131,7 @@ impl Lane {
         self.engine.claim(limit, urgent_only).await.map_err(|error| pause_for(&error))
     }
 
-    /// How long to wait when nothing is due.
+    /// `Err` holds how long to wait when nothing is due.
     async fn look(&self, urgent_only: bool) -> Result<(), Duration> {
         let now = self.engine.clock().now();
         let next = self.engine.store().next_due_at(now, urgent_only).await;
@@ -159,8 +152,8 @@ fn pause_for(error: &dyn std::fmt::Display) -> Duration {
     PAUSE
 }
 
-/// Writes down how requests ended, many at a time. What cannot be written is tried until it can: should the process die
-/// first, the leases run out and the attempts are looked up.
+/// Records outcomes in batches, retrying until it succeeds. If the process dies first, the leases expire and
+/// the attempts are looked up at the provider.
 async fn settle(engine: Engine, mut queue: mpsc::Receiver<Ended>) {
     let mut batch = Vec::with_capacity(SETTLE_BATCH_MAX);
     while queue.recv_many(&mut batch, SETTLE_BATCH_MAX).await > 0 {

@@ -1,4 +1,4 @@
-//! The steps in the life of a notice. Each is one function that reads, decides and commits; none of them loops.
+//! The steps in a notice's life. Each is one function that reads, decides and commits; none of them loops.
 
 mod claim;
 mod customers;
@@ -36,30 +36,25 @@ pub use record_events::{RawEvent, TakenUp};
 pub use report::Report;
 pub use send::Ended;
 
-/// The engine's settings.
 #[derive(Clone, Debug)]
 pub struct EngineOptions {
-    /// The delivery machine's knobs.
     pub policy: DeliveryPolicy,
-    /// Sender time that one segment takes.
+    /// How much of the sender's rate limit one segment uses.
     pub segment_time: Duration,
-    /// How many texts a phone gets in a short time.
     pub flood: FloodRules,
-    /// Where links lead: `{admin_url}/r/<token>`.
+    /// Base of recipients' links: `{admin_url}/r/<token>`.
     pub admin_url: String,
-    /// How long a link is good.
     pub link_ttl: Duration,
-    /// Where customers' links lead: `{chat_url}/c/<token>`.
+    /// Base of customers' links: `{chat_url}/c/<token>`.
     pub chat_url: String,
-    /// How long those are good.
     pub customer_link_ttl: Duration,
-    /// Whether the chat can be reached from other machines than this one.
+    /// Whether the chat is reachable from other machines.
     pub is_chat_public: bool,
-    /// Whether the panel can.
+    /// Whether the panel is reachable from other machines.
     pub is_panel_public: bool,
-    /// Whether mails are sent, by an engine that [`Engine::for_mail`] makes.
+    /// Whether mails are sent, by the engine from [`Engine::for_mail`].
     pub has_mail: bool,
-    /// The country of a company that has not said where it is; texts say times as people do there.
+    /// Used if the company has set no country; decides how texts format times.
     pub default_country: Country,
 }
 
@@ -69,7 +64,7 @@ impl EngineOptions {
     }
 }
 
-/// Where Twilio cannot call back, it is asked soon.
+/// Poll Twilio sooner when it cannot call back.
 const WAIT_WITHOUT_CALLBACKS: Duration = Duration::from_secs(15);
 
 impl From<&Settings> for EngineOptions {
@@ -108,19 +103,17 @@ impl From<&Settings> for EngineOptions {
     }
 }
 
-/// Why a step did not end.
 #[derive(Debug, thiserror::Error)]
 pub enum StepError {
-    /// The database did not answer, or refused.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// A fault point ended it.
+    /// Injected at a fault point.
     #[error(transparent)]
     Crash(#[from] Crash),
 }
 
 impl StepError {
-    /// Whether the same step may end well later.
+    /// Whether a retry may succeed.
     pub const fn is_transient(&self) -> bool {
         match self {
             Self::Store(error) => error.is_transient(),
@@ -129,7 +122,7 @@ impl StepError {
     }
 }
 
-/// Store, clock, provider and rules. Cheap to clone.
+/// Cheap to clone.
 #[derive(Clone)]
 pub struct Engine {
     store: Store,
@@ -153,7 +146,7 @@ impl fmt::Debug for Engine {
 }
 
 impl Engine {
-    /// An engine whose randomness comes from `seed`: unguessable in production, chosen in a simulation.
+    /// `seed` must be unguessable in production; simulations choose it.
     pub fn new(
         store: Store,
         clock: Arc<dyn Clock>,
@@ -167,7 +160,7 @@ impl Engine {
         Self { store, clock, provider, options: Arc::new(options), faults, rng, hints: None, is_mail_on }
     }
 
-    /// The same, telling open panels of what it does.
+    /// Enables hints to open panels.
     #[must_use]
     pub fn with_hints(mut self, bus: Bus) -> Self {
         self.hints = Some(Arc::new(HintSender::new(bus)));
@@ -180,17 +173,14 @@ impl Engine {
         }
     }
 
-    /// The store.
     pub const fn store(&self) -> &Store {
         &self.store
     }
 
-    /// The clock.
     pub fn clock(&self) -> &dyn Clock {
         &*self.clock
     }
 
-    /// The delivery machine's knobs.
     pub fn policy(&self) -> &DeliveryPolicy {
         &self.options.policy
     }

@@ -1,6 +1,6 @@
-//! Reading events: bytes from the broker become a [`DecodedEvent`], or the reason why they cannot be handled.
+//! Decodes broker messages into [`DecodedEvent`]s.
 //!
-//! Nothing that comes in is trusted: a stranger may publish, and a release of tomorrow may know more events than this.
+//! Input is untrusted: other programs may publish, and a newer release may send unknown events.
 
 mod answer_receipt;
 mod chat;
@@ -14,54 +14,43 @@ use deskbell_domain::{ConversationId, EventId, Timestamp};
 use deskbell_events::DecodeError;
 use deskbell_events::v1::{Envelope, Event};
 
-/// An event, as far as this service is concerned.
 #[derive(Clone, Debug)]
 pub struct DecodedEvent {
-    /// The event's id.
     pub event_id: EventId,
-    /// When it happened, if its publisher said so.
+    /// `None` if the publisher did not set it.
     pub occurred_at: Option<Timestamp>,
-    /// Whom to tell; none for events that are only taken note of.
+    /// `None` for events that notify nobody.
     pub notification: Option<Notification>,
 }
 
-/// Something people are told.
 #[derive(Clone, Debug)]
 pub struct Notification {
-    /// For the planning policy.
     pub notice: Notice,
-    /// The conversation it is about.
     pub conversation_id: Option<ConversationId>,
-    /// What the text is made from; the business name is filled in when it is planned.
+    /// The business name is filled in during planning.
     pub facts: NoticeFacts,
 }
 
-/// A message that cannot be handled, whatever is tried.
+/// A message that no retry can decode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unreadable {
-    /// The event's id, if it could be read.
     pub event_id: Option<EventId>,
-    /// Why, for people.
     pub reason: String,
 }
 
-/// A field that does not hold what its schema says.
 #[derive(Debug, thiserror::Error)]
 #[error("the event's {0} is not valid")]
 pub struct BadField(&'static str);
 
-/// Most characters that are kept of a customer's text; a text message shows far fewer.
+/// Limit for stored customer text; an SMS shows far less.
 const KEPT_CHARS: usize = 200;
 
-/// A stranger's text, short enough to be stored, and without NUL, which PostgreSQL refuses.
+/// Truncates untrusted text and strips NUL, which PostgreSQL rejects.
 fn kept(text: &str) -> String {
     text.chars().filter(|letter| *letter != '\0').take(KEPT_CHARS).collect()
 }
 
-/// Reads the bytes of an event.
-///
-/// # Errors
-/// [`Unreadable`], which becomes a dead letter with its reason.
+/// An [`Unreadable`] event becomes a dead letter with its reason.
 pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
     let envelope = Envelope::decode(body).map_err(|error| Unreadable {
         event_id: match error {

@@ -1,29 +1,27 @@
-//! The registry of fault points: the moments at which a crash would hurt most.
+//! Fault points: the moments at which a crash would hurt most.
 //!
-//! Each step passes its point. In production that is nothing; a simulation ends the step there; a test of real
-//! processes aborts the process there.
+//! In production, passing a point does nothing. A simulation ends the step there, and a process test aborts
+//! the process.
 
 use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-/// A moment in the life of a notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FaultPoint {
     /// An event has come in; nothing is written yet.
     Received,
-    /// Its deliveries are committed; the broker does not know yet.
+    /// Its deliveries are committed; the event is not acknowledged yet.
     Planned,
     /// An attempt is committed; its request has not begun.
     AttemptCommitted,
     /// The request is on the wire.
     MidPost,
-    /// The answer is read; nothing of it is written yet.
+    /// The response is read but not recorded yet.
     ResponseRead,
 }
 
 impl FaultPoint {
-    /// Every point there is.
     pub const ALL: [Self; 5] =
         [Self::Received, Self::Planned, Self::AttemptCommitted, Self::MidPost, Self::ResponseRead];
 
@@ -39,7 +37,6 @@ impl FaultPoint {
     }
 }
 
-/// A name that is no fault point.
 #[derive(Debug, thiserror::Error)]
 #[error("no such fault point; there are received, planned, attempt_committed, mid_post, response_read")]
 pub struct UnknownFaultPoint;
@@ -57,7 +54,6 @@ impl FromStr for FaultPoint {
 #[error("crashed at {0:?}")]
 pub struct Crash(pub FaultPoint);
 
-/// What happens at the points.
 #[derive(Clone, Default)]
 pub struct Faults(Option<Arc<Script>>);
 
@@ -70,28 +66,19 @@ impl fmt::Debug for Faults {
 }
 
 impl Faults {
-    /// Nothing ever happens.
     pub const fn none() -> Self {
         Self(None)
     }
 
-    /// Asks `script` at every point.
     pub fn scripted(script: impl Fn(FaultPoint) -> Result<(), Crash> + Send + Sync + 'static) -> Self {
         Self(Some(Arc::new(script)))
     }
 
-    /// Passes a point.
-    ///
-    /// # Errors
-    /// When the script wants the step to end here.
     pub fn pass(&self, point: FaultPoint) -> Result<(), Crash> {
         self.0.as_ref().map_or(Ok(()), |script| script(point))
     }
 
-    /// From the command line: `--kill-at POINT:N` aborts the process when it passes the point for the N-th time.
-    ///
-    /// # Errors
-    /// When the argument cannot be read.
+    /// Parses `--kill-at POINT:N`, which aborts the process when it passes the point for the N-th time.
     #[cfg(feature = "fault-points")]
     pub fn from_arguments(mut arguments: impl Iterator<Item = String>) -> anyhow::Result<Self> {
         use std::sync::atomic::{AtomicU32, Ordering};

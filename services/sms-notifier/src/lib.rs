@@ -1,4 +1,4 @@
-//! sms-notifier: learns what happened in the chats, tells the right people by SMS, and follows every SMS to its end.
+//! sms-notifier: consumes chat events, notifies recipients by SMS, and tracks each SMS to its final status.
 //!
 //! ```text
 //! broker ─► consumer ─► engine.take_up: inbox + deliveries + budget + attempts, one transaction ─► provider.send, ack

@@ -1,5 +1,3 @@
-//! The service as a program of its own.
-
 use std::process::ExitCode;
 
 use deskbell_sms_notifier::faults::Faults;

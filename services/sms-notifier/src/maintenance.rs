@@ -1,5 +1,4 @@
-//! Periodic checks for notices that need not wait any more, expired leases, ambiguous attempts, late notices, and recipients whom
-//! texts do not reach any more.
+//! Periodic checks: postponed notices, expired leases, ambiguous attempts, late notices, unreachable recipients.
 
 use std::time::Duration;
 
@@ -7,11 +6,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::engine::{Engine, StepError};
 
-/// How often leases and lateness are looked at.
 const INTERVAL: Duration = Duration::from_secs(1);
 const ANNOUNCE_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Runs until told to stop.
 pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: CancellationToken) {
     while let Err(error) = engine.announce().await {
         tracing::error!(error = %error, "the sender could not be made known, trying again");
@@ -20,7 +17,7 @@ pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: Ca
         }
     }
     let watch = |watch| every(&engine, watch, &shutdown);
-    // Each for itself: a provider that answers slowly must not keep leases from being looked at.
+    // Separate loops: a slow provider must not delay the lease check.
     tokio::join!(
         watch(Watch::PutOff),
         watch(Watch::MailServer),
@@ -32,7 +29,7 @@ pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: Ca
     );
 }
 
-/// All else is looked after with the texts.
+/// The text engine runs all other checks for mails too.
 pub(crate) async fn run_for_mail(engine: Engine, shutdown: CancellationToken) {
     every(&engine, Watch::Ambiguous, &shutdown).await;
 }
@@ -66,7 +63,7 @@ async fn every(engine: &Engine, watch: Watch, shutdown: &CancellationToken) {
     }
 }
 
-/// The dead-man alarm (the oldest due notice is late), as metrics; `/readyz` and the panel tell it too.
+/// Publishes the dead-man alarm (the oldest due notice is late) as metrics; `/readyz` and the panel show it too.
 async fn measure(engine: &Engine, oldest_due_alarm: Duration) -> Result<(), StepError> {
     let now = engine.clock().now();
     let health = engine.store().notice_health(now).await?;

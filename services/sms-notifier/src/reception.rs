@@ -1,5 +1,5 @@
-//! No SMS to us is lost. Twilio posts each one once, so it is taken in for as long as Twilio waits for the answer; what did not
-//! get in by then, or never reached this service, is read from Twilio's list.
+//! Ensures that no inbound SMS is lost. Twilio posts each one once, so storing it is retried for as long as
+//! Twilio waits for the response. Anything missed is read from Twilio's list.
 
 use std::error::Error;
 use std::sync::Arc;
@@ -12,25 +12,24 @@ use tokio_util::sync::CancellationToken;
 
 use crate::engine::{Engine, StepError};
 
-/// Twilio waits for 15 s, in which it also has to connect.
+/// Twilio's timeout is 15 s, including the time to connect.
 const TWILIO_WAITS: Duration = Duration::from_secs(12);
-/// The first pause between two attempts; each is twice as long as the one before it.
+/// The first retry delay; it doubles each time.
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 const CATCH_UP_MAX: Duration = Duration::from_secs(2);
-/// Most SMS that are being taken in at once.
+/// Most inbound SMS processed concurrently.
 const AT_ONCE_MAX: usize = 100;
 
-/// How often Twilio's list is read. That costs nothing, and some 300 requests a day are far from any limit.
+/// How often Twilio's list is read. Reading is free, and about 300 requests a day are far from any limit.
 const INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// How long after a failure.
 const AFTER_FAILURE: Duration = Duration::from_secs(15);
 
-/// What webhooks that bring an SMS share with who reads the list.
+/// State shared by the inbound webhook and the list poller.
 pub(crate) struct Reception {
     slots: Semaphore,
     turned_away: Notify,
-    /// Whether Twilio's list may hold something that is not taken in yet.
+    /// Whether Twilio's list may hold an unprocessed SMS.
     is_behind: AtomicBool,
 }
 
@@ -43,10 +42,7 @@ impl Reception {
         }
     }
 
-    /// Makes attempts until one succeeds, for as long as Twilio waits.
-    ///
-    /// # Errors
-    /// When none did, or too many wait already: the list will soon be read.
+    /// Retries for as long as Twilio waits. On failure or overload, triggers a read of the list.
     pub(crate) async fn persist<T>(
         &self,
         attempt: impl AsyncFn() -> Result<T, StepError>,
@@ -61,8 +57,7 @@ impl Reception {
         })
     }
 
-    /// Takes in what was missed before what has just come, so that "At ten" does not follow "No, eleven". A list that is slow or
-    /// does not answer holds nothing up for long.
+    /// Processes missed SMS before a new one, to keep them in order. Gives up after `CATCH_UP_MAX`.
     pub(crate) async fn catch_up(&self, engine: &Engine) {
         if self.is_behind.load(Ordering::Relaxed) {
             let _read_again_soon = timeout(CATCH_UP_MAX, self.take_in_missed(engine)).await;
@@ -75,7 +70,7 @@ impl Reception {
         Ok(is_read)
     }
 
-    /// Reads the list at the start, when something was turned away, and now and then.
+    /// Reads the list at startup, after a failed webhook, and periodically.
     pub(crate) async fn read_list(self: Arc<Self>, engine: Engine, stop: CancellationToken) {
         let mut pause = Duration::ZERO;
         while stop.run_until_cancelled(timeout(pause, self.turned_away.notified())).await.is_some() {

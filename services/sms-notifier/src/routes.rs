@@ -1,5 +1,3 @@
-//! The routes, as one list.
-
 mod inbound;
 mod signed;
 mod status;
@@ -20,13 +18,12 @@ use crate::reception::Reception;
 const FORM_BYTES_MAX: usize = 64 * 1024;
 const RETRY_AFTER: Duration = Duration::from_secs(5);
 
-/// What the handlers need.
 pub(crate) struct AppState {
     pub(crate) engine: Engine,
     pub(crate) reception: Arc<Reception>,
-    /// What callbacks are signed with; without it there is nobody who could call.
+    /// Verifies callback signatures; with `None`, all callbacks are refused.
     pub(crate) auth_token: Option<SecretString>,
-    /// Where Twilio thinks this service is, without a slash at the end.
+    /// The base URL that Twilio calls, without a trailing slash.
     pub(crate) public_url: String,
 }
 
@@ -39,12 +36,11 @@ struct Document;
 
 deskbell_http::documented_routes!(status, inbound);
 
-/// Describes what Twilio calls.
 pub(crate) fn document() -> utoipa::openapi::OpenApi {
     Document::openapi().merge_from(Operations::openapi())
 }
 
-/// Twilio asks again only when no connection could be made. What is lost here is asked for, or found in its list of messages.
+/// Twilio retries only on connection failure. Callbacks lost here are recovered by polling or from its list.
 fn storage_unavailable(error: impl Into<Box<dyn Error + Send + Sync>>) -> Problem {
     Problem::unavailable("the database does not answer", error).with_retry_after(RETRY_AFTER)
 }

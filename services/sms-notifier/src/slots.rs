@@ -1,24 +1,22 @@
-//! How much one lane does at once: notices that are claimed, and requests in flight.
+//! A lane's concurrency limits: claimed notices and requests in flight.
 
 use std::sync::Arc;
 
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-/// Notices that are claimed for each request in flight: those behind it go out without waiting for a commit. Not many, as
-/// nobody can tell after a crash whether they were sent.
+/// Notices claimed per request slot, so queued ones go out without waiting for a commit. Kept small, because a
+/// crash makes every claimed notice ambiguous.
 const CLAIMED_PER_REQUEST: usize = 8;
 const NEVER_CLOSED: &str = "the semaphore is never closed";
 
-/// One lane's bounds.
 pub(crate) struct Slots {
     claims: Arc<Semaphore>,
     requests: Arc<Semaphore>,
-    /// When so many claims are free, a request could begin at once.
+    /// With this many claims free, a request could start immediately.
     claims_to_begin: u32,
 }
 
 impl Slots {
-    /// For so many requests at once.
     pub(crate) fn new(in_flight: usize) -> Self {
         let claims = in_flight * CLAIMED_PER_REQUEST;
         Self {
@@ -28,8 +26,8 @@ impl Slots {
         }
     }
 
-    /// Waits until a request could begin at once, and takes whatever is free by then. Sooner, an urgent notice would be claimed only
-    /// to queue up behind others; and a transaction costs much the same for one notice as for many.
+    /// Waits until a request could start immediately, then takes all free claims. Claiming sooner would queue urgent
+    /// notices behind others, and a transaction costs about the same for one notice as for many.
     pub(crate) async fn claim(&self) -> OwnedSemaphorePermit {
         let mut claims =
             Arc::clone(&self.claims).acquire_many_owned(self.claims_to_begin).await.expect(NEVER_CLOSED);
@@ -40,12 +38,11 @@ impl Slots {
         claims
     }
 
-    /// For nothing to be claimed.
+    /// An empty permit.
     pub(crate) fn none(&self) -> OwnedSemaphorePermit {
         Arc::clone(&self.claims).try_acquire_many_owned(0).expect("none is always free")
     }
 
-    /// For one request.
     pub(crate) async fn request(&self) -> OwnedSemaphorePermit {
         Arc::clone(&self.requests).acquire_owned().await.expect(NEVER_CLOSED)
     }

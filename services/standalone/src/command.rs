@@ -1,5 +1,3 @@
-//! The commands, as one list.
-
 mod admin;
 mod dead_letters;
 mod demo;
@@ -70,7 +68,6 @@ pub(crate) async fn execute(
     }
 }
 
-/// Prints a line for the person who ran the command.
 fn say(line: impl std::fmt::Display) -> anyhow::Result<()> {
     writeln!(std::io::stdout(), "{line}")?;
     Ok(())

@@ -14,10 +14,7 @@ use deskbell_runtime::Settings;
 use deskbell_sms_notifier::faults::Faults;
 use tokio_util::sync::CancellationToken;
 
-/// Runs all three until they are told to stop, on the given clock.
-///
-/// # Errors
-/// When one of them cannot start, or fails; the others are stopped then.
+/// Runs all three services until `shutdown`. If one fails, the others are stopped.
 pub async fn run_services(
     settings: &Settings,
     store: OwnStore,
@@ -25,7 +22,7 @@ pub async fn run_services(
     shutdown: CancellationToken,
 ) -> anyhow::Result<()> {
     let bus = open_bus(settings, "deskbell", Role::Consumer)?;
-    // First: it fills an empty database with the settings that the others read.
+    // admin-api goes first: it seeds an empty database with the settings that the others read.
     let admin = deskbell_admin_api::Application::build(
         settings,
         store.clone(),
@@ -62,12 +59,12 @@ pub async fn run_services(
     );
     let result = run_all(chat, admin, notifier, &shutdown).await;
     bus.close().await;
-    // Only now may another process have the database.
+    // Releases the lock file; only now may another process use the database.
     drop(store);
     result
 }
 
-/// When one of the three ends, whatever the reason, the others are told to.
+/// When one service ends, for any reason, the others are stopped.
 async fn run_all(
     chat: deskbell_chat_api::Application,
     admin: deskbell_admin_api::Application,

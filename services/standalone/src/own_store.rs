@@ -10,7 +10,7 @@ use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use tokio_util::sync::CancellationToken;
 
-/// The store, and for as long as it is held what keeps a second process off its file.
+/// The store, plus the lock that keeps a second process off its SQLite file.
 #[derive(Debug)]
 pub struct OwnStore {
     store: Store,
@@ -25,11 +25,10 @@ impl Deref for OwnStore {
     }
 }
 
-/// SQLite belongs to this process alone: it is brought up to date here, and what a process before was working on is
-/// taken back. A PostgreSQL that others share is left to `deskbell migrate`.
+/// SQLite belongs to this process alone: it is migrated here, and a previous process's unfinished work is
+/// reclaimed. A shared PostgreSQL is left to `deskbell migrate`.
 ///
-/// # Errors
-/// When the database stays away, its schema is not one this release works with, or another process runs on its file.
+/// Fails if the database is unavailable, its schema is incompatible, or another process holds the lock.
 pub async fn open_own_store(
     settings: &Settings,
     clock: &dyn Clock,
@@ -57,10 +56,10 @@ pub async fn open_own_store(
     Ok(OwnStore { store, _lock: lock })
 }
 
-/// The lock is on a file beside the database, on which SQLite has locks of its own, and ends with the process however that ends.
+/// Locks a separate file, because SQLite has its own locks on the database. Released however the process ends.
 fn lock_file_of(store: &Store) -> anyhow::Result<Option<File>> {
     let Some(database) = store.file() else { return Ok(None) };
-    // However it is called.
+    // Different paths to the same database must share one lock.
     let database = database.canonicalize().unwrap_or_else(|_| database.to_owned());
     let mut path = database.as_os_str().to_owned();
     path.push(".lock");

@@ -1,4 +1,4 @@
-//! `PUT /api/v1/conversations/{id}/contact`: the visitor says how they are reached, or corrects it. That sends no text.
+//! `PUT /api/v1/conversations/{id}/contact`: the customer gives or corrects contact details. Sends no text.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

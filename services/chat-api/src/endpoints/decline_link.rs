@@ -1,4 +1,4 @@
-//! `DELETE /api/v1/links/{token}`: whoever got a text wants no more, which they can say even where STOP does not arrive.
+//! `DELETE /api/v1/links/{token}`: opts out of texts, even where a STOP reply cannot reach us.
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};

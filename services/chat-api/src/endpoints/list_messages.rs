@@ -1,4 +1,4 @@
-//! `GET /api/v1/conversations/{id}/messages`: what was written, in order, page by page.
+//! `GET /api/v1/conversations/{id}/messages`
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
@@ -85,7 +85,7 @@ pub(crate) async fn handle(
     state.note_visit(id);
     let page = read(state.store.messages(id, query.after_seq, query.limit)).await?;
     let last_answer = page.messages.iter().rfind(|message| message.author == Author::Agent);
-    // A database that takes nothing can still be read.
+    // Errors are ignored so that reading still works when the database refuses writes.
     if let Some(seq) = query.seen_seq.or(last_answer.map(|answer| answer.seq)).filter(|seq| *seq > 0)
         && let Ok(true) = read(state.store.mark_seen(id, Author::Visitor, seq)).await
     {

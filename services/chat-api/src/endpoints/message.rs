@@ -1,5 +1,3 @@
-//! A message as the API shows it.
-
 use deskbell_domain::conversation::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use deskbell_store::model::conversation::Message;
@@ -34,7 +32,6 @@ pub(crate) struct MessageView {
     via: Option<Via>,
 }
 
-/// The names of those who write.
 pub(crate) fn author_schema() -> Object {
     let names = [Author::Visitor, Author::Agent].map(Author::as_str);
     ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names)).build()
@@ -44,7 +41,7 @@ impl From<Message> for MessageView {
     fn from(message: Message) -> Self {
         let (body, via) = (message.body_for_visitor().to_owned(), message.via());
         let Message { id, seq, author, created_at, client_message_id, .. } = message;
-        // What the panel chose for an agent's message concerns no visitor.
+        // The panel's client id is not exposed to customers.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);
         Self { id, seq, author, body, created_at, client_message_id, via }
     }

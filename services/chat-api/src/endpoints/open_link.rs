@@ -1,4 +1,4 @@
-//! `POST /api/v1/links/{token}`: the link in a text to a customer gives this browser a visitor token of its own.
+//! `POST /api/v1/links/{token}`: exchanges a customer's link for a new visitor token.
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};

@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/messages`: the visitor writes again.
+//! `POST /api/v1/conversations/{id}/messages`
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};

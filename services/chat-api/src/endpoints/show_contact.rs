@@ -1,4 +1,4 @@
-//! `GET /api/v1/conversations/{id}/contact`: how the company reaches the visitor.
+//! `GET /api/v1/conversations/{id}/contact`
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

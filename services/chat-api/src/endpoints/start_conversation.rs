@@ -1,7 +1,7 @@
-//! `POST /api/v1/conversations`: a visitor's first message begins a conversation.
+//! `POST /api/v1/conversations`: a customer's first message starts a conversation.
 //!
-//! A client that means to retry chooses `visitor_token` itself: the same `client_message_id` with the same token and
-//! text is the same conversation, however often it is sent.
+//! Idempotent if the client chooses `visitor_token` itself: the same `client_message_id`, token and text give
+//! the same conversation.
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -93,7 +93,7 @@ impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
 }
 
 impl FirstMessage {
-    /// All that is stored of it.
+    /// Every string that will be stored.
     fn texts(&self) -> impl Iterator<Item = &str> {
         let Visitor { name, email, phone, page_url, locale } = &self.visitor;
         let details = [name, email, phone, page_url, locale];

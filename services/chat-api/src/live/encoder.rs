@@ -1,4 +1,4 @@
-//! What visitors are told of their conversation's events.
+//! Encodes room events as frames for customers.
 
 use deskbell_domain::conversation::Author;
 use deskbell_live::{ConversationState, Frame, FrameEncoder, RoomEvent};
@@ -7,16 +7,14 @@ use deskbell_store::model::conversation::Message;
 use super::frames::ServerFrame;
 use crate::business_hours::BusinessHours;
 
-/// Frames for visitors of a company that keeps these hours.
 pub(super) fn visitor_encoder(hours: BusinessHours) -> Box<FrameEncoder> {
     Box::new(move |_, event| match event {
         RoomEvent::Message(message) => Some(of_message(message)),
-        // Visitors know of themselves that they write.
         RoomEvent::Typing(Author::Visitor, _) => None,
         RoomEvent::Typing(author, _) => Some(Frame::json(&ServerFrame::Typing { author })),
         RoomEvent::Seen(author, seq) => Some(Frame::json(&ServerFrame::Seen { author, seq })),
         RoomEvent::State(state) => Some(state_frame(state, &hours)),
-        // Their token opens nothing any more, and so their connection ends.
+        // The token is no longer valid, so the connection is closed instead.
         RoomEvent::Gone => None,
     })
 }

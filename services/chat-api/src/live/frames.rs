@@ -1,4 +1,4 @@
-//! What is said over a live connection: JSON in text frames, tagged by `type`.
+//! The WebSocket protocol: JSON in text frames, tagged by `type`.
 
 use deskbell_domain::conversation::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};

@@ -1,4 +1,4 @@
-//! The greeting: who it is, what the client has already, and what it lacks.
+//! The `hello` exchange: authenticates the client and sends the messages it has missed.
 
 use deskbell_domain::token::{TokenHash, VisitorToken};
 use deskbell_live::{CloseCode, Connection, End, Event, Frame, Transcript};
@@ -11,10 +11,9 @@ use super::session::{Session, Visit, problem_frame};
 use crate::business_hours::BusinessHours;
 use crate::problems::read;
 
-/// How a connection ended that was never greeted properly.
+/// A connection that ended before the exchange was complete.
 pub(super) type Ended = (Connection<TcpStream>, End);
 
-/// What the client said, as far as it can be true.
 struct Hello {
     token_hash: TokenHash,
     after_seq: i64,
@@ -34,7 +33,7 @@ impl Hello {
     }
 }
 
-/// Waits for the greeting, answers it, and sends what the client lacks. News wait meanwhile.
+/// Waits for `hello`, answers it and sends the backlog. New events queue in the mailbox meanwhile.
 pub(super) async fn greeted(
     visit: Visit,
     mut connection: Connection<TcpStream>,
@@ -49,7 +48,7 @@ pub(super) async fn greeted(
         Err(end) => return Err((connection, end)),
     };
     connection.guard().greet();
-    // The subscription comes first: what is committed after the look at the database comes to the mailbox.
+    // Subscribe before reading, so anything committed after the read reaches the mailbox.
     let subscription = visit.state.live.rooms.subscribe(visit.conversation_id, connection.guard().mailbox());
     let view = match read(visit.state.store.live_view(visit.conversation_id, hello.token_hash)).await {
         Ok(Some(view)) => view,
@@ -75,7 +74,7 @@ pub(super) async fn greeted(
     }
 }
 
-/// Tells how it stands; also after which number the client is to be sent what there is.
+/// Sends `welcome` and returns the sequence number to resume after.
 fn welcome(visit: &Visit, connection: &mut Connection<TcpStream>, hello: &Hello, view: &LiveView) -> i64 {
     let epoch = visit.state.live.rooms.epoch();
     connection.send(Frame::json(&ServerFrame::Welcome {
@@ -85,6 +84,6 @@ fn welcome(visit: &Visit, connection: &mut Connection<TcpStream>, hello: &Hello,
         seen_by_visitor: view.seen_by_visitor,
     }));
     let is_of_this_epoch = hello.epoch.as_deref().is_none_or(|theirs| *theirs == *epoch);
-    // A client that has more than there is has it of a state of the database that is no more.
+    // A client that is ahead of the database has messages from before a restore, and starts over.
     if is_of_this_epoch && hello.after_seq <= view.last_seq { hello.after_seq } else { 0 }
 }

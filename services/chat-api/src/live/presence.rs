@@ -1,7 +1,7 @@
-//! Which visitors are on the website, so that whoever answers knows whether the answer is read at once.
+//! Tracks which customers are on the website, so users know whether an answer will be read at once.
 //!
-//! Whoever comes is noted within a moment, however soon they leave again. What is noted holds for a while and is renewed while
-//! they stay: a process that dies leaves nobody on the website for good.
+//! Even a brief visit is recorded promptly. Presence expires unless renewed, so a crashed process leaves nobody
+//! marked online forever.
 
 use std::collections::{BTreeMap, HashMap};
 use std::mem;
@@ -18,16 +18,16 @@ use deskbell_store::{Store, StoreResult};
 use tokio::sync::Notify;
 use tokio::time::{MissedTickBehavior, sleep};
 
-/// What is noted of a visitor is renewed when it holds for no longer than this.
+/// Presence is renewed when it expires within this time.
 const RENEWED_BEFORE: Duration = Duration::from_secs(120);
-/// Visitors who come within this time are noted together.
+/// Arrivals within this time are written as one batch.
 const TOGETHER: Duration = Duration::from_millis(300);
-/// Going to the next page takes a moment: whoever is missing at one look has not left yet.
+/// Missed checks before a customer counts as gone. One is tolerated for page navigation.
 const LOOKS_MISSED: u32 = 2;
-/// Most panels' hints after a look. After a restart everybody comes at once; panels read the rest by themselves.
+/// Most hints per batch. After a restart everybody reconnects at once; panels fetch the rest themselves.
 const HINTS_MAX: usize = 100;
 
-/// Visitors who were here since the last look, by a message, a question for news, or an open window.
+/// Customers seen since the last check, through a message, a poll or an open window.
 #[derive(Debug, Default)]
 pub(crate) struct Visits {
     latest: Mutex<HashMap<ConversationId, Timestamp>>,
@@ -35,7 +35,6 @@ pub(crate) struct Visits {
 }
 
 impl Visits {
-    /// Notes that a visitor is here, or was until now.
     pub(crate) fn note(&self, id: ConversationId, now: Timestamp) {
         self.latest.lock().unwrap_or_else(PoisonError::into_inner).insert(id, now);
         self.begun.notify_one();
@@ -51,7 +50,6 @@ impl Visits {
     }
 }
 
-/// Keeps the store's knowledge of who is there.
 pub(crate) struct VisitorPresence {
     pub(crate) store: Store,
     pub(crate) bus: Bus,
@@ -63,14 +61,13 @@ pub(crate) struct VisitorPresence {
 
 struct Sighting {
     seen_at: Timestamp,
-    /// Until when they are on the website, as it was written down.
+    /// The expiry last written to the store.
     noted_until: Option<Timestamp>,
 }
 
 type Sightings = HashMap<ConversationId, Sighting>;
 
 impl VisitorPresence {
-    /// Runs until it is told to stop.
     pub(crate) async fn run(self, stop: CancellationToken) {
         let mut looks = tokio::time::interval(self.look_interval);
         looks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -80,7 +77,7 @@ impl VisitorPresence {
             let noted = tokio::select! {
                 _ = looks.tick() => self.look(&mut sightings).await,
                 () = self.visits.some() => self.welcome(&mut sightings).await,
-                // Who came a moment ago may not come again.
+                // Flush the latest arrivals before stopping.
                 () = stop.cancelled() => self.welcome(&mut sightings).await,
             };
             if let Err(error) = &noted
@@ -92,7 +89,7 @@ impl VisitorPresence {
         }
     }
 
-    /// Notes who has come.
+    /// Records new arrivals.
     async fn welcome(&self, sightings: &mut Sightings) -> StoreResult<()> {
         let mut new = Vec::new();
         for (id, seen_at) in self.visits.take() {
@@ -105,7 +102,7 @@ impl VisitorPresence {
         Ok(())
     }
 
-    /// Looks at everybody: who stays, and who has left.
+    /// Renews customers who are still here and records those who left.
     async fn look(&self, sightings: &mut Sightings) -> StoreResult<()> {
         self.welcome(sightings).await?;
         let now = self.clock.now();
@@ -154,7 +151,7 @@ impl VisitorPresence {
     }
 }
 
-/// To the second, so that many who leave at a time are written down together.
+/// Truncates to the second, so that simultaneous departures share one write.
 fn second(at: Timestamp) -> Timestamp {
     const SECOND: i64 = 1_000_000;
     Timestamp::from_micros(at.as_micros().div_euclid(SECOND) * SECOND)

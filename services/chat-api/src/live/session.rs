@@ -1,4 +1,4 @@
-//! One open chat window, from its greeting to its end.
+//! One chat window's connection, from `hello` to close.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -23,10 +23,9 @@ use crate::sending::{Draft, Sender, send};
 use crate::state::AppState;
 use crate::storing::Stored;
 
-/// That a visitor is writing is passed on this often at most.
+/// Minimum interval between forwarded typing indicators.
 const TYPING_GAP: Duration = Duration::from_secs(3);
 
-/// Data of the handshake.
 pub(crate) struct Visit {
     pub(crate) state: Data<AppState>,
     pub(crate) conversation_id: ConversationId,
@@ -34,26 +33,25 @@ pub(crate) struct Visit {
     pub(crate) trace: RequestTrace,
 }
 
-/// A window that has been greeted.
+/// A connection that has completed `hello`.
 pub(super) struct Session {
     pub(super) visit: Visit,
     pub(super) connection: Connection<TcpStream>,
     pub(super) token_hash: TokenHash,
 
-    /// Whether a link gave the token.
+    /// Whether the token came from a link.
     pub(super) is_revocable: bool,
     pub(super) typed_at: Option<Instant>,
-    /// Its events come while this is held.
+    /// Holds the room subscription.
     pub(super) transcript: Transcript,
 }
 
-/// Serves a connection to its end.
 pub(crate) async fn visit(visit: Visit, stream: TcpStream, received: Bytes) {
     let guard = visit.state.live.registry.register(visit.network);
     match guard {
         Ok(guard) => {
             let connection = Connection::new(stream, &received, guard);
-            // In a box for as long as it lasts: what a greeting needs is not kept by a window that idles.
+            // Boxed so that idle connections do not keep the memory of this future.
             let (connection, end) = match Box::pin(greeted(visit, connection)).await {
                 Ok(session) => session.serve().await,
                 Err(ended) => ended,
@@ -89,7 +87,7 @@ impl Session {
         self.visit.state.note_visit(self.visit.conversation_id);
     }
 
-    /// Whoever got a link by a mistyped number reads no further once it is corrected.
+    /// Rechecks link tokens: a link sent to a mistyped number is revoked when the number is corrected.
     async fn check_token(&mut self) -> Result<(), End> {
         if !self.is_revocable {
             return Ok(());
@@ -105,7 +103,6 @@ impl Session {
         }
     }
 
-    /// Sends what has come for the client.
     async fn deliver(&mut self, mail: VecDeque<Mail>) -> Result<(), End> {
         self.check_token().await?;
 
@@ -117,7 +114,6 @@ impl Session {
         Ok(())
     }
 
-    /// Sends the messages up to a number that the client lacks.
     pub(super) async fn send_up_to(&mut self, seq: i64) -> Result<(), End> {
         let store = &self.visit.state.store;
         let sent = self.transcript.send_up_to(seq, &mut self.connection, store).await;
@@ -185,7 +181,7 @@ impl Session {
             return;
         }
         match read(state.store.mark_seen(*conversation_id, Author::Visitor, seq)).await {
-            // The hint reaches this process too, and by it the visitor's other windows.
+            // The hint also reaches this process, which updates the customer's other windows.
             Ok(_) => {
                 hint::publish_activity(
                     &state.bus,
@@ -206,7 +202,7 @@ impl Session {
     }
 }
 
-/// A problem, as a frame tells it: nothing of its cause.
+/// Omits the problem's internal cause.
 pub(super) fn problem_frame(client_message_id: Option<ClientMessageId>, problem: &Problem) -> Frame {
     Frame::json(&ServerFrame::Error { code: problem.code(), client_message_id, detail: problem.detail() })
 }

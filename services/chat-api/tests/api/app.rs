@@ -1,4 +1,4 @@
-//! A chat API of one's own, on a port and a database of its own.
+//! Test harness: a chat API with its own port and database.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
@@ -24,7 +24,6 @@ const DEFAULTS: [(&str, &str); 7] = [
     ("DESKBELL__CHAT_API__READS_PER_IP_PER_MINUTE", "0"),
 ];
 
-/// A running chat API.
 pub(crate) struct TestApp {
     service: TestService,
     http: reqwest::Client,
@@ -44,7 +43,6 @@ impl DerefMut for TestApp {
     }
 }
 
-/// An answer, read to its end.
 #[derive(Debug)]
 pub(crate) struct Answer {
     pub(crate) status: u16,
@@ -61,12 +59,10 @@ impl TestApp {
         Self::with(Database::postgres().await, &[]).await
     }
 
-    /// An app with further settings; limits are off unless they are among them.
     pub(crate) async fn with(database: Arc<Database>, settings: &[(&str, &str)]) -> Self {
         Self::start_with(database, memory_bus(), settings).await
     }
 
-    /// An app on a bus of its own.
     pub(crate) async fn on_bus(database: Arc<Database>, bus: Bus) -> Self {
         Self::start_with(database, bus, &[]).await
     }
@@ -81,7 +77,6 @@ impl TestApp {
         Self { service: self.service.beside(run, &DEFAULTS).await, http: self.http.clone() }
     }
 
-    /// Sends a request.
     pub(crate) async fn call(
         &self,
         method: Method,
@@ -108,7 +103,7 @@ impl TestApp {
         Ok(Answer { status, headers, text: response.text().await? })
     }
 
-    /// Sends a first message to a service that may be stopping; `None` when it does not listen any more.
+    /// Sends a first message; `None` if the service has stopped listening.
     pub(crate) async fn try_start(&self, request: &Value) -> Option<Answer> {
         let body = serde_json::to_vec(request).unwrap();
         let headers = [("content-type", "application/json")];
@@ -123,7 +118,6 @@ impl TestApp {
         self.try_start(request).await.unwrap()
     }
 
-    /// Starts a chat that is accepted.
     pub(crate) async fn started(&self, request: &Value) -> Chat {
         let answer = self.start(request).await;
         assert_eq!(answer.status, 201, "{answer:?}");
@@ -143,14 +137,13 @@ impl TestApp {
         self.call(Method::GET, &path, &[("authorization", &authorization)], Vec::new()).await
     }
 
-    /// All messages of a chat, as the API shows them.
     pub(crate) async fn messages(&self, chat: &Chat) -> Vec<Value> {
         let answer = self.list(chat, "?limit=200").await;
         assert_eq!(answer.status, 200, "{answer:?}");
         answer.json()["messages"].as_array().unwrap().clone()
     }
 
-    /// Runs a statement that no method of the store has; on SQLite only.
+    /// Runs raw SQL; SQLite only.
     pub(crate) async fn execute(&self, sql: &str) {
         let path = self.database_url().replace("sqlite://", "");
         let sql = sql.to_owned();
@@ -166,7 +159,6 @@ impl TestApp {
         .unwrap();
     }
 
-    /// How many conversations are stored.
     pub(crate) async fn conversations(&self) -> usize {
         self.store.conversations(&Default::default(), 1_000).await.unwrap().len()
     }
@@ -187,21 +179,19 @@ impl Answer {
         serde_json::from_str(&self.text).unwrap()
     }
 
-    /// Asserts that this is a problem of this kind, in the form of a problem.
     #[track_caller]
     pub(crate) fn assert_problem(&self, status: u16, code: &str) {
         assert_eq!((self.status, self.code().as_str()), (status, code), "{self:?}");
         assert_eq!(self.headers["content-type"], "application/problem+json");
     }
 
-    /// The problem's code; empty when this is none.
+    /// Empty if the response is not a problem.
     pub(crate) fn code(&self) -> String {
         let body: Value = serde_json::from_str(&self.text).unwrap_or_default();
         body["code"].as_str().unwrap_or_default().to_owned()
     }
 }
 
-/// A conversation, as its visitor knows it.
 #[derive(Debug, Clone)]
 pub(crate) struct Chat {
     pub(crate) id: String,
@@ -224,12 +214,12 @@ impl Chat {
     }
 }
 
-/// A message nobody has sent before.
+/// A message with a fresh id.
 pub(crate) fn message(body: &str) -> Value {
     json!({ "client_message_id": Uuid::new_v4(), "body": body })
 }
 
-/// A token that the client chose.
+/// A well-formed visitor token.
 pub(crate) fn token(letter: char) -> String {
     letter.to_string().repeat(42) + "A"
 }

@@ -1,4 +1,4 @@
-//! What no client should send: each is a 4xx that says what is wrong, and nothing is stored.
+//! Invalid requests get a 4xx that says what is wrong, and nothing is stored.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -8,7 +8,7 @@ use crate::app::{Answer, Chat, TestApp, message, token};
 const JSON: (&str, &str) = ("content-type", "application/json");
 const ID: &str = "0190b2f4-6a5e-7c3d-8e9f-0a1b2c3d4e5f";
 
-/// A first message in which one field is something else.
+/// A first message with one field replaced.
 fn with(field: &str, value: Value) -> Vec<u8> {
     let mut request = message("Hello");
     request[field] = value;
@@ -30,8 +30,7 @@ fn with_text_of(json: &[u8]) -> Vec<u8> {
     [format!(r#"{{"client_message_id":"{ID}","body":"#).as_bytes(), json, b"}"].concat()
 }
 
-/// Bodies that are bad for a first and for a further message alike: what is wrong, the bytes, status, code and the
-/// pointer to the field.
+/// Invalid for both first and later messages: description, body, status, code, field pointer.
 fn bad_bodies() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)> {
     vec![
         ("nothing", Vec::new(), 400, "invalid_json", ""),
@@ -74,7 +73,7 @@ fn bad_bodies() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)>
     ]
 }
 
-/// The same for what only a first message has.
+/// Invalid fields that only a first message has.
 fn bad_details() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)> {
     let invalid = |name, body, pointer| (name, body, 422, "invalid_body", pointer);
     vec![
@@ -145,7 +144,7 @@ async fn other_kinds_of_body_are_refused(app: TestApp) {
 }
 
 async fn a_compressed_bomb_is_not_unpacked(app: TestApp) {
-    // What gzip makes of ten million letters, for the most part: the header says so, the bytes are never looked at.
+    // Not real gzip: the header alone causes the rejection.
     let headers = [JSON, ("content-encoding", "gzip")];
     let answer = app.call(Method::POST, "/api/v1/conversations", &headers, vec![0x1f; 9_000]).await;
     answer.assert_problem(415, "unsupported_media_type");

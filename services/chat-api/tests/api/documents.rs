@@ -1,4 +1,4 @@
-//! What clients are built against: the forms of problems, the OpenAPI document, the probes.
+//! Client contracts: problem formats, the OpenAPI document, the probes.
 
 use reqwest::Method;
 use serde_json::Value;

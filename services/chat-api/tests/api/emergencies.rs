@@ -1,4 +1,4 @@
-//! Each network rings the phones only so often, whatever it sends and wherever; others do not notice.
+//! Each network may raise only a limited number of emergencies, without affecting other networks.
 
 use std::sync::Arc;
 
@@ -20,7 +20,6 @@ async fn app() -> TestApp {
     TestApp::with(Database::sqlite(), &SETTINGS).await
 }
 
-/// A message whose writer says that it is urgent.
 fn marked(body: &str) -> Value {
     let mut request = message(body);
     request["urgent"] = json!(true);
@@ -39,7 +38,7 @@ async fn post(app: &TestApp, address: &str, chat: Option<&Chat>, request: &Value
     app.call(Method::POST, &path, headers, serde_json::to_vec(request).unwrap()).await
 }
 
-/// What was said in the messages that rang as urgent, in the order of the alphabet.
+/// Previews of the urgent events, sorted.
 async fn rang(app: &mut TestApp) -> Vec<String> {
     let events = app.published_in_the_end().await;
     let urgent = events.iter().filter(|event| event.name() == Some(EventName::UrgentChat));

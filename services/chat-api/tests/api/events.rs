@@ -1,4 +1,4 @@
-//! What messages raise, and the hints they leave.
+//! The events and hints that messages produce.
 
 use std::time::Duration;
 
@@ -88,7 +88,7 @@ async fn changed_settings_count_after_a_hint(mut app: TestApp) {
     assert_eq!(name, EventName::UrgentChat);
 }
 
-/// Starts chats until one raises this event, for the app learns of new settings a little later.
+/// Starts chats until one raises this event, because the app picks up new settings asynchronously.
 async fn next_event_of_a_new_chat(app: &mut TestApp, expected: EventName) -> EventName {
     let mut events = app.bus.events();
     let mut last = None;

@@ -1,5 +1,3 @@
-//! Who writes too often is told when to come again, and nobody else notices.
-
 use deskbell_testkit::service::Database;
 use serde_json::json;
 
@@ -38,7 +36,7 @@ async fn an_address_begins_only_so_many_conversations() {
     assert_eq!(app.conversations().await, 6);
 }
 
-/// Whoever has a /48 has 65,536 networks of the kind that one customer has.
+/// A /48 holds 65,536 networks of the size that one customer gets.
 #[tokio::test]
 async fn a_wide_network_begins_only_so_many_conversations() {
     let limit = ("DESKBELL__CHAT_API__CONVERSATIONS_PER_IP_PER_HOUR", "1");
@@ -63,7 +61,6 @@ async fn an_address_sends_only_so_many_messages() {
     app.start(&message("Hello")).await.assert_problem(429, "too_many_requests");
 }
 
-/// Long messages fill the database as well as many.
 #[tokio::test]
 async fn an_address_has_only_so_much_stored() {
     let limit = ("DESKBELL__CHAT_API__MESSAGES_PER_IP_PER_MINUTE", "100");

@@ -1,5 +1,3 @@
-//! Open chat windows.
-
 mod anything;
 mod conversing;
 mod greeting;
@@ -16,12 +14,12 @@ use serde_json::{Value, json};
 use crate::app::{Chat, TestApp};
 
 impl TestApp {
-    /// Opens the connection of a chat window, and says nothing yet.
+    /// Connects without sending `hello`.
     pub(crate) async fn connected(&self, chat: &Chat) -> WebSocket {
         WebSocket::connect(&self.live_url(&chat.id), &[]).await.unwrap()
     }
 
-    /// Opens a chat window that has the messages up to a number, and passes the welcome over.
+    /// Connects, sends `hello` and skips the welcome.
     pub(crate) async fn open(&self, chat: &Chat, after_seq: i64) -> WebSocket {
         let mut window = self.connected(chat).await;
         window.say(&hello(chat, after_seq)).await;
@@ -33,7 +31,7 @@ impl TestApp {
         format!("{}/api/v1/conversations/{id}/live", self.base_url.replacen("http", "ws", 1))
     }
 
-    /// Stores an answer as the panel does, without telling anybody.
+    /// Stores an answer as the panel does, but sends no hint.
     pub(crate) async fn reply(&self, chat: &Chat, body: &str) -> Message {
         let reply = NewReply {
             conversation_id: chat.id.parse().unwrap(),
@@ -59,7 +57,7 @@ pub(crate) fn send(client_message_id: &str, body: &str) -> Value {
     json!({ "type": "send", "client_message_id": client_message_id, "body": body })
 }
 
-/// The numbers of the next messages, up to one; anything else is passed over.
+/// Collects message sequence numbers through `up_to`, skipping other frames.
 pub(crate) async fn numbers(window: &mut WebSocket, up_to: i64) -> Vec<i64> {
     let mut numbers = Vec::new();
     while numbers.last().is_none_or(|last| *last < up_to) {

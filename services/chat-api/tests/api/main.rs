@@ -1,8 +1,8 @@
-//! The chat API as its clients meet it, over HTTP, on SQLite and on PostgreSQL.
+//! Tests of the chat API over HTTP, on SQLite and on PostgreSQL.
 
 #![expect(clippy::unwrap_used, reason = "the behaviours are tests, though clippy sees functions")]
 
-/// Runs behaviours, functions of a running app, against an app on each database.
+/// Runs each function as a test against an app on each database.
 macro_rules! on_each_database {
     ($($behaviour:ident),+ $(,)?) => {
         mod on_sqlite {

@@ -1,5 +1,3 @@
-//! Which websites may use the API.
-
 use deskbell_testkit::service::Database;
 use reqwest::Method;
 

@@ -1,4 +1,4 @@
-//! A database that is away: a quick 503 that says when to come again, and nothing is lost or doubled.
+//! During a database outage clients get a quick 503 with `Retry-After`, and nothing is lost or duplicated.
 
 use deskbell_testkit::service::Database;
 use std::time::{Duration, Instant};
@@ -8,7 +8,7 @@ use deskbell_testkit::{PostgresServer, wait_until};
 use crate::app::{Answer, Chat, TestApp, message, token};
 use crate::tcp_proxy::TcpProxy;
 
-/// The five seconds that clients can count on, and what a busy machine adds; what hangs takes for ever.
+/// The five seconds promised to clients, plus slack for a busy machine. A real hang never ends.
 const AT_MOST: Duration = Duration::from_secs(20);
 
 #[track_caller]
@@ -41,7 +41,7 @@ async fn assert_everything_is_taken_up_again(app: &TestApp, chat: &Chat, first: 
     .await;
     assert_eq!(app.start(first).await.status, 200);
     assert_eq!(app.messages(chat).await[0]["body"], "Hello");
-    // What the outage kept from being marked as published is swept once its lease is over.
+    // Events left unmarked by the outage are swept when their lease expires.
     app.clock.advance(Duration::from_secs(60));
     wait_until("the outbox is empty", Duration::from_secs(30), || async {
         app.unpublished().await.is_empty()

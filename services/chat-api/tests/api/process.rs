@@ -1,4 +1,4 @@
-//! The program itself: what it says when it cannot start, and how it ends.
+//! Startup errors and shutdown of the binary.
 
 use std::process::Command;
 use std::time::Duration;
@@ -10,7 +10,6 @@ const UNAVAILABLE: i32 = 69;
 const CONFIG: i32 = 78;
 const SOON: Duration = Duration::from_secs(30);
 
-/// The program with these settings and none of the surroundings'.
 fn program(settings: &[(&str, &str)]) -> Process {
     let mut command = Command::new(env!("CARGO_BIN_EXE_chat-api"));
     command.env_clear().envs(settings.iter().copied()).env("CHAT_API_BIND", "127.0.0.1:0");

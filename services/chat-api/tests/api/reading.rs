@@ -1,4 +1,4 @@
-//! Reading a conversation page by page, and who may.
+//! Paging through a conversation, and access control.
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! The same message sent again, as clients do that got no answer.
+//! Retried messages are idempotent.
 
 use futures_util::future::join_all;
 use serde_json::json;

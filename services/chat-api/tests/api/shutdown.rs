@@ -1,5 +1,3 @@
-//! An orderly stop.
-
 use futures_util::future::join_all;
 
 use crate::app::{TestApp, message};

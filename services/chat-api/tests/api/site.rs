@@ -1,4 +1,4 @@
-//! What the owner decides about the chat on websites, and where the chat was seen.
+//! Website settings, and the record of websites that load the chat.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ async fn asked(app: &TestApp, path: &str, headers: &[(&str, &str)]) -> Answer {
     app.call(Method::GET, path, headers, Vec::new()).await
 }
 
-/// The owner saves these settings in the panel.
+/// Saves the settings as the panel does.
 async fn save(app: &TestApp, site: &SiteSettings) {
     let before = app.store.site().await.unwrap();
     let entry = AuditEntry::new(&*app.clock, "owner", "site.update");
@@ -114,7 +114,7 @@ async fn websites_are_noted_once_a_minute(app: TestApp) {
     let noted = seen(&app, 1).await;
     assert_eq!((noted[0].origin.as_str(), noted[0].last_seen_at, noted[0].allowed), (SITE, first, false));
 
-    // Within the minute nothing is written; the other website, noted later, shows that this has been looked at.
+    // Nothing is written within the minute. The other website's later row proves this request was processed.
     app.clock.advance(Duration::from_secs(59));
     asked(&app, "/widget.js", &[("referer", &page)]).await;
     asked(&app, "/widget.js", &[("origin", "https://other.example")]).await;

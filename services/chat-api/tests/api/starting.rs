@@ -1,5 +1,3 @@
-//! A visitor's first message.
-
 use serde_json::json;
 
 use crate::app::{TestApp, message, token};

@@ -1,4 +1,4 @@
-//! The way to a server, which can be cut without either end noticing: nothing arrives, nothing is refused.
+//! A TCP proxy that can be paused to simulate a hung server: nothing arrives and nothing is refused.
 
 use std::io;
 
@@ -8,14 +8,12 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use url::Url;
 
-/// A port that leads to a server.
 pub(crate) struct TcpProxy {
     url: String,
     running: watch::Sender<bool>,
 }
 
 impl TcpProxy {
-    /// A way to the server of this URL.
     pub(crate) async fn to(url: &str) -> Self {
         let mut url = Url::parse(url).unwrap();
         let server = (url.host_str().unwrap().to_owned(), url.port().unwrap());
@@ -31,17 +29,16 @@ impl TcpProxy {
         Self { url: url.into(), running }
     }
 
-    /// The server's URL by this way.
+    /// The server's URL through the proxy.
     pub(crate) fn url(&self) -> String {
         self.url.clone()
     }
 
-    /// From now on nothing arrives.
     pub(crate) fn pause(&self) {
         self.running.send_replace(false);
     }
 
-    /// What was under way arrives, and everything else.
+    /// Also delivers the data held during the pause.
     pub(crate) fn resume(&self) {
         self.running.send_replace(true);
     }

@@ -1,5 +1,3 @@
-//! Who is told of customers who wait, and when.
-
 use std::time::Duration;
 
 use deskbell_domain::conversation::Author;
@@ -18,7 +16,7 @@ use crate::app::{Chat, TestApp, message};
 
 const MINUTE: Duration = Duration::from_secs(60);
 
-/// The next event of this name; others are passed over.
+/// The next event with this name; others are skipped.
 async fn next(events: &mut deskbell_bus::EventConsumer, name: EventName) -> ChatEvent {
     loop {
         let delivery = tokio::time::timeout(Duration::from_secs(20), events.next()).await.unwrap().unwrap();
@@ -38,7 +36,7 @@ async fn customer_reply(events: &mut deskbell_bus::EventConsumer) -> ChatEvent {
     next(events, EventName::CustomerReply).await
 }
 
-/// How often people were told that the customer waits again.
+/// The number of notices raised for the current wait.
 async fn told(app: &TestApp, chat: &Chat) -> i32 {
     app.store.conversation(chat.id.parse().unwrap()).await.unwrap().unwrap().unassigned_repeat
 }
@@ -153,7 +151,7 @@ async fn a_type_that_is_switched_off_meanwhile_waits_until_it_is_on_again(app: T
     app.started(&message("Hello")).await;
     save_types(&app, &["new_chat"], 0).await;
     app.clock.advance(MINUTE * 5);
-    // What is due is looked at every second; once nothing is due any more, it has been looked at.
+    // Waits are checked every second; the check has run once nothing is due.
     wait_until("the chat has been looked at", Duration::from_secs(20), || async { !is_due(&app).await })
         .await;
 
@@ -163,11 +161,11 @@ async fn a_type_that_is_switched_off_meanwhile_waits_until_it_is_on_again(app: T
     assert_eq!((reminder.repeat, reminder.waiting_seconds), (1, 600));
 }
 
-/// Saves which types are on, and waits until the app knows.
+/// Saves the enabled types and waits until the app has loaded them.
 async fn save_types(app: &TestApp, types: &[&str], version: i64) {
     let mut settings = serde_json::to_value(NotificationSettings::default()).unwrap();
     settings["types"] = json!(types);
-    // What shows that the app has read the new settings.
+    // A marker that shows when the app has loaded the new settings.
     let sign = version % 2 == 1;
     settings["visitor_may_mark_urgent"] = json!(sign);
     let settings = serde_json::from_value(settings).unwrap();
@@ -185,7 +183,7 @@ async fn save_types(app: &TestApp, types: &[&str], version: i64) {
     .await;
 }
 
-/// Whether a conversation is due, found out by a look that changes nothing.
+/// Whether any conversation is due; changes nothing.
 async fn is_due(app: &TestApp) -> bool {
     let seen = std::sync::Mutex::new(false);
     let due_since: Timestamp = app.clock.now();

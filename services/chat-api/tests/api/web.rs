@@ -1,4 +1,4 @@
-//! What browsers load, and what a window is told before there is a chat.
+//! Static files and `GET /api/v1/widget`.
 
 use deskbell_testkit::service::Database;
 use std::time::Duration;
@@ -38,7 +38,7 @@ async fn any_website_may_load_the_loader_and_soon_asks_again() {
     asked(&app, "/widget/..%2fwidget.js", &[]).await.assert_problem(404, "not_found");
 }
 
-/// The word holds for a host with all its ports, on which there may be another website without https.
+/// HSTS covers every port of a host, and another port may serve a website without https.
 #[tokio::test]
 async fn browsers_are_told_of_https_where_the_whole_host_has_it() {
     for (url, told) in [
@@ -68,7 +68,7 @@ async fn each_coding_is_a_file_of_its_own() {
     for (accepted, coding) in [("gzip, deflate, br", "br"), ("gzip", "gzip")] {
         let answer = asked(&app, "/demo", &[("accept-encoding", accepted)]).await;
         assert_eq!(answer.status, 200);
-        // A program that was built without the web has nothing compressed.
+        // A build without the web assets has no compressed files.
         if let Some(given) = answer.headers.get("content-encoding") {
             assert_eq!(given, coding);
             assert_ne!(answer.headers["etag"], plain.headers["etag"]);

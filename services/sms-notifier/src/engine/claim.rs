@@ -1,4 +1,4 @@
-//! Claiming: what is due and affordable gets an attempt, committed before its request begins.
+//! Claiming: each due notice within budget gets an attempt, committed before its request starts.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use deskbell_store::model::delivery::{Delivery, NewAttempt};
 use super::hints::of_claimed;
 use super::{Engine, StepError};
 
-/// What the store needs to claim notices by this engine's rules. Its texts come from the engine, so it lives no longer than a call.
+/// Builds the store's claim request. It holds closures that borrow the engine, so it lasts for one call.
 macro_rules! claim_request {
     ($engine:expr, $limit:expr, $urgent_only:expr) => {
         deskbell_store::ClaimRequest {
@@ -35,7 +35,7 @@ macro_rules! claim_request {
 }
 pub(super) use claim_request;
 
-/// What is sent, and what it takes of the day's limit.
+/// A message body and its cost against the daily limit.
 pub(super) struct Worded {
     body: String,
     segments: u32,
@@ -54,10 +54,8 @@ impl From<MailText> for Worded {
 }
 
 impl Engine {
-    /// Commits attempts for at most `limit` due notices, the urgent ones and the owner's first.
-    ///
-    /// # Errors
-    /// When the database did not answer: nothing was claimed, or the leases of what was run out.
+    /// Commits attempts for at most `limit` due notices, urgent ones and the owner's first. After an error, either
+    /// nothing was claimed or the leases will expire.
     pub async fn claim(&self, limit: usize, urgent_only: bool) -> Result<Claim, StepError> {
         let claim = self.store.claim(&claim_request!(self, limit, urgent_only)).await?;
         self.send_hints(claim.attempts.iter().map(of_claimed));
@@ -65,15 +63,12 @@ impl Engine {
         Ok(claim)
     }
 
-    /// Makes due what was put off for a reason that holds no more; tells how many notices that are.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Makes postponed notices due if the reason no longer applies; returns how many.
     pub async fn look_again(&self) -> Result<usize, StepError> {
         Ok(self.store.look_again(self.clock().now()).await?)
     }
 
-    /// Words the text. Every attempt has a link of its own, so that its text tells it from all others.
+    /// Composes the text. Each attempt has its own link, which identifies its text at the provider.
     pub(super) fn prepare(
         &self,
         delivery: &Delivery,
@@ -98,7 +93,7 @@ impl Engine {
         let about_one = ComposeInput {
             business_name: &facts.business_name,
             headline: match Headline::of(delivery.kind, waiting_s) {
-                // They know what it is about.
+                // The recipient is already in this conversation and knows it is urgent.
                 Headline::UrgentChat if facts.is_in_conversation => Headline::CustomerReply,
                 headline => headline,
             },
@@ -106,11 +101,11 @@ impl Engine {
             preview: &facts.preview,
             link: &link,
             budget: match delivery.kind {
-                // A choice that is cut off cannot be made, nor such a number called.
+                // Truncation would lose a choice or a phone number.
                 NoticeKind::AnswerReceipt | NoticeKind::CustomerUnreached => Budget::segments(2),
-                // Whoever talks with the customer may read nothing but texts.
+                // A recipient in mid-conversation may be reading only the texts.
                 _ if facts.is_in_conversation => Budget::segments(3),
-                // The address comes behind the water.
+                // Customers describe the emergency first and give the address last.
                 kind if kind.is_urgent() => Budget::segments(2),
                 _ => Budget::ONE_SEGMENT,
             },
@@ -127,7 +122,7 @@ impl Engine {
             None => worded(&about_one),
             Some(Summary { customers, names, longest_since, latest }) => {
                 let (is_urgent, names) = (delivery.kind.is_urgent(), names.join(", "));
-                // Of emergencies the latest is said: the others may be there to hide it.
+                // Quote the latest emergency: the earlier ones may be spam meant to hide it.
                 let (customer_name, preview) =
                     if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
                 let headline = Headline::SeveralWaiting { is_urgent, customers: *customers, longest_since };
@@ -157,7 +152,6 @@ impl Engine {
     }
 }
 
-/// Says what is not sent now.
 pub(super) fn log(claim: &Claim) {
     if claim.given_up > 0 {
         tracing::error!(

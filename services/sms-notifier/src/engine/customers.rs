@@ -1,4 +1,4 @@
-//! Texts and mails to customers. admin-api plans them; here they are worded, and it is made known whether they can be sent.
+//! Composes the texts and mails to customers that admin-api plans, and announces whether they can be sent.
 
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::reaching::SenderKind;
@@ -9,10 +9,7 @@ use deskbell_store::model::delivery::{Delivery, NewAttempt};
 use super::{Engine, StepError};
 
 impl Engine {
-    /// Tells the other services what this notifier can do for customers, so that nobody is promised a text in vain.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Tells the other services what this notifier can send, so no customer is promised a text that cannot go out.
     pub async fn announce(&self) -> Result<(), StepError> {
         self.announce_mail().await?;
         self.store.retry_refused_mails(self.clock().now()).await?;
@@ -35,7 +32,7 @@ impl Engine {
     pub(super) fn prepare_for_customer(&self, delivery: &Delivery, token: &LinkToken) -> NewAttempt {
         let facts = &delivery.facts.0;
         if delivery.kind == NoticeKind::CustomerReceipt {
-            // It has no link. A number gets one a day, so the words find it in the provider's list.
+            // A receipt has no link. A number gets one a day, so its text identifies it in the provider's list.
             let attempt = self.attempt(
                 SmsText::new(facts.preview.clone()).into(),
                 token,

@@ -1,5 +1,5 @@
-//! Telling open panels that notices have moved: hints after the commit, which wait for nobody, may get lost, and are only
-//! so many. Panels look at the notices from time to time anyway.
+//! Hints to open panels that notices have changed. Sent after the commit, non-blocking, rate-limited and lossy;
+//! panels poll anyway.
 
 use std::collections::HashSet;
 use std::sync::{Mutex, PoisonError};
@@ -10,11 +10,10 @@ use deskbell_domain::Timestamp;
 use deskbell_live::hint::{self, NoticeHint};
 use deskbell_store::{AppliedChange, ClaimedAttempt};
 
-/// Most hints in a second: more than anybody could watch, and few enough to cost the sending nothing.
+/// More than anybody could watch, and too few to slow down sending.
 const HINTS_PER_SECOND_MAX: u32 = 50;
 const SECOND: Duration = Duration::from_secs(1);
 
-/// Sends the hints.
 #[derive(Debug)]
 pub(super) struct HintSender {
     bus: Bus,
@@ -32,7 +31,7 @@ impl HintSender {
         Self { bus, budget: Mutex::default() }
     }
 
-    /// Tells of notices, each once; what is too much is left out.
+    /// Skips duplicates and drops hints over the limit.
     pub(super) fn send_hints(&self, notices: impl IntoIterator<Item = NoticeHint>, now: Timestamp) {
         let mut told = HashSet::new();
         for notice in notices {
@@ -63,7 +62,6 @@ pub(super) fn of_claimed(claimed: &ClaimedAttempt) -> NoticeHint {
     NoticeHint { conversation_id: delivery.conversation_id, event_id: delivery.event_id }
 }
 
-/// Of those changes that moved something.
 pub(super) fn of_applied(applied: &[Option<AppliedChange>]) -> impl Iterator<Item = NoticeHint> {
     let moved = applied.iter().flatten().filter(|applied| applied.moved);
     moved.map(|applied| NoticeHint { conversation_id: applied.conversation_id, event_id: applied.event_id })

@@ -1,4 +1,4 @@
-//! SMS that somebody sent to us: each is taken in once, as of when it came.
+//! Inbound SMS. Each is processed once, with the time it was received.
 
 use std::time::Duration;
 
@@ -9,20 +9,18 @@ use deskbell_store::model::sms_answer::InboundSms;
 use super::{Engine, StepError};
 use crate::providers::ReceivedSms;
 
-/// What is older helps no customer any more.
+/// Older texts are no longer of use to a customer.
 const MISSED_MAX_AGE: Duration = Duration::from_secs(24 * 3_600);
 
-/// Recipients' numbers are stored as they are dialled today, and networks go on with older forms. A short code stays what it is.
+/// Normalizes to the current E.164 form, as stored for recipients; carriers still send older forms. Short codes
+/// are unchanged.
 fn todays_number(from: &str) -> String {
     PhoneNumber::parse(from, Country::US)
         .map_or_else(|_| from.to_owned(), |number| number.as_e164().to_owned())
 }
 
 impl Engine {
-    /// Takes an SMS in, unless that was done before.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Processes an inbound SMS. Idempotent.
     pub async fn take_in(&self, sms: &ReceivedSms) -> Result<TakenIn, StepError> {
         let inbound = InboundSms {
             sid: &sms.sid,
@@ -39,10 +37,7 @@ impl Engine {
         })
     }
 
-    /// Takes in what the provider received and we were not told of; false when it did not answer.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Fetches inbound SMS whose webhooks were missed; `false` if the provider did not answer.
     pub async fn take_in_missed(&self) -> Result<bool, StepError> {
         let oldest = self.clock().now().minus(MISSED_MAX_AGE);
         let since = self.store.inbound_sms_noted_since().await?.map_or(oldest, |noted| noted.max(oldest));
@@ -53,7 +48,7 @@ impl Engine {
                 Ok(TakenIn::Nothing) => {}
                 Ok(TakenIn::Heeded | TakenIn::Kept) => found += 1,
                 Err(error) if error.is_transient() => return Err(error),
-                // One that cannot be stored keeps no other from its customer.
+                // One bad SMS must not block the others.
                 Err(error) => tracing::error!(error = %error, sms.sid = sms.sid, "an SMS cannot be taken in"),
             }
         }

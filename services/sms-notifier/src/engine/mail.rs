@@ -15,7 +15,7 @@ use crate::providers::Provider;
 const MAIL_TIME_MAX: Duration = Duration::from_millis(200);
 
 impl Engine {
-    /// How long a mail may take: a part of its lease, so that its end is written down in time.
+    /// Shorter than the lease, to leave time for recording the outcome.
     pub fn mail_timeout(&self) -> Duration {
         self.policy().lease * 2 / 3
     }

@@ -1,4 +1,4 @@
-//! Telling people what keeps texts from arriving: whoever sees that late finds customers unanswered.
+//! Notices about delivery problems: unreachable recipients and the daily limit.
 
 use deskbell_domain::EventId;
 use deskbell_domain::budget::CapNews;
@@ -12,10 +12,7 @@ use super::{Engine, StepError};
 use crate::events::Notification;
 
 impl Engine {
-    /// Tells the others of each recipient whom texts do not reach any more; gives the number of texts that are planned.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Tells the other recipients about each newly unreachable one; returns the number of texts planned.
     pub async fn tell_of_unreachable(&self) -> Result<usize, StepError> {
         let (now, provider) = (self.clock().now(), self.planned_for().await?);
         let plan = |lost: &Recipient, settings: &NotificationSettings, people: &[Recipient]| {
@@ -36,7 +33,7 @@ impl Engine {
         settings: &NotificationSettings,
         recipients: &[Recipient],
     ) -> Vec<NewDelivery> {
-        // The link follows.
+        // The link is appended to this text.
         let preview = match lost.disabled_reason {
             Some(DisabledReason::OptedOut) => "STOP was answered. START undoes it.",
             Some(DisabledReason::BadNumber) => "is the number right? To change it:",
@@ -54,7 +51,7 @@ impl Engine {
         settings: &NotificationSettings,
         recipients: &[Recipient],
     ) -> Vec<NewDelivery> {
-        // The link follows.
+        // The link is appended to this text.
         let preview = match news {
             CapNews::Near => "80% used. To raise it:",
             CapNews::Reached => "reached. Chats wait for tomorrow. To raise it:",

@@ -1,5 +1,5 @@
-//! Reconciling: attempts whose sender died become ambiguous, ambiguous attempts are looked up at the provider, and it is asked
-//! about messages of which it says nothing more.
+//! Reconciling: attempts whose process died become ambiguous, ambiguous attempts are looked up at the provider,
+//! and messages without a final status are polled.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -15,16 +15,12 @@ use super::hints::of_applied;
 use super::{Engine, StepError};
 use crate::providers::LookupQuery;
 
-/// Most attempts that are looked at in one step.
 const STEP_MAX: i64 = 50;
-/// How long a lookup may take before another process may look.
+/// How long a lookup may take before another process may retry it.
 const LOOKUP_LEASE: Duration = Duration::from_secs(60);
 
 impl Engine {
-    /// Attempts whose lease has run out in flight become ambiguous; tells how many.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Marks in-flight attempts with expired leases as ambiguous; returns how many.
     pub async fn expire(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let lost = self.store.lost_attempts(now, STEP_MAX).await?;
@@ -48,11 +44,8 @@ impl Engine {
         Ok(lost.len())
     }
 
-    /// Looks up ambiguous attempts that are due; tells how many. The provider is asked once for each number: after an outage
-    /// there are many attempts for few phones, and so many lists at a time would keep it from answering any.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Looks up due ambiguous attempts; returns how many. Makes one query per number: after an outage there are many
+    /// attempts for few phones, and a query for each would overload the provider.
     pub async fn reconcile(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let lease_until = now.plus(LOOKUP_LEASE);
@@ -68,10 +61,7 @@ impl Engine {
         Ok(due.len())
     }
 
-    /// Asks the provider about messages that it has taken and says nothing more of; tells how many.
-    ///
-    /// # Errors
-    /// When the database did not answer.
+    /// Polls the provider for accepted messages without a final status; returns how many.
     pub async fn ask(&self) -> Result<usize, StepError> {
         let (now, policy) = (self.clock().now(), *self.policy());
         let again_at = move |started_at| ask_again_at(started_at, &policy, now);

@@ -1,4 +1,4 @@
-//! Recording: events become deliveries, in one transaction with the note that they came.
+//! Turns events into deliveries, in the same transaction as their inbox entries.
 
 use std::collections::HashMap;
 use std::sync::Once;
@@ -21,33 +21,27 @@ use super::{Engine, StepError};
 use crate::events::{DecodedEvent, Notification, Unreadable, read};
 use crate::faults::FaultPoint;
 
-/// An event of which nobody has heard for so long had to wait somewhere: for the broker, or for this service.
+/// An event this old was held up by the broker or by this service.
 const LATE: Duration = Duration::from_secs(5);
 
-/// A message of the broker, not read yet.
+/// An undecoded broker message.
 #[derive(Clone, Copy, Debug)]
 pub struct RawEvent<'a> {
-    /// The event's name, as the broker knows it.
     pub name: &'a str,
-    /// The bytes.
     pub body: &'a [u8],
 }
 
-/// What became of a batch of events.
 #[derive(Clone, Debug, Default)]
 pub struct TakenUp {
-    /// Notices whose requests may start.
+    /// Attempts whose requests may start.
     pub attempts: Vec<ClaimedAttempt>,
-    /// Whether something that was planned has not begun.
+    /// Whether some planned deliveries were not claimed.
     pub leaves_some: bool,
 }
 
 impl Engine {
-    /// Records a batch of events with what follows from them, and claims at most `slots` of the notices that are due then; only
-    /// after this may the events be acknowledged. Unreadable ones become dead letters.
-    ///
-    /// # Errors
-    /// When nothing could be written: the batch is to be taken up again, whole.
+    /// Records a batch of events with their deliveries and claims at most `slots` due notices. Unreadable events
+    /// become dead letters. Acknowledge only on success; on error, retry the whole batch.
     pub async fn take_up(&self, batch: &[RawEvent<'_>], slots: usize) -> Result<TakenUp, StepError> {
         self.faults.pass(FaultPoint::Received)?;
         let mut decoded = Vec::with_capacity(batch.len());
@@ -62,10 +56,7 @@ impl Engine {
         Ok(taken)
     }
 
-    /// Keeps a message that the broker has given up delivering as a dead letter.
-    ///
-    /// # Errors
-    /// When it could not be written.
+    /// Stores a message that the broker gave up on as a dead letter.
     pub async fn dead_letter(&self, message: &RawEvent<'_>, reason: &str) -> Result<(), StepError> {
         let event_id = match read(message.body) {
             Ok(event) => Some(event.event_id),
@@ -132,11 +123,10 @@ impl Engine {
         Ok(TakenUp { leaves_some: begun < planned, attempts: claim.attempts })
     }
 
-    /// Whose notifiers are to send what is planned here: this one's, unless it cannot send and others can.
+    /// The provider to plan deliveries for: this notifier's, unless it cannot send and others can.
     pub(super) async fn planned_for(&self) -> Result<&'static str, StepError> {
         match self.provider.leaves_to() {
             Some(others) if self.store.has_sender_besides(self.provider.sender()).await? => {
-                // Once, and not with each chat.
                 static TOLD: Once = Once::new();
                 TOLD.call_once(|| {
                     tracing::warn!(
@@ -149,7 +139,7 @@ impl Engine {
         }
     }
 
-    /// The texts, for that provider, and the mails.
+    /// Plans the texts, for `provider`, and the mails.
     pub(super) fn plan(
         &self,
         (event_id, provider): (EventId, &'static str),
@@ -193,7 +183,7 @@ impl Engine {
         let late = now.since(occurred_at);
         let mut facts = notification.facts.clone();
         facts.waiting_s = facts.waiting_s.saturating_add(late.as_secs() / 60 * 60);
-        // What comes together is told together.
+        // Delay overdue or late notices briefly so that a backlog is sent as one bundle.
         let is_one_of_many = self.options.flood.texts_max > 0 && (facts.is_overdue() || late >= LATE);
         let due_at = if is_one_of_many { due_at.max(now.plus(MOMENT)) } else { due_at };
         facts.business_name.clone_from(&settings.business_name);

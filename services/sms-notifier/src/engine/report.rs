@@ -1,4 +1,4 @@
-//! Reports: what the provider says later of an attempt.
+//! Status reports that the provider sends later about an attempt.
 
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{StatusReport, after_status};
@@ -7,25 +7,19 @@ use deskbell_store::{AttemptEnd, DeliveryChange};
 use super::hints::of_applied;
 use super::{Engine, StepError};
 
-/// A provider's word about an attempt.
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// The attempt.
     pub attempt_id: AttemptId,
     /// The provider's id of the message.
     pub sid: String,
-    /// The status as the provider said it.
+    /// The provider's raw status.
     pub status_text: String,
-    /// What it means.
     pub report: StatusReport,
 }
 
 impl Engine {
-    /// Takes a report in; in whatever order, and however often it comes, the same reports end the same. False when there
-    /// is no such attempt.
-    ///
-    /// # Errors
-    /// When the database did not answer: the provider will not say it again, but the list still knows.
+    /// Applies a report; duplicates and reordering give the same result. `false` if the attempt is unknown.
+    /// The provider does not resend a report after an error, but polling recovers the status.
     pub async fn report(&self, report: Report) -> Result<bool, StepError> {
         let (now, policy, status) = (self.clock().now(), *self.policy(), report.report);
         let change = DeliveryChange {

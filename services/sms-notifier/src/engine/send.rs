@@ -1,4 +1,4 @@
-//! Sending and settling: the request, once, and then what became of it.
+//! Makes an attempt's single request and records its outcome.
 
 use std::task::Poll;
 
@@ -11,24 +11,18 @@ use super::{Engine, StepError};
 use crate::faults::{Crash, FaultPoint};
 use crate::providers::{Outgoing, Sent};
 
-/// An attempt whose request has ended, and how.
 #[derive(Clone, Debug)]
 pub struct Ended {
-    /// The attempt.
     pub attempt_id: deskbell_domain::AttemptId,
-    /// How it ended.
     pub sent: Sent,
 }
 
 impl Engine {
-    /// Makes the request of a claimed attempt.
-    ///
-    /// # Errors
-    /// Only at a fault point; whatever else goes wrong is an outcome.
+    /// Makes the request of a claimed attempt. Fails only at a fault point; any other failure is an outcome.
     pub async fn send(&self, claimed: &ClaimedAttempt) -> Result<Ended, Crash> {
         self.faults.pass(FaultPoint::AttemptCommitted)?;
         if self.clock().now().plus(self.policy().request_timeout) >= claimed.lease_until {
-            // This process was held up; somebody else may hold the notice before the request could end.
+            // This process stalled: the lease could expire before the request ends.
             let sent = Sent { outcome: SendOutcome::NotSent, status: None, code: None };
             return Ok(Ended { attempt_id: claimed.attempt_id, sent });
         }
@@ -52,11 +46,8 @@ impl Engine {
         Ok(Ended { attempt_id: claimed.attempt_id, sent })
     }
 
-    /// Writes down how requests ended.
-    ///
-    /// # Errors
-    /// When the database did not answer: call again; should this process die, the lease runs out and the attempts count
-    /// as interrupted.
+    /// Records outcomes. Retry on error; if the process dies first, the leases expire and the attempts count as
+    /// interrupted.
     pub async fn settle(&self, ended: &[Ended]) -> Result<(), StepError> {
         let changes: Vec<DeliveryChange> = ended.iter().map(|ended| self.change(ended)).collect();
         let applied = self.store.apply(self.provider.sender(), &changes).await?;

@@ -1,4 +1,4 @@
-//! What became of an answer by SMS, for whoever sent it.
+//! Tells a recipient what happened to the answer they sent by SMS.
 
 use deskbell_domain::notice::{NoticeFacts, NoticeKind};
 use deskbell_domain::planning::Notice;

@@ -1,4 +1,4 @@
-//! The events about a conversation: they differ in the type of notice, and in nothing else here.
+//! Events about a conversation. Here they differ only in the kind of notice.
 
 use deskbell_domain::network::{EmergencyShare, NetworkHash};
 use deskbell_domain::notice::{NoticeFacts, NoticeKind, NoticeType};

@@ -1,4 +1,4 @@
-//! Somebody has the urgent chat that rang a phone: whoever was woken need not get up.
+//! Tells an alerted recipient that somebody else has taken or closed the urgent conversation.
 
 use deskbell_domain::notice::{NoticeFacts, NoticeKind};
 use deskbell_domain::planning::Notice;

@@ -1,4 +1,4 @@
-//! A test that an admin asked for: goes to one recipient, or to all, whatever types they want.
+//! An admin's test notice, to one recipient or all, regardless of the kinds they subscribe to.
 
 use deskbell_domain::notice::{NoticeFacts, NoticeKind};
 use deskbell_domain::planning::Notice;

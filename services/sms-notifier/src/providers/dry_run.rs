@@ -11,7 +11,6 @@ use super::{Outgoing, Provider, Sent};
 /// The provider of installations that have no account, or have switched SMS off.
 #[derive(Clone, Copy, Debug)]
 pub struct DryRun {
-    /// See [`Provider::leaves_to`].
     pub leaves_to: Option<&'static str>,
 }
 
@@ -30,14 +29,14 @@ impl Provider for DryRun {
     }
 
     async fn send(&self, text: &Outgoing<'_>) -> Sent {
-        // The one text of a chat that is ever logged: showing it is what this provider is for.
+        // The only place that logs chat text; that is this provider's purpose.
         let body = text.body;
         let masked = PhoneNumber::from_e164_stored(text.to).map(|number| number.masked()).unwrap_or_default();
         tracing::info!(attempt.id = %text.attempt_id, to = %masked, "SMS (dry run, not sent): {body}");
         Sent { outcome: SendOutcome::Simulated, status: None, code: None }
     }
 
-    /// A notifier without credentials must not end what others can really send.
+    /// A notifier without credentials must not consume notices that others can really send.
     fn providers(&self) -> &'static [&'static str] {
         &[DRY_RUN]
     }

@@ -1,4 +1,4 @@
-//! Mails through an SMTP server. It has no list to look things up in: a mail in doubt is sent once more, with the same id.
+//! Mail over SMTP. There is no lookup, so an ambiguous mail is sent once more with the same id.
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{ProviderStatus, Rejection, SendOutcome};
@@ -9,7 +9,6 @@ use deskbell_store::model::delivery::MAIL;
 
 use super::{Outgoing, Provider, Sent};
 
-/// The provider of installations with `MAIL_URL`.
 #[derive(Debug)]
 pub struct Smtp(pub Mailer);
 
@@ -49,7 +48,7 @@ impl Provider for Smtp {
         let outcome = match error.failure {
             Failure::Unreachable => SendOutcome::NotSent,
             Failure::Deferred => SendOutcome::RateLimited { retry_after: None },
-            // With growing pauses: servers lock out whoever keeps trying a wrong password.
+            // Retried with backoff: servers lock out clients that keep trying a wrong password.
             Failure::Account => rejected(Rejection::Sender),
             Failure::Address => rejected(Rejection::Address),
             Failure::Content => rejected(Rejection::Request),

@@ -1,5 +1,3 @@
-//! SMS through Twilio.
-
 mod inbound;
 
 use std::sync::Arc;
@@ -21,18 +19,17 @@ use url::Url;
 use super::{LookupQuery, LookupResult, Outgoing, Provider, ReceivedSms, Sent};
 pub(crate) use inbound::received_by_webhook;
 
-/// Twilio's own allowance for 24 hours is used up (error 63038).
+/// Twilio's own 24-hour allowance is used up.
 const DAILY_LIMIT: u32 = 63_038;
-/// So is that of the brand, which carriers in the United States set (error 30023).
+/// The brand's daily allowance, set by US carriers, is used up.
 const BRAND_LIMIT: u32 = 30_023;
-/// The status callback's address was refused (error 21609): the message is fine without it.
+/// The status callback URL was refused; the message can be sent without it.
 const BAD_CALLBACK: u32 = 21_609;
-/// Messages to one number that are looked through: 4 pages of 50.
+/// A lookup searches 4 pages of 50 messages to the number.
 const PAGES_MAX: usize = 4;
-/// Twilio's clock, which stamps a message to the second, may be this far from ours.
+/// Tolerated difference between our clock and Twilio's, which has one-second resolution.
 const CLOCK_SKEW: Duration = Duration::from_secs(120);
 
-/// The provider of installations with an account.
 #[derive(Debug)]
 pub struct Twilio {
     client: Client,
@@ -44,10 +41,7 @@ pub struct Twilio {
 }
 
 impl Twilio {
-    /// Prepares the client. Without a public address of this service, Twilio cannot report back, and has to be asked.
-    ///
-    /// # Errors
-    /// When the HTTP client cannot be built, or the address is not one.
+    /// Without `public_url`, Twilio cannot call back and has to be polled.
     pub fn new(
         account: &TwilioAccount,
         public_url: Option<&Url>,
@@ -78,7 +72,7 @@ impl Twilio {
         })
     }
 
-    /// Twilio's list can be narrowed to one number, not to several.
+    /// Twilio's list can be filtered by one number, not by several.
     fn only_number(&self) -> Option<String> {
         match &self.sender {
             Sender::From(number) if self.chat_numbers.is_empty() => Some(number.clone()),
@@ -192,7 +186,6 @@ fn sent(result: Result<Message, SendError>, now: Timestamp) -> Sent {
     Sent { outcome, status: None, code }
 }
 
-/// What a message's status, and the error code that comes with a bad one, say of the delivery now.
 pub(crate) fn report_of(status: &MessageStatus, code: Option<u32>, now: Timestamp) -> StatusReport {
     let report = status_of(status).into();
     let now = jiff::Timestamp::from_microsecond(now.as_micros()).unwrap_or_default();
@@ -205,7 +198,6 @@ pub(crate) fn report_of(status: &MessageStatus, code: Option<u32>, now: Timestam
     }
 }
 
-/// The kind of refusal that an error's class is.
 const fn rejection(class: ErrorClass) -> Rejection {
     match class {
         ErrorClass::OptedOut => Rejection::OptedOut,
@@ -237,7 +229,7 @@ const fn status_of(status: &MessageStatus) -> ProviderStatus {
     }
 }
 
-/// The message whose text holds the attempt's reference and that is not older than the attempt.
+/// Finds the message that contains the attempt's reference and is not older than the attempt.
 fn pick(messages: &[Message], query: &LookupQuery<'_>, now: Timestamp) -> LookupResult {
     let since = query.started_at.minus(CLOCK_SKEW).as_micros();
     let own = |message: &&Message| {

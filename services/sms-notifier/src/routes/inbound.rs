@@ -1,5 +1,5 @@
-//! `POST /twilio/inbound`: somebody answered an SMS. Opt-out words count; everything else from a recipient is kept for admin-api,
-//! which brings it to the customer, and from anybody else for chat-api, which brings it into a chat.
+//! `POST /twilio/inbound`: opt-out keywords are applied here. Other texts are stored: a recipient's for admin-api,
+//! which forwards them to the customer, and anybody else's for chat-api, which adds them to a conversation.
 
 mod opt_out_reply;
 
@@ -41,7 +41,7 @@ pub(crate) async fn handle(
     Ok(HttpResponse::Ok().content_type("text/xml").body(opt_out_reply::twiml(reply.as_deref())))
 }
 
-/// Tells what is to be said to the sender.
+/// Returns the reply to send, if any.
 async fn take_in(
     state: &AppState,
     sms: &ReceivedSms,

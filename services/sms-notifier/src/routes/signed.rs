@@ -1,4 +1,4 @@
-//! Forms that Twilio has signed; anything else is refused before it is read as one.
+//! Verifies Twilio's request signatures.
 
 use actix_web::HttpRequest;
 use actix_web::web::Bytes;
@@ -8,13 +8,9 @@ use deskbell_twilio::signature;
 
 use super::AppState;
 
-/// Most parameters that are read of a form.
 const PARAMS_MAX: usize = 200;
 
-/// The form's parameters, if the signature is right for the public URL.
-///
-/// # Errors
-/// 403 for a signature that is missing or wrong; it reveals nothing else.
+/// Returns the form's parameters if the signature matches the public URL; otherwise a uniform 403.
 pub(super) fn verified(
     state: &AppState,
     request: &HttpRequest,

@@ -1,4 +1,4 @@
-//! `POST /twilio/status/{attempt_id}`: what became of a message.
+//! `POST /twilio/status/{attempt_id}`: Twilio's status callback.
 
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};

@@ -1,4 +1,4 @@
-//! A broker that is away, returns what it cannot route, confirms too late, or loses its disk.
+//! A broker that goes down, returns unroutable messages, confirms too late, or loses its disk.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -7,7 +7,7 @@ use deskbell_bus::{Bus, BusSettings, ConfirmOutcome, Event, EventConsumer, Publi
 use rand::RngExt as _;
 use rand::rngs::StdRng;
 
-/// The broker's side; the queue itself is the in-process bus.
+/// The queue itself is the in-process bus.
 pub struct Broker {
     pub bus: Bus,
     pub events: EventConsumer,
@@ -28,13 +28,12 @@ impl Broker {
         Self { events: bus.events(), bus, rng, faulty: true }
     }
 
-    /// Everything queued is gone.
     pub fn lose_disk(&mut self) {
         self.bus = empty();
         self.events = self.bus.events();
     }
 
-    /// Publishes as the real bus does: what counts is the verdict on the broker's answer.
+    /// Like the real bus, judges each publish by the broker's confirm.
     pub fn publisher(
         &self,
     ) -> impl Fn(Event) -> futures_util::future::BoxFuture<'static, Result<(), PublishError>> + use<> {

@@ -1,4 +1,4 @@
-//! What must hold at the end of every seed, and at every step.
+//! Invariants, checked at every step and at the end of each seed.
 
 mod waits;
 
@@ -18,7 +18,7 @@ use crate::world::{Chat, LEFT_ALONE, World};
 /// More than any seed plans for one conversation.
 const PAGE: i64 = 200;
 
-/// The highest that each delivery has stood.
+/// The last state seen for each delivery.
 #[derive(Default)]
 pub struct Highest(HashMap<DeliveryId, (DeliveryState, Option<DeliveryReason>)>);
 
@@ -32,7 +32,7 @@ fn height(state: DeliveryState) -> u8 {
 }
 
 impl Highest {
-    /// A status never falls, unless the notice is sent once more and says so, or stood in a text that was not sent.
+    /// A status never regresses, unless the notice is flagged as resent or was in a bundle that was not sent.
     pub async fn note(&mut self, store: &Store, started: &[Chat]) -> Result<(), String> {
         for chat in started {
             for delivery in store.deliveries_of_conversation(chat.conversation_id, PAGE).await.unwrap() {
@@ -120,7 +120,7 @@ fn one_for_each(deliveries: &[Delivery], event_id: EventId, world: &World) -> Re
     Ok(())
 }
 
-/// Tells how many texts to the customer were tried.
+/// Returns how many texts to the customer were attempted.
 fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Result<usize, String> {
     let texts = || deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerAnswer);
     let receipts = deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerReceipt).count();
@@ -149,7 +149,7 @@ fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Re
     Ok(texts().filter(|text| text.attempts > 0).count())
 }
 
-/// How many texts told the owner of the daily cap; they are about no chat.
+/// Counts the texts about the daily cap, which belong to no conversation.
 async fn about_the_cap(store: &Store, taken: &[Taken]) -> usize {
     let mut counted = 0;
     for message in taken {
@@ -159,7 +159,7 @@ async fn about_the_cap(store: &Store, taken: &[Taken]) -> usize {
     counted
 }
 
-/// Nobody answers a customer here: each notice has a text, its own or one that it shares. Tells how many share one.
+/// With no answers in this seed, every notice must be sent alone or in a bundle. Returns how many were bundled.
 fn everybody_is_told(
     known: &HashMap<DeliveryId, (DeliveryState, Option<DeliveryId>)>,
 ) -> Result<usize, String> {
@@ -175,7 +175,7 @@ fn everybody_is_told(
     Ok(shared)
 }
 
-/// One end each, with its reason; at most one message unless it is flagged; and no claim without a message.
+/// A delivery has a final state with a reason, at most one message unless flagged, and counts as sent only if it was.
 fn accounted(delivery: &Delivery, sent: &[&Taken]) -> Result<(), String> {
     let state = delivery.state;
     if state.is_unsettled() {
@@ -211,7 +211,7 @@ fn accounted(delivery: &Delivery, sent: &[&Taken]) -> Result<(), String> {
     Ok(())
 }
 
-/// Whatever was tried at once, no day costs more than its cap.
+/// No day exceeds its cap, regardless of concurrency.
 fn within_cap(world: &World, taken: &[Taken]) -> Result<(), String> {
     let mut days: HashMap<i64, u32> = HashMap::new();
     for message in taken {

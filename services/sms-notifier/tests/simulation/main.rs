@@ -1,8 +1,8 @@
-//! The life of notices under simulation: the real store, relay, consumer and engine, step by step, in an order drawn from
-//! a seed, with a broker, a provider and a network that fail as the same seed says.
+//! Deterministic simulation of the real store, relay, consumer and engine. A seed decides the order of steps and
+//! the failures of broker, provider and network.
 //!
-//! Each run ends with the faults over and everything settled; then [`check`] wants every message stored, every notice
-//! ended once with its reason, and no second SMS that is not flagged. A failure names its seed:
+//! Each run ends without faults until everything settles. Then [`check`] requires that every message is stored,
+//! every notice ended once with its reason, and any second SMS is flagged. A failure names its seed:
 //! `DESKBELL_SIM_SEED=17 cargo test -p deskbell-sms-notifier --test simulation` runs that one alone.
 #![expect(
     clippy::unwrap_used,
@@ -20,13 +20,12 @@ mod world;
 use totals::Totals;
 use world::World;
 
-/// Seeds in each of the four shards, which run beside each other, unless `DESKBELL_SIM_SEEDS` says otherwise.
+/// Seeds in each of the four parallel shards; `DESKBELL_SIM_SEEDS` overrides it.
 const SEEDS_PER_SHARD: u64 = 125;
-/// Seeds that once found a defect, beyond those that every run tries.
+/// Regression seeds outside the default range.
 const ONCE_RED: [u64; 1] = [1577];
-/// A simulation waits for its database's thread half of the time; another one uses that.
+/// A simulation waits for its database thread half the time, so two share a shard.
 const THREADS_PER_SHARD: usize = 2;
-/// How many seeds share a database before it is replaced by an empty one.
 const SEEDS_PER_DATABASE: usize = 100;
 
 fn number(variable: &str) -> Option<u64> {

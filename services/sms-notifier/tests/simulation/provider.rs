@@ -1,5 +1,4 @@
-//! A provider that takes messages and does not say so, says so too late, loses receipts, sends them twice or in any
-//! order, and whose list lags.
+//! A provider with lost and late responses, lost, duplicated and reordered receipts, and a lagging list.
 
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
@@ -14,10 +13,10 @@ use deskbell_sms_notifier::providers::{self, LookupQuery, LookupResult, Outgoing
 use rand::RngExt as _;
 use rand::rngs::StdRng;
 
-/// The list shows a message at the latest after this; less than the reconciliation window.
+/// Must be less than the reconciliation window.
 const LAG_MAX_S: u64 = 90;
 
-/// A message the provider took.
+/// A message the provider accepted.
 #[derive(Clone, Debug)]
 pub struct Taken {
     pub attempt_id: AttemptId,
@@ -26,20 +25,20 @@ pub struct Taken {
     pub sid: String,
     pub at: Timestamp,
     pub listed_at: Timestamp,
-    /// How it ended, whether or not a receipt of that arrives.
+    /// The final status, whether or not its receipt arrives.
     pub last: StatusReport,
 }
 
 #[derive(Debug, Default)]
 pub struct Records {
     pub taken: Vec<Taken>,
-    /// Receipts on their way.
+    /// Receipts not yet delivered.
     pub receipts: Vec<Report>,
     pub ambiguous: usize,
     pub limited: usize,
     pub early: usize,
     pub silent: usize,
-    /// The numbers whose messages are being listed.
+    /// Numbers with a lookup in progress.
     searched: HashSet<String>,
 }
 
@@ -71,7 +70,7 @@ impl Provider {
         self.faulty.load(std::sync::atomic::Ordering::SeqCst)
     }
 
-    /// Takes the message in, and readies its receipts: some are lost, some come twice, in any order.
+    /// Accepts the message and queues its receipts in random order; some are lost or duplicated.
     fn take(&self, text: &Outgoing<'_>) -> String {
         let mut rng = self.rng.lock().unwrap();
         let mut records = self.records.lock().unwrap();
@@ -144,7 +143,7 @@ impl providers::Provider for Provider {
 
     async fn send(&self, text: &Outgoing<'_>) -> Sent {
         let sent = self.decide(text);
-        // The provider has decided, and its answer is on the way.
+        // The outcome is decided; the response is still in flight.
         tokio::task::yield_now().await;
         sent
     }
@@ -205,13 +204,13 @@ impl Provider {
 
     fn decide(&self, text: &Outgoing<'_>) -> Sent {
         match self.draw() {
-            // Accepted, and the answer is lost.
+            // Accepted, but the response is lost.
             0..15 => {
                 self.take(text);
                 self.records.lock().unwrap().ambiguous += 1;
                 ended(SendOutcome::Ambiguous)
             }
-            // Not accepted, and nobody can tell.
+            // Not accepted, but the caller cannot tell.
             15..25 => {
                 self.records.lock().unwrap().ambiguous += 1;
                 ended(SendOutcome::Ambiguous)

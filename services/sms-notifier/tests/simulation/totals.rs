@@ -1,10 +1,9 @@
-//! How often each thing was tried, so that a fault which never happened does not pass for one that was survived.
+//! Counts how often each fault occurred, so that one that never happened is not mistaken for one survived.
 
 use std::ops::AddAssign;
 
 use deskbell_sms_notifier::faults::FaultPoint;
 
-/// What was tried, over all seeds.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Totals {
     pub notices: usize,

@@ -1,4 +1,4 @@
-//! The world of one seed: who is told, what happens, and in which order.
+//! One seed's simulated world: its recipients, events and their order.
 
 mod company;
 mod turns;
@@ -30,14 +30,13 @@ use crate::totals::Totals;
 
 pub use company::{LEFT_ALONE, Talk, Talks};
 
-/// One seed in so many is about a company in which days pass.
+/// One in this many seeds simulates a company over several days.
 const SEEDS_PER_COMPANY: u64 = 5;
-/// Rounds in which anything may go wrong.
 const ROUNDS_WITH_FAULTS: usize = 9;
 /// Rounds in which everything must settle once the faults are over.
 const ROUNDS_MAX: usize = 60;
 
-/// A database that several seeds use one after the other, each on days of its own.
+/// Shared by consecutive seeds, each with its own range of days.
 pub struct Database {
     pub store: Store,
     day: i64,
@@ -51,7 +50,6 @@ impl Database {
     }
 }
 
-/// A chat that a message has begun, and the event of it.
 #[derive(Clone, Copy)]
 pub struct Chat {
     pub event_id: EventId,
@@ -67,10 +65,10 @@ pub struct World {
     pub cap: u32,
     pub settings: NotificationSettings,
     pub started: Vec<Chat>,
-    /// What customers and the company have said; empty unless days pass.
+    /// Empty unless `days_pass`.
     pub talks: Talks,
     pub recipients: Vec<Recipient>,
-    /// Whether days pass, with all that they bring.
+    /// Whether this seed simulates several days, with opening hours, answers and mails.
     pub days_pass: bool,
     pub totals: Totals,
     pub highest: check::Highest,
@@ -149,7 +147,7 @@ impl World {
         }
     }
 
-    /// Faults first, then quiet until everything is settled, then the check.
+    /// Runs with faults, then without until everything settles, then checks.
     pub async fn run(mut self) -> Result<Totals, String> {
         self.engine.announce().await.unwrap();
         for _ in 0..ROUNDS_WITH_FAULTS {
@@ -172,7 +170,7 @@ impl World {
             if quiet && all_planned && (self.days_pass || self.every_end_is_known().await) {
                 match self.store.next_due_at(self.clock.now(), false).await.unwrap() {
                     None => break,
-                    // The night holds it back.
+                    // Held back by quiet hours.
                     Some(at) if self.days_pass => self.clock.set(at.max(self.clock.now())),
                     Some(_) if health.over_cap > 0 => self.sleep_until_midnight(health.over_cap),
                     Some(_) => {}
@@ -189,7 +187,7 @@ impl World {
         Ok(self.totals)
     }
 
-    /// What the daily cap holds back goes out the next day.
+    /// Notices held back by the daily cap go out the next day.
     fn sleep_until_midnight(&mut self, held_back: i64) {
         self.totals.capped += usize::try_from(held_back).unwrap();
         self.clock.set(Timestamp::of_utc_day(self.clock.now().utc_day() + 1));
@@ -211,7 +209,7 @@ impl World {
         true
     }
 
-    /// Receipts get lost; what became of a message is found out all the same, unless nobody could ask for hours.
+    /// Even with lost receipts the final status is found, unless polling fails for hours.
     async fn every_end_is_known(&self) -> bool {
         for chat in &self.started {
             let notices = self.store.deliveries_of_conversation(chat.conversation_id, 100).await.unwrap();
@@ -230,7 +228,7 @@ impl World {
         self.rng.lock().unwrap().random_range(0..below)
     }
 
-    /// Everybody has a chance to do something, in an order drawn from the seed; then time passes.
+    /// Runs the actors in random order, then advances the clock.
     async fn round(&mut self) -> Result<(), String> {
         let mut turns: Vec<u32> = (0..12).collect();
         turns.shuffle(&mut *self.rng.lock().unwrap());
@@ -265,7 +263,7 @@ impl World {
         self.highest.note(&self.store, &self.started).await
     }
 
-    /// Everything once, without faults; then time passes.
+    /// Runs every step once without faults, then advances the clock.
     async fn quiet_round(&mut self) -> Result<(), String> {
         if self.days_pass {
             self.look_at_waits().await;

@@ -1,5 +1,3 @@
-//! `deskbell admin create`
-
 use clap::Subcommand;
 use deskbell_admin_api::{create_admin, generated_password};
 use deskbell_domain::SystemClock;

@@ -1,5 +1,3 @@
-//! `deskbell dead-letters list|replay`
-
 use anyhow::bail;
 use clap::Subcommand;
 use deskbell_domain::{DeadLetterId, EventId, SystemClock};
@@ -57,9 +55,9 @@ fn show(letter: &DeadLetter) -> anyhow::Result<()> {
     say(format_args!("{id}  {received_at}  {name}  {} bytes  {reason}", payload.len()))
 }
 
-/// Tells whether it was done. Keeps the event's id where it has one, so that a notice which went out before is not sent again.
+/// Returns whether it was replayed. Reuses the event's id, if any, so a notice already sent is not sent again.
 async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
-    // The name is the routing key: under one that nobody is bound to, it would never arrive anywhere.
+    // The name is the routing key; an unknown one would reach no queue.
     if let Err(error) = letter.name.parse::<EventName>() {
         say(format_args!("{} stays: no event is called {:?}: {error}", letter.id, letter.name))?;
         return Ok(false);

@@ -1,8 +1,8 @@
-//! `deskbell demo`: the three services with a company that has had a busy day. Only ever on an empty database, and with
-//! nobody texted: for looking around, for screenshots, for trying out the panel.
+//! `deskbell demo`: runs the three services with a busy day of sample data, for trying out the panel and for
+//! screenshots. Requires an empty database and sends no real texts.
 //!
-//! The story goes through the public APIs alone, like everything that customers, agents and owners do. What makes it a
-//! day is the clock, which begins in the past and catches up with the present while the story is told.
+//! The story uses only the public APIs. Its clock starts in the past and catches up with the present as the
+//! story plays.
 
 mod clock;
 mod company;
@@ -34,14 +34,14 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
     let services = run_services(settings, store, clock.clone(), shutdown.clone());
     let telling = async {
         let told = tell(settings, &clock).await;
-        // The services go on, with the company as it is now.
+        // On success the services keep running.
         if told.is_err() {
             shutdown.cancel();
         }
         told
     };
     let (ran, told) = tokio::join!(services, telling);
-    // Why the services ended says more than that the story could not go on.
+    // A service's error explains more than the story's.
     ran.and(told)
 }
 
@@ -57,7 +57,7 @@ async fn tell(settings: &Settings, clock: &StoryClock) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Real people have real phones.
+/// The demo's numbers may belong to real people.
 fn nobody_is_texted(settings: &Settings) -> anyhow::Result<bool> {
     Ok(match settings.sms_provider()? {
         SmsProviderSettings::DryRun { .. } => true,

@@ -1,4 +1,4 @@
-//! `deskbell doctor`: each thing an installation needs, whether it is there, and how to mend it.
+//! `deskbell doctor`: checks what an installation needs and says how to fix what is missing.
 
 use anyhow::bail;
 use deskbell_doctor::{Check, Doctor, Status, no_broker, no_database};
@@ -9,7 +9,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::say;
 
-/// Whoever asks what is wrong does not wait until it is mended.
+/// Short, so that an unavailable database is reported and not waited for.
 const DATABASE_TIMEOUT_MS: u64 = 5_000;
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {

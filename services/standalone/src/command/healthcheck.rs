@@ -1,4 +1,4 @@
-//! `deskbell healthcheck`: the image has no other program that could ask.
+//! `deskbell healthcheck`: built in because the container image has no other HTTP client.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
@@ -6,11 +6,10 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use deskbell_runtime::Settings;
 
-/// A service that takes longer is not alive.
 const TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Fails when one of the services that listen here does not answer, or when none listens. Which of the three run here does
-/// not matter: where nobody listens, that service runs elsewhere.
+/// Fails if a listening service is unhealthy, or if none listens. A service that refuses the connection is
+/// assumed to run elsewhere.
 pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
     let client = reqwest::Client::builder().timeout(TIMEOUT).no_proxy().build()?;
     let mut alive = 0;
@@ -33,8 +32,7 @@ pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A service that listens on every address is asked on this machine's own, by IPv4, which `[::]` stands for too and a container
-/// always has.
+/// Maps a wildcard address to IPv4 loopback, which `[::]` also covers and every container has.
 fn reachable(bind: SocketAddr) -> SocketAddr {
     let ip = if bind.ip().is_unspecified() { Ipv4Addr::LOCALHOST.into() } else { bind.ip() };
     SocketAddr::new(ip, bind.port())

@@ -1,5 +1,3 @@
-//! `deskbell migrate`
-
 use deskbell_relay::open_store_unchecked;
 use deskbell_runtime::Settings;
 use tokio_util::sync::CancellationToken;

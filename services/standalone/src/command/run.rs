@@ -1,5 +1,3 @@
-//! `deskbell run`: the three services.
-
 use std::sync::Arc;
 
 use deskbell::{open_own_store, run_services};

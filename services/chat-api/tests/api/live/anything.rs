@@ -1,4 +1,4 @@
-//! Whatever clients say, in whatever order: nothing falls over, and nobody's order breaks.
+//! Property test: no sequence of client frames crashes the service or breaks message order.
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
@@ -8,7 +8,6 @@ use uuid::Uuid;
 use crate::app::{Chat, TestApp, message};
 use crate::live::{hello, numbers, send};
 
-/// What a client does next.
 #[derive(Clone, Debug)]
 enum Move {
     Send(u8, String),
@@ -68,7 +67,6 @@ async fn play(app: &TestApp, moves: &[Move]) {
             }
         };
     }
-    // The end, which the player is told as everybody is.
     let last = app.send(&chat, &message("The end")).await;
     let last = settled(app, &chat, &mut player, last.json()["seq"].as_i64().unwrap()).await;
     let all: Vec<i64> = (1..=last).collect();
@@ -76,7 +74,7 @@ async fn play(app: &TestApp, moves: &[Move]) {
     assert_eq!(numbers(&mut app.open(&chat, 0).await, last).await, all);
 }
 
-/// Waits until all that the player has said is done; tells the number of the last message then.
+/// Waits until all of the player's frames are processed; returns the last sequence number.
 async fn settled(app: &TestApp, chat: &Chat, player: &mut deskbell_testkit::WebSocket, at_least: i64) -> i64 {
     let id = Uuid::new_v4().to_string();
     player.say(&send(&id, "Done")).await;

@@ -1,5 +1,3 @@
-//! What is said over open windows.
-
 use deskbell_domain::conversation::Author;
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::admin::AuditEntry;

@@ -1,5 +1,3 @@
-//! The first frame, and what it is answered.
-
 use deskbell_http::MetProxy;
 use deskbell_testkit::WebSocket;
 use reqwest::Method;

@@ -1,5 +1,3 @@
-//! Who is on the website is noted for whoever answers.
-
 use std::sync::Arc;
 use std::time::Duration;
 

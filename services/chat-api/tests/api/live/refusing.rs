@@ -1,4 +1,4 @@
-//! What ends a connection: too much, too fast, too slow, or what nobody understands; and an orderly stop.
+//! Reasons for closing a connection: limits, slow readers, invalid frames and shutdown.
 
 use deskbell_testkit::service::Database;
 use deskbell_testkit::{Received, WebSocket};

@@ -1,4 +1,4 @@
-//! Coming back, and what happens when hints do not arrive.
+//! Reconnecting, and recovery from lost hints.
 
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_testkit::service::Database;
@@ -30,7 +30,7 @@ async fn messages_that_no_hint_told_of_come_with_the_next_one(app: TestApp) {
     }
     window.say(&send(&Uuid::new_v4().to_string(), "Hello?")).await;
     assert_eq!(numbers(&mut window, 5).await, [2, 3, 4, 5]);
-    // A hint about what does not exist, and rubbish, change nothing.
+    // Hints for a nonexistent message and malformed hints are ignored.
     hint::publish_activity(&app.bus, chat.id.parse().unwrap(), ConversationActivity::Message { seq: 99 });
     app.bus.send_hint(deskbell_bus::Hint { topic: "conversation".to_owned(), body: "{}".into() });
     let answer = app.reply(&chat, "Here").await;
@@ -42,7 +42,7 @@ async fn messages_that_no_hint_told_of_come_with_the_next_one(app: TestApp) {
     assert_eq!(numbers(&mut window, 6).await, [6]);
 }
 
-/// An app that looks often at what the database says.
+/// An app that polls the database often.
 async fn watchful(database: Arc<Database>) -> TestApp {
     TestApp::with(database, &[("DESKBELL__CHAT_API__LIVE_LOOK_INTERVAL_MS", "50")]).await
 }

@@ -1,4 +1,4 @@
-//! SMS that somebody sent to us, as a webhook tells of them and as Twilio's list does.
+//! Inbound SMS, from webhooks and from Twilio's message list.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -12,13 +12,13 @@ use deskbell_twilio::{ListFilter, Message, MessageStatus, Sender};
 use super::Twilio;
 use crate::providers::{Provider as _, ReceivedSms};
 
-/// Messages that are read of the list: 10 pages of 1,000. A Messaging Service has those that it sent among them.
+/// 10 pages of 1,000. For a Messaging Service the list includes outbound messages.
 const PAGES_MAX: usize = 10;
 const PAGE_SIZE: u16 = 1_000;
-/// Added to Twilio's dates, which are cut off to the second: an answer must not seem older than the text that it answers.
+/// Added to Twilio's dates, which are truncated to the second: an answer must not seem older than its notice.
 const CUT_OFF: Duration = Duration::from_millis(900);
 
-/// What a webhook tells of, which says no time itself.
+/// Webhooks carry no timestamp.
 pub(crate) fn received_by_webhook(message: InboundMessage, received_at: Timestamp) -> ReceivedSms {
     ReceivedSms {
         wish: message.opt_out_word().map(|word| wish(word, &message.body)),
@@ -31,7 +31,7 @@ pub(crate) fn received_by_webhook(message: InboundMessage, received_at: Timestam
     }
 }
 
-/// To Twilio "Yes" is START, but who gets texts means a customer.
+/// Twilio treats "Yes" as START, but from a recipient who gets texts it is an answer to a customer.
 fn wish(word: OptOutType, body: &str) -> SmsWish {
     match word {
         OptOutType::Stop => SmsWish::Stop,
@@ -42,7 +42,7 @@ fn wish(word: OptOutType, body: &str) -> SmsWish {
 }
 
 impl Twilio {
-    /// What came to our numbers, or to those of our Messaging Service.
+    /// Lists SMS sent to our numbers or to those of our Messaging Service.
     pub(super) async fn list_received(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
         if self.kind() == SenderKind::OneWay {
             return Some(Vec::new());
@@ -61,7 +61,7 @@ impl Twilio {
     }
 }
 
-/// Those of the messages that were sent to us since then, oldest first.
+/// Keeps the messages sent to us since then, oldest first.
 pub(super) fn received(
     sender: &Sender,
     chat_numbers: &[String],
@@ -77,7 +77,7 @@ pub(super) fn received(
         .filter_map(from_list)
         .filter(|sms| sms.received_at >= since)
         .collect();
-    // Of those of one second, the list has the latest first.
+    // Within one second, the list is newest first.
     received.reverse();
     received.sort_by_key(|sms| sms.received_at);
     for (place, sms) in (0..).zip(&mut received) {
@@ -86,7 +86,7 @@ pub(super) fn received(
     received
 }
 
-/// The numbers that are ours. Which ones a Messaging Service has is seen by what it sent and received: the account may have others.
+/// Our numbers. A Messaging Service's are inferred from its messages, since the account may have others.
 fn numbers(sender: &Sender, messages: &[Message]) -> HashSet<String> {
     let service = match sender {
         Sender::From(number) => return HashSet::from([number.clone()]),

@@ -1,10 +1,10 @@
-//! What is said to who sends STOP, START or HELP. Twilio says it itself, except for a short code without a Messaging Service.
+//! Replies to STOP, START and HELP. Twilio replies itself, except for a short code without a Messaging Service.
 
 use deskbell_domain::sms;
 use deskbell_store::model::inbound_sms::{SmsWish, TakenIn};
 use deskbell_twilio::callback::InboundMessage;
 
-/// Whether Twilio leaves it to us.
+/// Whether Twilio leaves the reply to us.
 pub(super) fn is_ours(message: &InboundMessage) -> bool {
     message.messaging_service_sid.is_none() && !message.to.starts_with('+')
 }
@@ -20,13 +20,12 @@ pub(super) fn words(wish: SmsWish, taken_in: TakenIn) -> Option<&'static str> {
     }
 }
 
-/// The words after the company's name, as all our texts have it.
+/// Prefixes the company's name, as in all our texts.
 pub(super) fn text(company: &str, words: &str) -> String {
     let [name, _] = sms::as_sent(company);
     if name.is_empty() { words.to_owned() } else { format!("{name}: {words}") }
 }
 
-/// The answer that sends a text back, or says nothing.
 pub(super) fn twiml(text: Option<&str>) -> String {
     let message = text.map(|text| format!("<Message>{}</Message>", escape(text))).unwrap_or_default();
     format!(r#"<?xml version="1.0" encoding="UTF-8"?><Response>{message}</Response>"#)

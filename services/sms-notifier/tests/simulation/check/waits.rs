@@ -1,4 +1,4 @@
-//! Who must have been told of a customer who waits, and when nobody may be.
+//! Checks who is notified of a wait, and when nobody may be.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -13,11 +13,11 @@ use crate::world::{LEFT_ALONE, Talk, World};
 /// A text may be on its way when an answer is written.
 const UNDER_WAY: Duration = Duration::from_secs(5);
 
-/// When each notice's own texts began to be sent.
+/// Start times of each delivery's own texts.
 pub type Texts = HashMap<DeliveryId, Vec<Timestamp>>;
 
-/// Whoever waits for a day is told of to everybody, and brought up again if the chat began with it; whoever was answered is told
-/// of no more.
+/// A day-long wait is reported to every recipient, with a reminder if it is the conversation's first. No notice
+/// follows an answer.
 pub fn looked_after(
     world: &World,
     talk: &Talk,
@@ -35,12 +35,12 @@ pub fn looked_after(
                     .into_iter()
                     .flatten()
                     .filter_map(|id| texts.get(&id));
-                // A text that is sent once more may tell of others, too.
+                // A resent text may bundle other notices too.
                 texts.flatten().copied().filter(|at| *at >= delivery.created_at)
             })
             .collect();
         for (number, (since, until)) in talk.waits.iter().enumerate() {
-            // Of a later one, only whoever is in the middle of the conversation hears at first.
+            // For later waits, the first notice goes only to the recipient in the conversation.
             let least = if number == 0 { 2 } else { 1 };
             let until = until.expect("all waits are over in the end");
             let times = told.iter().filter(|at| **at >= *since && **at <= until).count();
@@ -63,7 +63,7 @@ pub fn looked_after(
     Ok(())
 }
 
-/// At night a phone rings only for an emergency, or in the middle of a conversation.
+/// During quiet hours a phone rings only for an emergency, or in the middle of a conversation.
 pub fn sleeps_well(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Result<(), String> {
     let may_ring = delivery.kind.is_urgent()
         || delivery.is_to_customer()

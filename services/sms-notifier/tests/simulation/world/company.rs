@@ -1,4 +1,4 @@
-//! A company in which days pass: it closes and sleeps, customers go on writing, people answer, and whoever waits is looked after.
+//! A company over several days: opening and quiet hours, further messages, answers and reminders.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -15,22 +15,20 @@ use deskbell_store::model::conversation::{ConversationChange, NewReply};
 use super::World;
 
 const HOUR: Duration = Duration::from_secs(3_600);
-/// How long everybody is left alone in the end: a night and a day at least.
+/// The idle period at the end: at least a night and a day.
 pub const LEFT_ALONE: Duration = HOUR.saturating_mul(28);
-/// Leaps of so long make a night short.
+/// Clock step during the idle period.
 const LEAP: Duration = HOUR.saturating_mul(2);
 
-/// What a customer and the company have done.
 pub struct Talk {
     pub token_hash: TokenHash,
     pub messages: usize,
-    /// From when until when the customer has waited.
+    /// Start and end of each wait.
     pub waits: Vec<(Timestamp, Option<Timestamp>)>,
 }
 
 pub type Talks = HashMap<ConversationId, Talk>;
 
-/// Open from 8 to 18, and quiet from 21 to 7.
 pub fn with_hours(settings: NotificationSettings) -> NotificationSettings {
     let every_day = |from: &str, to: &str| {
         let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
@@ -48,7 +46,7 @@ pub fn with_hours(settings: NotificationSettings) -> NotificationSettings {
 }
 
 impl World {
-    /// Somebody says something, perhaps; then time passes, now and then a lot of it.
+    /// Maybe writes a message or an answer, and sometimes skips hours.
     pub(super) async fn live(&mut self) {
         match self.draw(4) {
             0 => self.write_again().await,
@@ -121,7 +119,7 @@ impl World {
         }
     }
 
-    /// No customer is on the website, so that every answer follows them.
+    /// No customer is on the website, so every answer is sent on to them.
     pub(super) async fn reach_customers(&self) {
         let (store, clock) = (&self.store, &*self.clock);
         for id in store.unseen_answers_due(clock.now(), 100).await.unwrap() {
@@ -144,7 +142,7 @@ impl World {
         }
     }
 
-    /// Nobody says anything any more, for a night and a day; then everybody is looked after.
+    /// Idles for `LEFT_ALONE`, then closes all conversations.
     pub(super) async fn leave_alone(&mut self) -> Result<(), String> {
         let end = self.clock.now().plus(LEFT_ALONE);
         while self.clock.now() < end {

@@ -1,4 +1,4 @@
-//! What each may do when it is its turn.
+//! The actions of each simulated actor.
 
 use std::sync::Arc;
 
@@ -94,7 +94,7 @@ impl World {
         Envelope::new(event_id.as_uuid(), self.clock.now().as_micros(), event).encode_to_bytes().to_vec()
     }
 
-    /// Another program publishes an event of its own; from its confirm on it is ours.
+    /// Another program publishes an event; once it is confirmed, we are responsible for it.
     pub(super) async fn hear_from_a_stranger(&mut self) {
         let clock = &*self.clock;
         let (conversation_id, event_id) = (ConversationId::mint(clock), EventId::mint(clock));
@@ -106,7 +106,7 @@ impl World {
         self.totals.strangers += 1;
     }
 
-    /// Everything queued is gone. What only the broker had cannot come back.
+    /// Empties the queue. Events that only the broker had are lost for good.
     pub(super) async fn lose_disk(&mut self) {
         self.broker.lose_disk();
         self.totals.lost_disks += 1;
@@ -175,7 +175,7 @@ impl World {
         self.engine.settle(&batch).await.unwrap();
     }
 
-    /// One of the receipts on their way arrives, perhaps before the answer to its request.
+    /// Delivers one pending receipt, possibly before the response to its request.
     pub(super) async fn receipt(&mut self) -> Result<(), String> {
         let receipt = {
             let mut records = self.provider.records.lock().unwrap();
@@ -203,7 +203,7 @@ impl World {
         self.engine.ask().await.unwrap();
     }
 
-    /// The notifier's process ends: what it held in memory is gone, and its leases run out.
+    /// Simulates a crash: in-memory state is lost, and leases expire.
     pub(super) fn die(&mut self) {
         self.claimed.clear();
         self.ended.clear();

@@ -1,11 +1,10 @@
-//! A clock that begins in the past and can be moved towards the present, never beyond it and never back.
+//! A clock that starts in the past and only moves forward, up to the present.
 
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use deskbell_domain::{Clock, SystemClock, Timestamp};
 
-/// The system's clock, behind by so much.
 #[derive(Debug)]
 pub(super) struct StoryClock {
     system: SystemClock,
@@ -17,7 +16,7 @@ impl StoryClock {
         Self { system, behind_us: AtomicI64::new(micros(before)) }
     }
 
-    /// Moves to so long before the present, if it is not later already.
+    /// Moves to the present minus `before`, unless the clock is already later.
     pub(super) fn move_to(&self, before: Duration) {
         self.behind_us.fetch_min(micros(before), Ordering::Relaxed);
     }

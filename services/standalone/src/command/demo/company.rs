@@ -1,12 +1,12 @@
-//! Bright Homes, a company that mends what breaks in houses: its people, its customers, and what they wrote.
+//! Sample data: Bright Homes, a home repair company, with its staff and conversations.
 
-/// Whom the company texts beside its owner: name, number, whether it is confirmed, and what becomes of texts to it.
+/// A recipient other than the owner.
 pub(super) struct Phone {
     pub(super) name: &'static str,
     pub(super) number: &'static str,
     pub(super) verified: bool,
     pub(super) types: Option<&'static [&'static str]>,
-    /// The statuses and the error code that the stand-in is to give.
+    /// The statuses and error code that the Twilio stand-in reports.
     pub(super) sms_outcome: Option<(&'static [&'static str], u32)>,
 }
 
@@ -29,36 +29,31 @@ pub(super) const PHONES: [Phone; 4] = [
     Phone { name: "Tom (new)", number: "+14155552675", verified: false, types: None, sms_outcome: None },
 ];
 
-/// The owner, who has started it all.
 pub(super) const OWNER: &str = "Alex Bright";
-/// An agent of the panel, beside the owner.
 pub(super) const AGENT: (&str, &str) = ("Sofia Reyes", "sofia@brighthomes.example");
 pub(super) const WEBSITE: &str = "https://www.brighthomes.example";
 
-/// A further quick reply, beside those that every company begins with.
+/// Added to the default quick replies.
 pub(super) const QUICK_REPLY: (&str, &str) =
     ("Prices", "A visit is $95 and includes the first half hour. You get a price before we begin.");
 
-/// Who writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Writer {
     Customer,
     Owner,
     Agent,
-    /// A note of the agent's, for colleagues only.
+    /// The agent's internal note.
     Note,
 }
 
-/// A customer's chat.
 pub(super) struct Chat {
     pub(super) name: Option<&'static str>,
     pub(super) phone: Option<&'static str>,
     pub(super) email: Option<&'static str>,
     pub(super) page: &'static str,
     pub(super) locale: &'static str,
-    /// Whether the customer ticks that it is urgent.
     pub(super) urgent: bool,
-    /// How many minutes ago, by whom, and what.
+    /// Minutes ago, writer, text.
     pub(super) lines: &'static [(u64, Writer, &'static str)],
     /// How many minutes ago it was closed.
     pub(super) closed: Option<u64>,

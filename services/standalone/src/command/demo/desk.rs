@@ -1,4 +1,4 @@
-//! The public APIs, as the people of the story use them: a browser on the website, two at the desk.
+//! The demo's client for the public APIs, acting as customers, the owner and an agent.
 
 use std::time::Duration;
 
@@ -9,20 +9,17 @@ use reqwest::{Client, Method, RequestBuilder};
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
 
-/// One request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
-/// Until the services answer, and until what is under way is done.
+/// Timeout for the services to start and for pending texts to settle.
 const PATIENCE: Duration = Duration::from_secs(60);
 const LOOK_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Somebody at the desk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StaffMember {
     Owner,
     Agent,
 }
 
-/// The way to the services.
 pub(super) struct DemoClient {
     http: Client,
     chat_api: String,
@@ -65,7 +62,6 @@ impl DemoClient {
         &self.email
     }
 
-    /// An agent comes to the desk.
     pub(super) async fn add_agent(&mut self, name: &str, email: &str) -> anyhow::Result<()> {
         let user = json!({ "name": name, "email": email, "role": "agent", "password": self.password });
         self.panel(StaffMember::Owner, Method::POST, "/users", Some(user)).await?;
@@ -89,7 +85,7 @@ impl DemoClient {
         answered(request.header(COOKIE, cookie), body).await
     }
 
-    /// A call to the visitors' API, below `/api/v1`; `token` names the visitor.
+    /// A POST to the chat API, below `/api/v1`.
     pub(super) async fn visitor(
         &self,
         token: Option<&str>,
@@ -104,19 +100,19 @@ impl DemoClient {
         answered(request, Some(body)).await
     }
 
-    /// A visitor reads what stands at a path below `/api/v1`.
+    /// A GET from the chat API, below `/api/v1`.
     pub(super) async fn read(&self, token: &str, path: &str) -> anyhow::Result<Value> {
         answered(self.http.get(format!("{}/api/v1{path}", self.chat_api)).bearer_auth(token), None).await
     }
 
-    /// A browser loads the chat with a page.
+    /// Fetches the loader as a browser on `page` would.
     pub(super) async fn visit(&self, page: &str) -> anyhow::Result<()> {
         let loader = self.http.get(format!("{}/widget.js", self.chat_api));
         loader.header(REFERER, page).send().await?.error_for_status()?;
         Ok(())
     }
 
-    /// Tells the stand-in what becomes of texts to a number.
+    /// Sets the outcome that the Twilio stand-in reports for a number.
     pub(super) async fn set_sms_outcome(
         &self,
         number: &str,
@@ -126,14 +122,14 @@ impl DemoClient {
         let rule = json!({ "outcome": { "statuses": statuses, "error_code": code } });
         let rules = format!("{}/control/recipients/{}", self.twilio, number.replace('+', "%2B"));
         let told = self.http.put(rules).json(&rule).send().await;
-        // Without the stand-in texts are only shown, and none of them fails.
+        // Without the stand-in, texts are only logged and none fails.
         if let Err(error) = told.and_then(reqwest::Response::error_for_status) {
             tracing::info!(error = %error, "there is no stand-in for Twilio: all texts have the same end");
         }
         Ok(())
     }
 
-    /// Waits until everybody is texted who has to be, and every receipt is in.
+    /// Waits until all texts are sent and all receipts are in.
     pub(super) async fn settled(&self) -> anyhow::Result<()> {
         self.until("every text has its end", async |desk| {
             let health = desk.panel(StaffMember::Owner, Method::GET, "/health", None).await?;

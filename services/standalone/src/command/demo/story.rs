@@ -1,4 +1,4 @@
-//! The day, line by line in the order of its minutes.
+//! Plays the sample conversations in chronological order.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -15,20 +15,18 @@ use super::desk::{DemoClient, StaffMember};
 /// A little before the first line.
 pub(super) const BEGINS_BEFORE: Duration = Duration::from_secs(26 * 3_600);
 
-/// What happens in a minute.
 #[derive(Clone, Copy)]
 enum Event {
     Line(Writer, &'static str),
     Closed,
 }
 
-/// A chat as the story goes on.
 struct OngoingChat {
     id: String,
     visitor_token: String,
 }
 
-/// Tells all of it; afterwards the clock shows the present.
+/// Plays the whole story; afterwards the clock shows the present.
 pub(super) async fn tell(desk: &mut DemoClient, clock: &StoryClock) -> anyhow::Result<()> {
     prepare(desk).await?;
     let mut going: HashMap<usize, OngoingChat> = HashMap::new();
@@ -48,7 +46,7 @@ pub(super) async fn tell(desk: &mut DemoClient, clock: &StoryClock) -> anyhow::R
     Ok(())
 }
 
-/// Every event with how many minutes ago it was and which chat's it is, the oldest first.
+/// All events as (minutes ago, chat index, event), oldest first.
 fn in_order() -> Vec<(u64, usize, Event)> {
     let mut events: Vec<(u64, usize, Event)> = Vec::new();
     for (number, chat) in CHATS.iter().enumerate() {
@@ -59,7 +57,6 @@ fn in_order() -> Vec<(u64, usize, Event)> {
     events
 }
 
-/// The company before its day begins.
 async fn prepare(desk: &mut DemoClient) -> anyhow::Result<()> {
     desk.panel(StaffMember::Owner, Method::PUT, "/me", Some(json!({ "name": OWNER }))).await?;
     desk.add_agent(AGENT.0, AGENT.1).await?;
@@ -136,7 +133,7 @@ async fn happen(desk: &DemoClient, chat: &OngoingChat, event: Event) -> anyhow::
     Ok(())
 }
 
-/// Whoever answers looks after the chat from then on.
+/// Claims the conversation first if it is unassigned.
 async fn reply(desk: &DemoClient, who: StaffMember, chat: &OngoingChat, text: &str) -> anyhow::Result<()> {
     let path = format!("/conversations/{}", chat.id);
     let known = desk.panel(who, Method::GET, &path, None).await?;
