@@ -1,4 +1,4 @@
-//! Puts the panel into the program.
+//! Embeds the panel in the binary.
 
 fn main() {
     deskbell_embed::embed("../../web/admin", &["index.html"]);

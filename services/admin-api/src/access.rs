@@ -1,5 +1,5 @@
-//! Who may call what. The gate stands before every route of the table, and denies by default: a handler that asks for
-//! a user gets none unless the gate has let one in.
+//! Access control. The gate runs before every route and denies by default: a handler can extract a user only
+//! if the gate has authenticated one.
 
 mod origin;
 mod principal;
@@ -25,24 +25,21 @@ use crate::pages;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// A session that is in use is prolonged when this has passed since the last time, or this share of its life.
+/// An active session is extended after this interval or this fraction of its TTL, whichever is shorter.
 const PROLONG_EVERY: Duration = Duration::from_secs(60);
 const PROLONG_SHARE: u32 = 24;
 
-/// Who may call a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
-    /// Everybody.
     Anyone,
-    /// Whoever is logged in, as agent or admin.
+    /// Any logged-in agent or admin.
     User,
-    /// Whoever is logged in as admin.
     Admin,
-    /// Whoever has opened the chat that the path names by the link in an SMS; any chat, if it names none.
+    /// A browser that has opened the path's chat through a link; any chat, if the path names none.
     Link,
 }
 
-/// Lets a request through to its route, or refuses it: as a problem to programs, as a page to people.
+/// Refuses with a JSON problem under `/api/`, and with an HTML page elsewhere.
 pub(crate) async fn gate(
     access: Access,
     request: ServiceRequest,
@@ -100,7 +97,7 @@ async fn logged_in(state: &AppState, request: &ServiceRequest) -> Result<Current
     }
 }
 
-/// Whoever comes to see why nothing can be written must get in.
+/// A failure is only logged, so that users can still open the panel while the database rejects writes.
 async fn prolong(state: &AppState, token: TokenHash, session: &Session) {
     let ttl = state.site.session_ttl;
     let left: Duration = session.expires_at.since(state.now());
@@ -111,7 +108,7 @@ async fn prolong(state: &AppState, token: TokenHash, session: &Session) {
     }
 }
 
-/// The chat that the path names; where it names none, the latest.
+/// Uses the chat in the path, or the browser's latest chat if the path names none.
 async fn opened_by_link(state: &AppState, request: &ServiceRequest) -> Result<LinkHolder, Problem> {
     let not_open = || Problem::unauthorized("open the link in the SMS first");
     let browser = SessionCookie::Chats.token(&state.site, request.request()).ok_or_else(not_open)?.hash();
@@ -125,7 +122,7 @@ async fn opened_by_link(state: &AppState, request: &ServiceRequest) -> Result<Li
     holder_of(state, browser, id.ok_or_else(not_open)?).await?.ok_or_else(not_open)
 }
 
-/// Whose link has opened a chat in this browser, while it is open there.
+/// `None` unless the chat is currently open in this browser.
 pub(crate) async fn holder_of(
     state: &AppState,
     browser: TokenHash,

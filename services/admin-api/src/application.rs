@@ -1,4 +1,4 @@
-//! The service as a whole: built from settings, store and bus, run until it is told to stop.
+//! Startup and shutdown of the service.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,10 +24,10 @@ use crate::routes;
 use crate::sms_answers;
 use crate::state::{AppState, Limits, Site};
 
-/// How long events in flight may take once the last request is answered. What is left then lies in the outbox.
+/// How long in-flight events get after the last request. The rest stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The admin API, listening but not yet answering.
+/// The admin API, bound to its port but not yet serving.
 pub struct Application {
     server: BoundServer,
     probes: Probes,
@@ -37,11 +37,11 @@ pub struct Application {
 }
 
 impl Application {
-    /// Gives an empty database its first content, takes the listener's address, and starts what runs beside it. Store
-    /// and bus may be shared with other services.
+    /// Seeds an empty database, binds the listener and starts the background tasks. Store and bus may be shared
+    /// with other services.
     ///
     /// # Errors
-    /// When the database does not answer, the first content is not acceptable, or the address cannot be taken.
+    /// The database is unreachable, the seed settings are invalid, or the address cannot be bound.
     pub async fn build(
         settings: &Settings,
         store: Store,
@@ -100,21 +100,16 @@ impl Application {
         Ok(Self { server, probes, tasks, relay_stop, shutdown })
     }
 
-    /// How the service is, for [`deskbell_http::monitoring`].
     pub fn probes(&self) -> Probes {
         self.probes.clone()
     }
 
-    /// The port that was taken.
     pub fn port(&self) -> u16 {
         self.server.port()
     }
 
-    /// Serves until the token given to [`build`](Self::build) is cancelled. Then accepts nothing more, answers what is
-    /// in flight and publishes the events of it, within bounds.
-    ///
-    /// # Errors
-    /// When the server or what runs beside it fails; what was accepted is finished even then.
+    /// Serves until the token given to [`build`](Self::build) is cancelled, then finishes in-flight requests and
+    /// publishes their events, with a timeout. It also drains when the server or a background task fails.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let served = self.server.run_until_stopped().await;
         self.shutdown.cancel();

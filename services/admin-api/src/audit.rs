@@ -1,4 +1,4 @@
-//! Lines of the audit log: who did what to what, with what changed. Never a secret, never a whole phone number.
+//! Audit log entries. They never contain a secret or a full phone number.
 
 use deskbell_domain::body::masked_address;
 use deskbell_domain::recipient::Recipient;
@@ -8,7 +8,6 @@ use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::user::User;
 use serde_json::{Map, Value, json};
 
-/// Who did something.
 #[derive(Clone, Debug)]
 pub(crate) struct Actor {
     id: Option<UserId>,
@@ -16,28 +15,24 @@ pub(crate) struct Actor {
 }
 
 impl Actor {
-    /// Someone who is logged in, by mail address.
     pub(crate) fn user(id: UserId, email: &str) -> Self {
         Self { id: Some(id), name: email.to_owned() }
     }
 
-    /// A recipient who opened the link in an SMS.
     pub(crate) fn link_recipient(recipient_name: &str) -> Self {
         Self { id: None, name: format!("{recipient_name} (by SMS link)") }
     }
 
-    /// A recipient who answered an SMS.
     pub(crate) fn sms_sender(recipient_name: &str) -> Self {
         Self { id: None, name: format!("{recipient_name} (by SMS)") }
     }
 
-    /// Something that is no person.
     pub(crate) fn system(name: &str) -> Self {
         Self { id: None, name: name.to_owned() }
     }
 }
 
-/// A line, to be written together with what it tells of.
+/// Write the entry in the same transaction as the change it records.
 pub(crate) fn entry(
     clock: &dyn Clock,
     actor: &Actor,
@@ -53,7 +48,6 @@ pub(crate) fn entry(
     }
 }
 
-/// A line about a change of a conversation.
 pub(crate) fn conversation_entry(
     clock: &dyn Clock,
     actor: &Actor,
@@ -72,22 +66,18 @@ pub(crate) fn conversation_entry(
     entry(clock, actor, action, of_conversation(id), detail)
 }
 
-/// How the log names a conversation.
 pub(crate) fn of_conversation(id: ConversationId) -> String {
     format!("conversation:{id}")
 }
 
-/// How the log names an invitation.
 pub(crate) fn of_invitation(id: InvitationId) -> String {
     format!("invitation:{id}")
 }
 
-/// How the log names a user.
 pub(crate) fn of_user(id: UserId) -> String {
     format!("user:{id}")
 }
 
-/// What the log says of a recipient.
 pub(crate) fn about(recipient: &Recipient) -> Value {
     json!({
         "name": recipient.name,
@@ -104,7 +94,6 @@ pub(crate) fn about(recipient: &Recipient) -> Value {
     })
 }
 
-/// What the log says of a user.
 pub(crate) fn about_user(user: &User) -> Value {
     json!({
         "email": user.email,
@@ -114,7 +103,7 @@ pub(crate) fn about_user(user: &User) -> Value {
     })
 }
 
-/// The fields that differ between two objects, each with what it was and what it is.
+/// The fields that differ between two objects, each as `{from, to}`.
 pub(crate) fn difference(before: &Value, after: &Value) -> Value {
     let (Some(before), Some(after)) = (before.as_object(), after.as_object()) else { return Value::Null };
     let keys = before.keys().chain(after.keys().filter(|key| !before.contains_key(*key)));

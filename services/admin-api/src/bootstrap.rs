@@ -1,5 +1,5 @@
-//! The first start: an empty database gets settings, recipients, and its first user or a code that makes one. Afterwards
-//! the database rules ([`later_start`]). Several processes may start at once; each thing is done by one.
+//! Seeds an empty database with settings, recipients, and the first user or a setup code. After that the
+//! database takes precedence ([`later_start`]). Safe when several processes start at once.
 
 mod later_start;
 
@@ -24,7 +24,7 @@ use crate::identity::MailAddress;
 use crate::passwords::{NewPassword, Passwords};
 
 const DEFAULT_EMAIL: &str = "admin@localhost";
-/// Without characters that look like others. 20 of them hold 115 bits.
+/// No look-alike characters. 20 of them give 115 bits.
 const PASSWORD_ALPHABET: &[u8] = b"abcdefghjkmnpqrstuvwxyzABCDEFGHJKMNPQRSTUVWXYZ23456789";
 const PASSWORD_GROUPS: usize = 4;
 const PASSWORD_GROUP_CHARS: usize = 5;
@@ -45,10 +45,7 @@ pub(crate) async fn run(
     first_user(settings, store, clock, passwords).await.context("the first user cannot be added")
 }
 
-/// Adds an admin; for the command line.
-///
-/// # Errors
-/// When the mail address or the password will not do, or the address is taken.
+/// Adds an admin from the command line. Fails if the address or password is invalid, or the address is taken.
 pub async fn create_admin(
     store: &Store,
     clock: &dyn Clock,
@@ -64,7 +61,7 @@ pub async fn create_admin(
     Ok(())
 }
 
-/// With ADMIN_PASSWORD the first user is made at once; without it whoever reads the log makes them in the panel.
+/// With ADMIN_PASSWORD, creates the first user now; otherwise logs a setup code for use in the panel.
 async fn first_user(
     settings: &Settings,
     store: &Store,
@@ -89,8 +86,7 @@ async fn first_user(
     Ok(())
 }
 
-/// Each process that starts shows a code of its own, and all that were shown lately are good until the first one is
-/// used: whichever log somebody looks into, the code in it works.
+/// Each process logs its own code. All recent codes are valid until one is used, so any process's log will do.
 async fn show_setup_code(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
     let code = SetupCode::generate(&mut rand::rng());
     store.add_setup_code(code.hash(), clock.now()).await?;
@@ -126,7 +122,6 @@ async fn add_admin(
     Ok(store.add_user(&user, &entry).await?)
 }
 
-/// A password that nobody can guess, for whoever did not choose one.
 pub fn generated_password() -> String {
     let mut rng = rand::rng();
     let mut group = || -> String {
@@ -161,7 +156,7 @@ async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) ->
     Ok(())
 }
 
-/// A list that names the beginnings of chats means their customers, who go on writing.
+/// `NewChat` implies `CustomerReply`.
 fn types_of(first: &FirstSettings) -> BTreeSet<NoticeType> {
     let mut types: BTreeSet<NoticeType> = first.types.iter().copied().collect();
     if types.contains(&NoticeType::NewChat) {
@@ -170,7 +165,7 @@ fn types_of(first: &FirstSettings) -> BTreeSet<NoticeType> {
     types
 }
 
-/// The owner first. Whoever is listed twice is one recipient.
+/// The owner comes first; duplicate numbers are dropped.
 fn without_repeats(numbers: FirstRecipients, clock: &dyn Clock) -> Vec<Recipient> {
     let owner = numbers.owner.map(|phone| (RecipientRole::Owner, phone));
     let managers = numbers.managers.into_iter().map(|phone| (RecipientRole::Manager, phone));

@@ -1,8 +1,8 @@
-//! The cookies: for a session of the panel, for the chats that links have opened, and for each user who has logged in here.
+//! Cookies for the panel session, for chats opened by links, and for each user who has logged in on a browser.
 //!
-//! Over https all carry the `__Host-` prefix, so that no other host of the domain can set them; over plain http, which
-//! is for trying things out on one machine, browsers would refuse that prefix. `SameSite=Lax` keeps them away from
-//! requests of other websites, except for following a link to a page here.
+//! Over https they carry the `__Host-` prefix, so that no other host of the domain can set them. Browsers reject
+//! the prefix over plain http, which is for local trials only. `SameSite=Lax` keeps them out of cross-site
+//! requests, except for following a link to a page here.
 
 use actix_web::HttpRequest;
 use actix_web::cookie::time::Duration as CookieDuration;
@@ -12,14 +12,11 @@ use deskbell_domain::token::SessionToken;
 
 use crate::state::Site;
 
-/// How long browsers keep a cookie whose end is not known: none longer than this. The store decides for how long a session is
-/// good.
+/// The longest lifetime that browsers allow. The store decides when a session expires.
 const MAX_AGE_S: i64 = 400 * 86_400;
 
-/// What the token in a cookie opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SessionCookie {
-    /// A user's session.
     Panel,
     /// The chats that this browser has opened by links.
     Chats,
@@ -33,13 +30,12 @@ impl SessionCookie {
         }
     }
 
-    /// The token that the request carries.
     pub(crate) fn token(self, site: &Site, request: &HttpRequest) -> Option<SessionToken> {
         let cookie = request.cookie(&self.name(site))?;
         SessionToken::parse(cookie.value()).ok()
     }
 
-    /// The cookie that holds a token; `max_age_s` for chats, whose end is known.
+    /// `max_age_s` is given for chats, whose expiry is known.
     pub(crate) fn holding(
         self,
         site: &Site,
@@ -49,19 +45,16 @@ impl SessionCookie {
         build(site, self.name(site), token.reveal(), max_age_s.unwrap_or(MAX_AGE_S))
     }
 
-    /// The cookie that takes the place of one and ends at once.
     pub(crate) fn cleared(self, site: &Site) -> Cookie<'static> {
         build(site, self.name(site), String::new(), 0)
     }
 }
 
-/// The name of the cookie by which a user's account knows a browser.
 pub(crate) fn name_of_known_browser(site: &Site, user: UserId) -> String {
     // The end of the id, which is random.
     name_of(site, &format!("deskbell-known-{}", &user.as_uuid().simple().to_string()[20..]))
 }
 
-/// That cookie.
 pub(crate) fn of_known_browser(site: &Site, user: UserId, proof: String) -> Cookie<'static> {
     build(site, name_of_known_browser(site, user), proof, MAX_AGE_S)
 }

@@ -1,5 +1,3 @@
-//! What people prove who they are with.
-
 use deskbell_http::Problem;
 use deskbell_runtime::Settings;
 use deskbell_store::model::user::User;
@@ -10,7 +8,7 @@ use crate::passwords::{Asker, Password, Passwords};
 use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 
-/// Checks passwords and passkeys. Cheap to clone.
+/// Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Credentials {
     pub(crate) passwords: Passwords,
@@ -23,10 +21,8 @@ impl Credentials {
     }
 }
 
-/// Asks whoever is logged in for their password once more, so that a browser left open does not suffice.
-///
-/// # Errors
-/// The field at the JSON pointer `field` is not their password, or was tried too often.
+/// Re-checks a logged-in user's password, so that an unattended browser is not enough. Rate limited; a wrong
+/// password is reported at the JSON pointer `field`.
 pub(crate) async fn confirm(
     state: &AppState,
     user: &CurrentUser,

@@ -1,4 +1,4 @@
-//! What one customer has written: conversations with the same mail address or phone number, since nobody logs in to a chat.
+//! Customers do not log in, so their conversations are matched by mail address or phone number.
 
 use deskbell_domain::body::mail_address;
 use deskbell_domain::phone::{Country, dialled};
@@ -10,13 +10,12 @@ use crate::identity::readable;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Most conversations of one customer that are looked at, or deleted, at once.
+/// Most conversations of one customer that are read or deleted at once.
 pub(crate) const CONVERSATIONS_MAX: usize = 200;
-/// Customers noted in one transaction.
+/// Customers indexed per transaction.
 const NOTED_AT_ONCE: i64 = 500;
 
-/// The other conversations of this one's customer, the latest first; none when they left neither a mail address nor a phone
-/// number.
+/// Latest first. Empty if the customer left neither a mail address nor a phone number.
 pub(crate) async fn other_conversations(
     state: &AppState,
     conversation: &Conversation,
@@ -34,8 +33,8 @@ pub(crate) async fn other_conversations(
     others.await.map_err(store_problem)
 }
 
-/// Notes how customers can be reached of whom that has not been noted yet: those who have written since the last time, and all of
-/// them after an update from a release that did not do so.
+/// Indexes contact details that are not indexed yet: those of new conversations, and all of them after an
+/// upgrade from a release without the index.
 pub(crate) async fn note_customers(store: &Store, country: Country) -> StoreResult<()> {
     loop {
         let typed = store.unknown_customers(NOTED_AT_ONCE).await?;
@@ -47,7 +46,7 @@ pub(crate) async fn note_customers(store: &Store, country: Country) -> StoreResu
     }
 }
 
-/// The number in E.164 form; one that cannot exist is typed by many.
+/// Normalizes the number to E.164. Impossible numbers are dropped, as many customers type the same fake ones.
 fn comparable(Contact { conversation_id, email, phone }: Contact, country: Country) -> Contact {
     let email = email.as_deref().and_then(mail_address).map(readable);
     let phone = phone.as_deref().and_then(|phone| dialled(phone, country));

@@ -1,5 +1,3 @@
-//! The events that this service raises.
-
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, RecipientId, UserId};
 use deskbell_events::v1::{
@@ -9,13 +7,12 @@ use deskbell_http::RequestTrace;
 use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::event::OutboxEvent;
 
-/// The notification settings have changed.
 pub(crate) fn settings_changed(clock: &dyn Clock, trace: RequestTrace) -> OutboxEvent {
     let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
     in_outbox(EventId::mint(clock), event, clock, Some(trace))
 }
 
-/// Somebody wants to see whether notifications arrive: at one recipient, or at all of them.
+/// `None` tests all recipients.
 pub(crate) fn test_notification(
     clock: &dyn Clock,
     recipient: Option<RecipientId>,
@@ -31,7 +28,7 @@ pub(crate) fn test_notification(
     in_outbox(id, event, clock, Some(trace))
 }
 
-/// Somebody wants another link to a chat. The same `id` is the same wish.
+/// Idempotent on `id`.
 pub(crate) fn link_requested(
     clock: &dyn Clock,
     id: EventId,
@@ -47,7 +44,7 @@ pub(crate) fn link_requested(
     in_outbox(id, event, clock, Some(trace))
 }
 
-/// Somebody has the urgent chat that `rang` a phone. The event has the id of that notice, so that it is told once.
+/// The event reuses the id of the delivery that `rang` the phone, so that the recipient is told only once.
 pub(crate) fn chat_taken(
     clock: &dyn Clock,
     rang: DeliveryId,
@@ -65,7 +62,6 @@ pub(crate) fn chat_taken(
     in_outbox(EventId::from_uuid(rang.as_uuid()), event, clock, None)
 }
 
-/// Somebody who answered by SMS is to know what became of it.
 pub(crate) fn answer_receipt(
     clock: &dyn Clock,
     recipient: RecipientId,

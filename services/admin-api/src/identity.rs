@@ -1,4 +1,4 @@
-//! Who somebody is: mail addresses and names as requests carry them, parsed.
+//! Parsed mail addresses and names.
 
 use std::fmt;
 
@@ -6,10 +6,8 @@ use serde::Deserialize;
 
 /// Longest mail address (RFC 5321 §4.5.3.1.3, without the brackets).
 const ADDRESS_MAX_BYTES: usize = 254;
-/// Longest name of a person.
 const NAME_MAX_CHARS: usize = 100;
 
-/// A text that is not what it is to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct IdentityError(&'static str);
 
@@ -21,12 +19,12 @@ impl fmt::Display for IdentityError {
 
 impl std::error::Error for IdentityError {}
 
-/// A text with the shape of a mail address, as [`readable`] makes it; `admin@localhost` is one.
+/// A loosely validated mail address, normalized by [`readable`]. `admin@localhost` is valid.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
 pub(crate) struct MailAddress(String);
 
-/// A mail address in small letters, its host as people write it: browsers send `xn--mller-kva.de` for `müller.de`.
+/// Lowercases the address and decodes a Punycode host: browsers send `xn--mller-kva.de` for `müller.de`.
 pub(crate) fn readable(address: &str) -> String {
     let address = address.to_lowercase();
     match address.rsplit_once('@').map(|(name, host)| (name, idna::domain_to_unicode(host))) {
@@ -46,7 +44,7 @@ impl MailAddress {
         Err(IdentityError("must be a mail address"))
     }
 
-    /// As it may have been stored: releases before this one took the host as it was sent.
+    /// The forms that may be in the database: earlier releases stored the host in Punycode, as sent.
     pub(crate) fn spellings(&self) -> impl Iterator<Item = String> {
         let as_sent = self.0.rsplit_once('@').and_then(|(name, host)| {
             let sent = idna::domain_to_ascii(host).ok().filter(|sent| sent != host)?;
@@ -55,7 +53,7 @@ impl MailAddress {
         std::iter::once(self.0.clone()).chain(as_sent)
     }
 
-    /// What stands before the @.
+    /// The part before the @.
     pub(crate) fn name(&self) -> &str {
         self.0.split('@').next().unwrap_or(&self.0)
     }
@@ -77,7 +75,7 @@ impl TryFrom<String> for MailAddress {
     }
 }
 
-/// What somebody is called: one line, not empty.
+/// One line, not empty.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
 pub(crate) struct PersonName(String);

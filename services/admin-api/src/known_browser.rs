@@ -1,8 +1,8 @@
-//! Browsers in which somebody has logged in before. Whoever guesses at an account uses up the attempts that the rest of the
-//! world has; a browser that the account knows has attempts of its own, so that its user is not locked out.
+//! Browsers in which a user has logged in before. They have their own login rate limit, so that an attacker who
+//! exhausts the account's shared limit cannot lock the user out.
 //!
-//! The cookie is a nonce with its HMAC (RFC 2104) under a key that the user keeps, whatever their password: whoever chooses a new
-//! one because somebody guesses must not become a stranger by it.
+//! The cookie is a nonce with its HMAC (RFC 2104) under a per-user key. The key survives password changes, so a
+//! user who changes their password during an attack is still recognized.
 
 use actix_web::HttpRequest;
 use actix_web::cookie::Cookie;
@@ -19,10 +19,8 @@ use crate::state::AppState;
 
 const NONCE_BYTES: usize = 16;
 
-/// Tells one known browser from the others.
 pub(crate) type Nonce = [u8; NONCE_BYTES];
 
-/// The cookie by which the user's account knows this browser from now on.
 pub(crate) async fn new_cookie(state: &AppState, user: UserId) -> Result<Cookie<'static>, Problem> {
     let nonce: Nonce = rand::random();
     let mut proof = nonce.to_vec();
@@ -30,7 +28,7 @@ pub(crate) async fn new_cookie(state: &AppState, user: UserId) -> Result<Cookie<
     Ok(cookies::of_known_browser(&state.site, user, URL_SAFE_NO_PAD.encode(proof)))
 }
 
-/// Which browser this is, if the user has logged in with it before.
+/// `None` unless the user has logged in with this browser before.
 pub(crate) async fn recognise(
     state: &AppState,
     request: &HttpRequest,

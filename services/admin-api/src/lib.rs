@@ -1,9 +1,7 @@
-//! The panel's API: settings, recipients, chats and logs for the people of the company, and the link in an SMS that opens
-//! one chat.
+//! The panel's API (settings, recipients, chats and logs), and the pages that links in texts open.
 //!
-//! Every route stands in one table with who may call it (`routes.rs`), and is refused to everybody else before its
-//! handler runs. What people change is written together with its line of the audit log. Nothing is sent from here:
-//! a test notification is an event like any other.
+//! All routes are in one table with their access level, which is enforced before the handler runs. Changes are
+//! committed together with their audit entry. This service sends no texts: even a test is published as an event.
 
 mod access;
 mod application;

@@ -1,8 +1,8 @@
-//! Open panels: what agents say over their live connections, and what they are told.
+//! WebSocket connections of open panels.
 //!
-//! Followed conversations come through the rooms of `deskbell_live`, in order and without gap. Everything else that a
-//! panel is told (which conversation changed, which notice moved, who is there) only says what to read again: it may get
-//! lost, and panels read their lists again from time to time.
+//! Followed conversations arrive through the rooms of `deskbell_live`, in order and without gaps. All other
+//! frames (changed conversations, delivery updates, presence) are best effort: they may be lost, so panels also
+//! reload their lists periodically.
 
 mod encoder;
 pub(crate) mod frames;
@@ -28,24 +28,21 @@ use people::People;
 
 pub(crate) use session::{Visit, visit};
 
-/// Most panels of one process.
+/// Per process.
 const PANELS_MAX: usize = 2_000;
 /// Most panels from one network, such as an office behind one address.
 const PANELS_OF_ONE_NETWORK_MAX: usize = 200;
-/// How often followed conversations are looked at in case hints got lost, on average.
+/// Average interval for polling followed conversations, in case hints were lost.
 const LOOK_INTERVAL: Duration = Duration::from_secs(10);
 
 /// All open panels of this process.
 pub(crate) struct Live {
-    /// The conversations that they follow.
     pub(crate) rooms: Arc<Rooms>,
-    /// Their connections.
     pub(crate) registry: Arc<ConnectionRegistry>,
     panels: Arc<Panels>,
     people: People,
 }
 
-/// What runs beside them.
 pub(crate) struct BackgroundTasks {
     updater: RoomUpdater,
     panel_notifier: PanelNotifier,
@@ -53,7 +50,6 @@ pub(crate) struct BackgroundTasks {
 }
 
 impl Live {
-    /// Creates it, with no connections yet.
     pub(crate) async fn open(
         store: &Store,
         bus: &Bus,
@@ -82,14 +78,13 @@ impl Live {
         Ok((Self { rooms, registry, panels, people }, background))
     }
 
-    /// Whether somebody has the panel open, at any process, and is not away.
+    /// Whether the user has the panel open on any process and is not away.
     pub(crate) fn is_at_desk(&self, user: UserId) -> bool {
         self.panels.is_available(user)
     }
 }
 
 impl BackgroundTasks {
-    /// Starts them; they end with `stop`.
     pub(crate) fn start(self, tasks: &mut Tasks, stop: &CancellationToken) {
         let Self { updater, panel_notifier, registry } = self;
         let registry_stop = stop.clone();

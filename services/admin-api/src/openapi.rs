@@ -1,4 +1,4 @@
-//! The OpenAPI document, made from the code. Who may call what is copied from the table of routes.
+//! Generates the OpenAPI document. Access levels are copied from the route table.
 
 use deskbell_http::ProblemBody;
 use utoipa::openapi::path::Operation;
@@ -23,7 +23,6 @@ const SCHEME: &str = "session";
 )]
 struct Document;
 
-/// The document.
 pub fn document() -> openapi::OpenApi {
     let mut document = Document::openapi().merge_from(Operations::openapi());
     let cookie = ApiKey::Cookie(ApiKeyValue::with_description(

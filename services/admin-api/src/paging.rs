@@ -1,4 +1,4 @@
-//! Pages: how large they are, and the cursors between them. A cursor is opaque to clients.
+//! Cursor pagination. Cursors are opaque to clients.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -6,7 +6,6 @@ use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
 use uuid::Uuid;
 
-/// Things on a page, if the client does not say.
 pub(crate) const DEFAULT_LIMIT: u16 = 50;
 
 const PLACE_BYTES: usize = 24;
@@ -28,7 +27,6 @@ pub(crate) fn split_page<T>(
     (rows, next)
 }
 
-/// The cursor of a place in the list of conversations.
 pub(crate) fn place_cursor((at, id): (Timestamp, ConversationId)) -> String {
     let mut place = [0; PLACE_BYTES];
     place[..8].copy_from_slice(&at.as_micros().to_be_bytes());
@@ -36,7 +34,6 @@ pub(crate) fn place_cursor((at, id): (Timestamp, ConversationId)) -> String {
     URL_SAFE_NO_PAD.encode(place)
 }
 
-/// Reads [`place_cursor`] back.
 pub(crate) fn read_place(cursor: &str) -> Result<(Timestamp, ConversationId), Problem> {
     let mut place = [0; PLACE_BYTES];
     match URL_SAFE_NO_PAD.decode_slice(cursor, &mut place) {
@@ -46,14 +43,13 @@ pub(crate) fn read_place(cursor: &str) -> Result<(Timestamp, ConversationId), Pr
     let (at, id) = place.split_at(8);
     let at = i64::from_be_bytes(at.try_into().expect("the first 8 of 24 bytes"));
     let id = Uuid::from_slice(id).expect("the last 16 of 24 bytes");
-    // Nothing was written before 1970, and PostgreSQL knows no instant so early as some that would fit.
+    // No row predates 1970, and some negative values are out of PostgreSQL's range.
     if at < 0 {
         return Err(bad_cursor());
     }
     Ok((Timestamp::from_micros(at), ConversationId::from_uuid(id)))
 }
 
-/// Reads a cursor that is an id.
 pub(crate) fn read_id<T: std::str::FromStr>(cursor: Option<&str>) -> Result<Option<T>, Problem> {
     cursor.map(|cursor| cursor.parse().map_err(|_| bad_cursor())).transpose()
 }

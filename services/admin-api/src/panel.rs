@@ -1,7 +1,7 @@
-//! The panel: a page, the files it loads, and the rules that browsers hold it to. All of it is part of the program.
+//! Serves the panel, which is embedded in the binary, with its cache and security headers.
 //!
-//! The page finds out by itself what it shows at which address, so every address that belongs to nothing else answers
-//! with it; programs, which do not ask for a page, are told that there is nothing.
+//! The panel routes on the client, so any unmatched path returns its page. Clients that do not ask for HTML get
+//! a 404.
 
 use actix_web::http::header::{self, Accept, Header as _, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
@@ -12,37 +12,35 @@ use crate::pages;
 static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
 
 const PAGE: &str = "/index.html";
-/// A name that holds a hash of the content never means anything else.
+/// For files with a content hash in their name.
 const HASHED_CACHED: &str = "public, max-age=31536000, immutable";
-/// The page, the service worker and the manifest name what is current, so they are asked for anew each time.
+/// The page, the service worker and the manifest refer to the current files, so they are always revalidated.
 const NAMED_CACHED: &str = "no-cache";
 
-/// What the panel may load and do: its own files, its own API, nothing of anybody else; and no text becomes markup or
-/// script. The one policy that may make a script's address is for registering the service worker.
+/// Allows only the panel's own files and API, and no conversion of text to markup or script. The one Trusted
+/// Types policy is for registering the service worker.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; \
                       connect-src 'self'; font-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
                       form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; \
                       trusted-types deskbell";
 const WORKER: &str = "/sw.js";
-/// A service worker obeys the policy that its script came with, also in its own `fetch`.
+/// A service worker, including its `fetch`, follows the policy served with its script.
 const WORKER_POLICY: &str = "default-src 'none'; connect-src 'self'; frame-ancestors 'none'";
-/// Our own forms and requests are told from strangers' by their origin, which `no-referrer` would hide.
+/// `no-referrer` would hide the `Origin` that the CSRF check needs.
 const REFERRER_POLICY: &str = "same-origin";
 
-/// What belongs to something else: a mistyped address there is a mistake and no place of the panel.
+/// Unknown paths under these prefixes are 404s, not panel routes.
 const RESERVED_PREFIXES: [&str; 2] = ["/api", "/assets"];
 
-/// `GET /`: the panel.
 pub(crate) async fn home(request: HttpRequest) -> HttpResponse {
     page(&request)
 }
 
-/// `GET /assets/…`: what the page loads.
 pub(crate) async fn asset(request: HttpRequest) -> HttpResponse {
     FILES.answer(&request, request.path(), HASHED_CACHED)
 }
 
-/// Any other GET: a file beside the page, such as the service worker, or a place in the panel.
+/// Any other GET: a top-level file such as the service worker, or a panel route.
 pub(crate) async fn place(request: HttpRequest) -> HttpResponse {
     let path = request.path();
     if path == PAGE {
@@ -65,7 +63,6 @@ pub(crate) async fn place(request: HttpRequest) -> HttpResponse {
     page(&request)
 }
 
-/// Says once, where it cannot be overlooked, that this program has no panel.
 pub(crate) fn warn_unless_built() {
     if !FILES.is_built {
         tracing::warn!(
@@ -87,7 +84,7 @@ fn is_below(path: &str, root: &str) -> bool {
     path.strip_prefix(root).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// Browsers name `text/html` when a person goes somewhere.
+/// Browsers accept `text/html` on navigation.
 fn wants_page(request: &HttpRequest) -> bool {
     Accept::parse(request).is_ok_and(|accept| {
         accept.iter().any(|accepted| accepted.item.type_() == "text" && accepted.item.subtype() == "html")

@@ -1,8 +1,8 @@
-//! Passkeys (WebAuthn, level 3): what browsers are asked, and whether what they answer is good.
+//! Passkeys (WebAuthn, level 3).
 //!
-//! A passkey stands for the account and for both factors: it has to be discoverable, so that nobody types an address,
-//! and has to have checked its user by a fingerprint or a PIN. It is bound to the host of PUBLIC_ADMIN_URL. What an
-//! answer is checked against waits in the store, for one answer, for a few minutes: any instance can check it.
+//! A passkey replaces the address and both factors, so it must be discoverable and must verify its user by
+//! fingerprint or PIN. It is bound to the host of PUBLIC_ADMIN_URL. Challenges are single-use and kept in the
+//! store for a few minutes, so that any instance can verify the response.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,37 +21,34 @@ use webauthn_rs::prelude::{
 };
 use webauthn_rs_proto::ResidentKeyRequirement;
 
-/// How long an answer is waited for: by the browser, and in the store.
+/// Both the browser's timeout and the challenge's lifetime in the store.
 pub(crate) const CHALLENGE_TTL: Duration = Duration::from_secs(300);
-/// What browsers may show as the one who asks.
 const RELYING_PARTY: &str = "Deskbell";
 
-/// Asks for passkeys and checks them. Cheap to clone.
+/// Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Passkeys(Option<Arc<Webauthn>>);
 
-/// One registration or authentication (WebAuthn calls it a ceremony), as far as the server begins it.
+/// The server's first step of a registration or authentication.
 pub(crate) struct PasskeyCeremony {
     /// What `navigator.credentials` is called with, as JSON.
     pub(crate) options: Value,
-    /// What the answer is checked against; never leaves the server.
+    /// Needed to verify the response; never leaves the server.
     pub(crate) state: Value,
 }
 
-/// A passkey that has just been added.
 pub(crate) struct NewPasskey {
     pub(crate) credential_id: Vec<u8>,
     pub(crate) credential: Value,
 }
 
-/// Who claims to log in, and with what.
 pub(crate) struct ClaimedPasskey<'a> {
     pub(crate) user: UserId,
     pub(crate) credential_id: &'a [u8],
 }
 
 impl Passkeys {
-    /// For the panel at this address. An address without a host name has none: passkeys are bound to names.
+    /// Passkeys are bound to host names, so they are unavailable if `panel` is an IP address.
     pub(crate) fn new(panel: &Url) -> anyhow::Result<Self> {
         let Some(host) = panel.domain() else { return Ok(Self(None)) };
         let webauthn =
@@ -67,7 +64,7 @@ impl Passkeys {
         })
     }
 
-    /// Asks for a new passkey of a user, on a device that has none of theirs.
+    /// Excludes devices that already hold one of the `known` passkeys.
     pub(crate) fn start_registration(
         &self,
         user: UserId,
@@ -85,7 +82,6 @@ impl Passkeys {
         Ok(PasskeyCeremony { options: to_json(&creation.public_key)?, state: to_json(&state)? })
     }
 
-    /// Checks the answer.
     pub(crate) fn finish_registration(
         &self,
         answer: &RegisterPublicKeyCredential,
@@ -100,21 +96,20 @@ impl Passkeys {
         Ok(NewPasskey { credential_id: credential_id.to_vec(), credential: to_json(&passkey)? })
     }
 
-    /// Asks for any passkey of this panel.
     pub(crate) fn start_authentication(&self) -> Result<PasskeyCeremony, Problem> {
         let started = self.webauthn()?.start_discoverable_authentication();
         let (request, state) = started.map_err(Problem::internal)?;
         Ok(PasskeyCeremony { options: to_json(&request.public_key)?, state: to_json(&state)? })
     }
 
-    /// Whom and what an answer names; nothing of it is proved yet.
+    /// The user and credential that a response names, not yet verified.
     pub(crate) fn claim<'a>(&self, answer: &'a PublicKeyCredential) -> Result<ClaimedPasskey<'a>, Problem> {
         let named = self.webauthn()?.identify_discoverable_authentication(answer);
         let (user, credential_id) = named.map_err(|_| wrong_passkey())?;
         Ok(ClaimedPasskey { user: UserId::from_uuid(user), credential_id })
     }
 
-    /// Checks the answer; returns the passkey with its counter moved on.
+    /// Verifies the response and returns the passkey with its updated counter.
     pub(crate) fn check(
         &self,
         answer: &PublicKeyCredential,
@@ -136,7 +131,7 @@ impl Passkeys {
     }
 }
 
-/// 401; the same for whatever is wrong.
+/// The same 401 for every cause.
 pub(crate) fn wrong_passkey() -> Problem {
     Problem::new(StatusCode::UNAUTHORIZED, "wrong_passkey", "This passkey opens nothing here")
 }

@@ -1,7 +1,7 @@
-//! Passwords: argon2id (RFC 9106), in PHC format, away from the threads that answer requests.
+//! Password hashing: argon2id (RFC 9106) in PHC format, on blocking threads.
 //!
-//! A check takes 19 MiB and some ten milliseconds by design, so only a few run at once; the others wait their turn for a
-//! bounded time, strangers apart from all others. Somebody unknown is checked against a hash that nothing fits, and so takes as long as anybody else.
+//! A check takes 19 MiB and tens of milliseconds by design, so only a few run at once. The rest queue with a
+//! timeout, strangers in their own queue. Unknown users are checked against a dummy hash to take the same time.
 
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -17,35 +17,32 @@ use serde::Deserialize;
 use tokio::sync::Semaphore;
 use zxcvbn::{Score, zxcvbn};
 
-/// Fewest characters of a new password; the settings ask as much of ADMIN_PASSWORD.
+/// The settings require the same of ADMIN_PASSWORD.
 const NEW_PASSWORD_MIN_CHARS: usize = 8;
-/// What zxcvbn must give a new password: a million guesses or more. Those below are tried first by whoever tries many.
+/// A zxcvbn estimate of a million guesses or more.
 const NEW_PASSWORD_MIN_SCORE: Score = Score::Two;
-/// So much of it is looked at: what zxcvbn has to try grows with every odd character, to seconds for 64 of them.
+/// zxcvbn sees only this prefix: its cost grows with each unusual character, to seconds for 64 of them.
 const ESTIMATED_CHARS: usize = 20;
-/// Most bytes of a password; hashing a megabyte would be a gift to an attacker.
+/// Bounds the hashing work that an attacker can cause.
 const PASSWORD_MAX_BYTES: usize = 256;
 
-/// Checks of strangers' passwords at once. Each fills 19 MiB.
+/// Concurrent checks for strangers. Each uses 19 MiB.
 const STRANGERS_AT_ONCE: usize = 2;
-/// The same of everybody else's.
 const KNOWN_AT_ONCE: usize = 1;
 const WAIT_MAX: Duration = Duration::from_secs(5);
-/// What somebody unknown is checked against: as much work as the hash of a user, and made from no password.
+/// Used for unknown users: costs as much as a real hash and matches no password.
 const DUMMY_HASH: &str =
     "$argon2id$v=19$m=19456,t=2,p=1$bm9ib2R5IGhhcyB0aGlzIQ$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
-/// A password that somebody claims to have.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(try_from = "SecretString")]
 pub(crate) struct Password(SecretString);
 
-/// A password that somebody wants to have. Whether it is easily guessed takes work to say: [`Passwords::hash`] does.
+/// Checked for length only. The strength check is expensive and happens in [`Passwords::hash`].
 #[derive(Clone, Debug, Deserialize)]
 #[serde(try_from = "SecretString")]
 pub(crate) struct NewPassword(SecretString);
 
-/// Why a text cannot be a password.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PasswordError {
     Length,
@@ -86,21 +83,19 @@ impl TryFrom<SecretString> for NewPassword {
     }
 }
 
-/// Whose password is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Asker {
-    /// Anybody, who may be one of many that guess.
     Stranger,
-    /// Whoever is logged in, has a link, or uses a browser that the account knows.
+    /// Logged in, holding a link, or using a browser that the account knows.
     Known,
 }
 
-/// Hashes and checks passwords. Cheap to clone.
+/// Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Passwords {
     strangers: Arc<Semaphore>,
     known: Arc<Semaphore>,
-    /// What checks fill, for the next ones: given back by one thread, it would not serve another.
+    /// Reused argon2 buffers: the allocator would not give memory freed by one thread to another.
     memory: Arc<Mutex<Vec<Vec<Block>>>>,
 }
 
@@ -110,10 +105,7 @@ impl Passwords {
         Self { strangers: at_once(STRANGERS_AT_ONCE), known: at_once(KNOWN_AT_ONCE), memory: Arc::default() }
     }
 
-    /// The hash to store.
-    ///
-    /// # Errors
-    /// The password, which stands at the JSON pointer `field`, is one of the first that are guessed.
+    /// Rejects an easily guessed password, with an error at the JSON pointer `field`.
     pub(crate) async fn hash(
         &self,
         NewPassword(password): NewPassword,
@@ -128,7 +120,7 @@ impl Passwords {
         })
     }
 
-    /// Whether the password fits the hash. Without a hash it never does, after the same work.
+    /// Without a hash, does the same work and returns `false`.
     pub(crate) async fn fits(
         &self,
         Password(password): Password,
@@ -223,7 +215,6 @@ mod tests {
         assert!(!passwords.fits(password("correct horse"), None, Asker::Stranger).await.unwrap());
     }
 
-    /// Strangers who guess without end keep each other waiting, and nobody who is known.
     #[tokio::test]
     async fn whoever_is_known_does_not_wait_for_strangers() {
         let passwords = Passwords::new();

@@ -1,10 +1,9 @@
-//! Which of the store's errors becomes which answer, and the problems that several endpoints share.
+//! Error responses shared by several endpoints.
 
 use actix_web::http::StatusCode;
 use deskbell_http::Problem;
 use deskbell_store::StoreError;
 
-/// Why a query has no answer.
 pub(crate) fn store_problem(error: StoreError) -> Problem {
     if error.is_transient() {
         return Problem::unavailable("the database is not available, try again in a moment", error);
@@ -12,33 +11,28 @@ pub(crate) fn store_problem(error: StoreError) -> Problem {
     Problem::internal(error)
 }
 
-/// 404 about a conversation.
 pub(crate) fn no_such_conversation() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "No such conversation")
 }
 
-/// 404 about a user.
 pub(crate) fn no_such_user() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "user_not_found", "No such user")
 }
 
-/// 409: another user has the mail address.
 pub(crate) fn email_taken() -> Problem {
     Problem::conflict("email_taken", "there is a user with this mail address already")
         .with_field("/email", "belongs to another user")
 }
 
-/// 409: an answer to a challenge that was answered, has expired, or was another's.
+/// The challenge was already used, has expired, or belongs to another user.
 pub(crate) fn challenge_gone() -> Problem {
     Problem::conflict("challenge_gone", "this has taken too long, or was answered before: begin again")
 }
 
-/// 404 about a recipient.
 pub(crate) fn no_such_recipient() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "recipient_not_found", "No such recipient")
 }
 
-/// 409: another recipient has the number.
 pub(crate) fn number_taken() -> Problem {
     Problem::conflict("number_taken", "another recipient has this number already")
         .with_field("/phone", "belongs to another recipient")

@@ -1,4 +1,4 @@
-//! The admin API as a process of its own.
+//! Runs the admin API as its own process.
 
 use deskbell_bus::Role;
 use deskbell_http::monitoring;
@@ -7,10 +7,8 @@ use deskbell_runtime::{CancellationToken, Settings};
 
 use crate::Application;
 
-/// Runs it on the PostgreSQL and the RabbitMQ of the settings until `shutdown`.
-///
-/// # Errors
-/// When the settings name no such servers, the database stays away, or an address cannot be taken.
+/// Runs until `shutdown`. Fails if PostgreSQL or RabbitMQ is not configured, the database stays unreachable, or
+/// an address cannot be bound.
 pub async fn run(settings: Settings, shutdown: CancellationToken) -> anyhow::Result<()> {
     let (store, bus, clock) = open_servers(&settings, "admin-api", Role::Publisher, &shutdown).await?;
     let application = Application::build(&settings, store, bus.clone(), clock, shutdown.clone()).await?;

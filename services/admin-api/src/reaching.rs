@@ -1,5 +1,5 @@
-//! Sends unseen answers after their customers, and follows up those that came to nothing. The notifier finds the deliveries
-//! in the database: no event carries a customer's number.
+//! Forwards unseen answers to customers, and follows up on those that did not arrive. The notifier reads the
+//! deliveries from the database, so that no event carries a customer's number.
 
 use std::sync::Arc;
 
@@ -14,15 +14,14 @@ use serde_json::json;
 use crate::audit::{self, Actor};
 use crate::state::AppState;
 
-/// Most chats of each kind in one go.
 const BATCH: i64 = 100;
 
-/// Runs until it is told to stop. Any number of processes may do so at once.
+/// Safe to run in several processes at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     poll("answers to customers who have left", &stop, || look(&state)).await;
 }
 
-/// One chat that fails holds up no other.
+/// A failure in one chat does not block the others.
 async fn look(state: &AppState) -> StoreResult<()> {
     let (store, clock, country) = (&state.store, &*state.clock, state.site.default_country);
     let tell_panels = |id| hint::publish_activity(&state.bus, id, ConversationActivity::Changed);

@@ -1,5 +1,5 @@
-//! Forgets what has ended or is older than it may be kept, and notes how customers can be reached, so that all of one customer can
-//! be forgotten. Any number of processes may do so at once.
+//! Deletes expired data, and indexes customers' contact details so that all of a customer's data can be erased.
+//! Safe to run in several processes at once.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,16 +14,14 @@ use tokio::time::MissedTickBehavior;
 use crate::customer::note_customers;
 
 const DAY: Duration = Duration::from_secs(86_400);
-/// How long a message is kept at most that could not be handled.
 const DEAD_LETTERS_KEPT: Duration = Duration::from_secs(90 * 86_400);
-/// How long an expired link or invitation can still be told from one that never was.
+/// How long an expired link or invitation is reported as expired rather than unknown.
 const LINKS_KEPT: Duration = Duration::from_secs(30 * 86_400);
-/// How long it is known which SMS came in; what is missing is looked for among those of one day.
+/// How long inbound SMS are remembered. The search for missed ones looks back one day.
 const INBOUND_NOTED: Duration = Duration::from_secs(3 * 86_400);
-/// How long it is known when somebody left the website.
+/// How long the time that a customer left the website is kept.
 const PRESENCE_KEPT: Duration = Duration::from_secs(7 * 86_400);
 
-/// Sweeps from time to time.
 pub(crate) struct RetentionSweeper {
     store: Store,
     clock: Arc<dyn Clock>,
@@ -37,7 +35,7 @@ impl RetentionSweeper {
         Self { store, clock, retention: settings.retention.clone(), default_country }
     }
 
-    /// Runs until it is told to stop; the first sweep is at once.
+    /// The first sweep runs immediately.
     pub(crate) async fn run(self, stop: CancellationToken) {
         let mut interval = tokio::time::interval(Duration::from_millis(self.retention.sweep_interval_ms));
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -55,7 +53,7 @@ impl RetentionSweeper {
         }
     }
 
-    /// Tells how much was forgotten because of its age; what has merely ended is not worth a word.
+    /// Returns the count deleted under the retention settings; expired sessions, links and the like do not count.
     async fn sweep(&self) -> StoreResult<usize> {
         let now = self.clock.now();
         self.store.forget_sessions(now).await?;
@@ -74,7 +72,7 @@ impl RetentionSweeper {
         if let Some(before) = conversations {
             forgotten += self.store.forget_conversations(before).await?;
         }
-        // They hold what customers wrote, so they are kept no longer than chats; and nobody replays one after so long.
+        // Dead letters hold customers' messages, so they are kept no longer than chats. Old ones are never replayed.
         let too_old = now.minus(DEAD_LETTERS_KEPT);
         let dead_letters = conversations.map_or(too_old, |before| before.max(too_old));
         forgotten += self.store.forget_dead_letters(dead_letters).await?;
@@ -91,7 +89,7 @@ impl RetentionSweeper {
     }
 }
 
-/// 0 days keep for ever.
+/// 0 days means keep forever.
 fn limit(now: Timestamp, days: u32) -> Option<Timestamp> {
     (days > 0).then(|| now.minus(DAY * days))
 }

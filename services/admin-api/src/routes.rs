@@ -1,5 +1,4 @@
-//! Every route with who may call it. What does not stand here does not exist, except for the probes that all services
-//! have.
+//! Every route with its access level, except for the probes that all services have.
 
 use actix_web::Route;
 use actix_web::http::Method;
@@ -19,25 +18,22 @@ use Access::{Admin, Anyone, Link, User};
 /// The catch-all route, for paths that no other route matches. GET and HEAD only.
 const EVERYTHING_ELSE: &str = "/{place:.*}";
 
-/// A line of the table.
 pub struct Endpoint {
-    /// The method; GET answers HEAD as well.
+    /// GET also serves HEAD.
     pub method: Method,
     /// The path, with its parameters in braces.
     pub path: String,
-    /// Who may call it.
     pub access: Access,
     handler: fn() -> Route,
 }
 
-/// The table.
 pub fn endpoints() -> Vec<Endpoint> {
     let mut table = api();
     table.extend(pages());
     table
 }
 
-/// Makes the API's part of the table and of the OpenAPI document. Method and path stand at the handler.
+/// Builds the API's routes and their OpenAPI operations. Method and path are declared on each handler.
 macro_rules! api {
     ($($access:ident: $($module:ident)::+),+ $(,)?) => {
         deskbell_http::documented_routes!($($($module)::+),+);
@@ -53,7 +49,7 @@ macro_rules! api {
 
 #[rustfmt::skip]
 api! {
-    // Who is somebody here, and how they show it.
+    // Authentication and users.
     Anyone: setup::show_setup,
     Anyone: setup::finish_setup,
     Anyone: session::log_in,
@@ -84,7 +80,7 @@ api! {
     Anyone: invitations::show,
     Anyone: invitations::accept,
     Admin:  invitations::withdraw,
-    // Who is told what.
+    // Notifications.
     User:   notifications::show_settings,
     Admin:  notifications::save_settings,
     User:   notifications::show_default_urgent_words,
@@ -100,7 +96,7 @@ api! {
     Admin:  notifications::show_test,
     User:   notifications::list_deliveries,
     User:   notifications::acknowledge_delivery,
-    // What customers write, and who answers.
+    // Conversations.
     User:   conversations::list,
     User:   conversations::count,
     User:   conversations::show,
@@ -126,7 +122,7 @@ api! {
     User:   quick_replies::show,
     Admin:  quick_replies::save,
     User:   follow,
-    // Where the chat is, and how everything does.
+    // Website settings and operations.
     User:   site::show_site,
     Admin:  site::save_site,
     User:   site::list_installations,
@@ -139,7 +135,7 @@ api! {
     Admin:  operations::replay_dead_letter,
 }
 
-/// What people see: the chat that a link opens, and the panel.
+/// The link pages and the panel.
 #[rustfmt::skip]
 fn pages() -> Vec<Endpoint> {
     vec![
@@ -169,7 +165,7 @@ fn line(method: Method, path: &str, access: Access, handler: fn() -> Route) -> E
     Endpoint { method, path: path.to_owned(), access, handler }
 }
 
-/// Registers the table, each path once and each route behind the gate.
+/// Registers one resource per path, with every route behind the gate.
 pub(crate) fn configure(config: &mut ServiceConfig) {
     let endpoints = endpoints();
     for of_path in endpoints.chunk_by(|one, next| one.path == next.path) {

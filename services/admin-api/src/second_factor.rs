@@ -1,7 +1,7 @@
-//! The code that logging in asks for beside the password: of an authenticator app (TOTP, RFC 6238: SHA-1, six digits,
-//! 30 seconds, one step of either side is taken), or one of the recovery codes on paper.
+//! The second factor: a TOTP code (RFC 6238: SHA-1, six digits, 30 seconds, one step of skew either way) or a
+//! recovery code.
 //!
-//! No code is good twice: the step of the last one that was taken is stored, and a recovery code that was used is gone.
+//! Codes are single-use: the last accepted time step is stored, and a used recovery code is deleted.
 
 use actix_web::http::StatusCode;
 use deskbell_domain::Timestamp;
@@ -17,29 +17,28 @@ use crate::problems::store_problem;
 use crate::sessions;
 use crate::state::AppState;
 
-/// As many as SHA-1 puts out (RFC 4226 §4, R6).
+/// The output size of SHA-1 (RFC 4226 §4, R6).
 pub(crate) const SECRET_BYTES: usize = 20;
 const STEP_S: u64 = 30;
 const STEPS_OFF: u16 = 1;
 const DIGITS: u8 = 6;
 
-/// A new secret to share with an app.
 pub(crate) fn new_secret() -> [u8; SECRET_BYTES] {
     let mut secret = [0; SECRET_BYTES];
     rand::rng().fill_bytes(&mut secret);
     secret
 }
 
-/// A secret in the two forms in which apps take it: as text, and as the address in a QR code.
+/// The secret in Base32, and the `otpauth` URL for a QR code.
 pub(crate) fn secret_and_url(secret: [u8; SECRET_BYTES], business: &str, email: &str) -> (String, String) {
-    // The address separates the two by a colon.
+    // The URL uses a colon to separate issuer and account.
     let [business, email] = [business, email].map(|part| part.replace(':', " "));
     let totp = settings().with_secret(secret).with_issuer(Some(business)).with_account_name(email).build();
     let totp = totp.expect("six digits, 160 bits, no colon");
     (Secret::from(secret).to_base32(), totp.to_url().expect("the name of an account is never empty"))
 }
 
-/// The time step whose code this is, if it is one of now.
+/// The code's time step, if the code is valid now.
 pub(crate) fn step_of(secret: &[u8], code: &str, now: Timestamp) -> Option<i64> {
     let totp: Totp = settings().with_secret(secret).build_noncompliant();
     let step = totp.check(code, now.as_unix_millis() / 1_000)?;
@@ -50,7 +49,7 @@ fn settings() -> Builder {
     Builder::new().with_digits(DIGITS).with_skew(STEPS_OFF).with_step_duration(STEP_S)
 }
 
-/// Asks a user whose password was right for a code, if they have said that one is to be asked for.
+/// Call after the password check. Passes if the user has no confirmed second factor.
 pub(crate) async fn check(
     state: &AppState,
     client: ClientIp,
@@ -71,7 +70,7 @@ pub(crate) async fn check(
     Err(wrong_code())
 }
 
-/// Whether it was one of the user's.
+/// `false` if the code is not one of the user's.
 async fn use_recovery_code(state: &AppState, user: &User, code: &str) -> Result<bool, Problem> {
     let Ok(code) = RecoveryCode::parse(code) else { return Ok(false) };
     let actor = Actor::user(user.id, &user.email);
@@ -79,7 +78,7 @@ async fn use_recovery_code(state: &AppState, user: &User, code: &str) -> Result<
     state.store.use_recovery_code(user.id, code.hash(), &entry).await.map_err(store_problem)
 }
 
-/// Codes are shown in groups, and typed like that.
+/// Codes are displayed in groups, so users type spaces.
 pub(crate) fn without_spaces(code: &str) -> String {
     code.chars().filter(|letter| !letter.is_whitespace()).collect()
 }
@@ -100,7 +99,7 @@ fn wrong_code() -> Problem {
 mod tests {
     use super::*;
 
-    /// RFC 6238, appendix B, of SHA-1; the last six of its eight digits.
+    /// The SHA-1 vectors of RFC 6238, appendix B: the last six of their eight digits.
     const VECTORS: [(i64, &str); 6] = [
         (59, "287082"),
         (1_111_111_109, "081804"),

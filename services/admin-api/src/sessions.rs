@@ -1,7 +1,7 @@
-//! How a session of the panel begins, whichever way its user has proved who they are.
+//! Starts a panel session, for every login method.
 //!
-//! The token is new each time and only its hash is stored, so nobody can plant one; a session that the browser had
-//! before ends.
+//! Each login gets a new token, which prevents session fixation, and ends the browser's previous session. Only
+//! the token's hash is stored.
 
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::token::SessionToken;
@@ -15,12 +15,12 @@ use crate::known_browser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// How somebody has proved who they are, as the audit log says it.
+/// The login method, for the audit log.
 #[derive(Clone, Copy)]
 pub(crate) enum Proof {
     Password,
     Passkey,
-    /// The code of the log, or the link of an invitation.
+    /// A setup code or an invitation link.
     Link,
 }
 
@@ -34,7 +34,7 @@ impl Proof {
     }
 }
 
-/// 204, with the cookie of a session that has just begun, and the one by which the account knows this browser.
+/// Responds 204 with the session cookie and the known-browser cookie.
 pub(crate) async fn begin(
     state: &AppState,
     request: &HttpRequest,
@@ -63,8 +63,7 @@ pub(crate) async fn begin(
         .finish())
 }
 
-/// Writes into the audit log that somebody could not log in as this user, and what was wrong. In the background: how long an
-/// answer takes must not tell whether there is such a user.
+/// Audits a failed login in the background, so that the response time does not reveal whether the user exists.
 pub(crate) fn note_refusal(state: &AppState, client: ClientIp, user: &User, wrong: &'static str) {
     let detail = json!({ "wrong": wrong, "address": client.0 });
     let actor = Actor::system(&user.email);

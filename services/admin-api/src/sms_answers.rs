@@ -1,4 +1,5 @@
-//! Answers by SMS reach the customer. Where it is not plain what became of one, its sender is told, with a link.
+//! Passes answers sent by SMS on to the customer. If the outcome is not obvious, the sender gets a receipt with
+//! a link.
 
 mod receipt;
 
@@ -23,15 +24,14 @@ use crate::state::AppState;
 use crate::taken::tell_others;
 use crate::view::user::Names;
 
-/// Most that are settled in one go.
 const BATCH: i64 = 100;
 
-/// Settles answers until it is told to stop. Any number of processes may do so at once.
+/// Safe to run in several processes at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     poll("answers by SMS", &stop, || settle_all(&state)).await;
 }
 
-/// One that fails keeps no other from its customer.
+/// A failure in one answer does not block the others.
 async fn settle_all(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for sid in state.store.new_sms_answers(BATCH).await? {

@@ -1,5 +1,3 @@
-//! What every request of this service may use.
-
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -19,21 +17,18 @@ use crate::known_browser::Nonce;
 use crate::live::Live;
 use crate::problems::store_problem;
 
-/// Log-ins to one account in an hour, by all browsers together that it does not know: few for a guesser with many addresses.
+/// Shared by all browsers that the account does not know; limits an attacker with many addresses.
 const LOGINS_PER_ACCOUNT_PER_HOUR: u32 = 60;
-/// Log-ins to one account in an hour from one network, or by one browser that it knows: enough for a forgetful owner.
+/// Per network or per known browser; enough for a forgetful owner.
 const LOGINS_PER_ACCOUNT_AND_CLIENT_PER_HOUR: u32 = 20;
-/// How often a logged-in user may confirm their password in an hour.
 const CONFIRMATIONS_PER_HOUR: u32 = 60;
-/// Challenges for passkeys to one address in a minute. All that wait for an answer are kept, so few of them may be one network's.
+/// Pending challenges are stored and capped, so one network must not be able to fill the cap.
 const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 
-/// New links that one recipient may have texted to them in an hour.
 const NEW_LINKS_PER_HOUR: u32 = 3;
-/// Looks at the whole installation in a minute, for all users together: each asks the provider.
+/// Shared by all users, because each run queries the provider.
 const DOCTORS_PER_MINUTE: u32 = 10;
 
-/// The service's state, one for all workers.
 pub(crate) struct AppState {
     pub(crate) store: Store,
     pub(crate) bus: Bus,
@@ -50,13 +45,13 @@ impl AppState {
         self.clock.now()
     }
 
-    /// Whose telephone numbers are written without a country.
+    /// The country assumed for phone numbers without a country code.
     pub(crate) async fn country(&self) -> Result<Country, Problem> {
         let settings = self.store.settings().await.map_err(store_problem)?.settings;
         Ok(settings.country.unwrap_or(self.site.default_country))
     }
 
-    /// Until when this process alone publishes an event that it commits now.
+    /// End of this process's exclusive lease to publish an event committed now.
     pub(crate) fn lease_until(&self) -> Timestamp {
         self.now().plus(self.site.publish_lease)
     }
@@ -67,15 +62,13 @@ impl AppState {
     }
 }
 
-/// How often things may be done.
 pub(crate) struct Limits {
     pub(crate) requests: NetworkLimiter,
     pub(crate) logins_by_network: NetworkLimiter,
     logins_by_account: RateLimiter<String>,
-    /// Of an account from the widest network that one customer of a provider has, so that nobody alone can use up what all others
-    /// have.
+    /// Keyed by the widest network that one ISP customer gets, so that one attacker cannot exhaust the account's
+    /// shared limit.
     logins_by_account_and_network: RateLimiter<(String, NetworkKey)>,
-    /// By a browser that the account knows.
     pub(crate) logins_by_known_browser: RateLimiter<Nonce>,
     pub(crate) confirmations: RateLimiter<UserId>,
     pub(crate) challenges_by_network: NetworkLimiter,
@@ -100,7 +93,7 @@ impl Limits {
         }
     }
 
-    /// Counts an attempt at an account by a browser that it does not know.
+    /// Counts a login attempt from a browser that the account does not know.
     pub(crate) fn count_stranger(&self, network: NetworkKey, email: &str) -> Result<(), Problem> {
         let account = email.to_owned();
         self.logins_by_network.check(network)?;
@@ -109,23 +102,20 @@ impl Limits {
     }
 }
 
-/// What the settings say about this installation.
 pub(crate) struct Site {
     /// Scheme, host and port of the panel, as browsers write them.
     pub(crate) origin: String,
-    /// Whether the panel is reached by https.
     pub(crate) secure: bool,
     pub(crate) session_ttl: Duration,
     pub(crate) session_lifetime: Duration,
     pub(crate) publish_lease: Duration,
     pub(crate) default_country: Country,
-    /// From which age on the oldest due notice is an alarm.
+    /// The oldest due notice raises an alarm above this age.
     pub(crate) due_alarm: Duration,
-    /// Where the panel is, without a slash at the end.
+    /// The panel's URL, without a trailing slash.
     pub(crate) url: String,
-    /// Where websites and their visitors reach the chat.
+    /// The chat's public URL.
     pub(crate) chat_url: Url,
-    /// Looks whether everything is there that the settings ask for.
     pub(crate) doctor: Doctor,
 }
 
@@ -146,7 +136,7 @@ impl Site {
         }
     }
 
-    /// When a session was last used: then it was prolonged, so its end tells.
+    /// Derived from the expiry, since using a session extends it.
     pub(crate) fn last_seen(&self, expires_at: Timestamp) -> Timestamp {
         expires_at.minus(self.session_ttl)
     }

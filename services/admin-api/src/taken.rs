@@ -1,4 +1,4 @@
-//! When somebody takes, answers or closes an urgent chat, the others whose phones it has rung read who.
+//! When someone takes, answers or closes an urgent chat, tells the other alerted recipients who did.
 
 use std::time::Duration;
 
@@ -12,10 +12,9 @@ use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::user::Names;
 
-/// How long ago a phone may have rung: whoever it woke earlier may be asleep again.
+/// Recipients alerted longer ago are not told: they may be asleep again.
 const RUNG_WITHIN: Duration = Duration::from_secs(60 * 60);
 
-/// Tells them, if a change leaves the chat with somebody or ends it.
 pub(crate) async fn tell_of_change(
     state: &AppState,
     id: ConversationId,
@@ -29,7 +28,7 @@ pub(crate) async fn tell_of_change(
     }
 }
 
-/// Tells them. What was done is done already, so a failure is only logged.
+/// The change is already committed, so a failure is only logged.
 pub(crate) async fn tell_others(state: &AppState, id: ConversationId, taker: Assignee) {
     if let Err(problem) = tell(state, id, taker).await {
         tracing::warn!(error = %problem, "the others are not told who has the urgent chat");
@@ -45,7 +44,7 @@ async fn tell(state: &AppState, id: ConversationId, taker: Assignee) -> Result<(
     let names = Names::read(&state.store).await?;
     let conversation = state.store.conversation(id).await.map_err(store_problem)?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
-    // Whoever helps out with a word does not take it from whoever is on the way.
+    // An answer from a colleague does not take the chat from its assignee.
     let holder = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
     if holder.is_some_and(|holder| person(holder, &names) != person(taker, &names)) {
         return Ok(());
@@ -64,7 +63,7 @@ async fn tell(state: &AppState, id: ConversationId, taker: Assignee) -> Result<(
     Ok(())
 }
 
-/// Somebody at a desk, and on their phone, is one person.
+/// Maps a recipient to their linked user, so that both count as one person.
 fn person(assignee: Assignee, names: &Names) -> Assignee {
     match assignee {
         Assignee::Recipient(phone) => names.user_of(phone).map_or(assignee, Assignee::User),
@@ -72,7 +71,7 @@ fn person(assignee: Assignee, names: &Names) -> Assignee {
     }
 }
 
-/// A user's own phone is the one that is theirs by the list of recipients, or has their name, or the only one that rang.
+/// Excludes the taker's phone: one linked to the user or, if unlinked, with their name or the only one alerted.
 fn others(
     rung: &[(RecipientId, DeliveryId)],
     taker: Assignee,

@@ -1,4 +1,4 @@
-//! How things look in the API. Views are made from rows and decide what each role may see.
+//! API response types. They are built from rows and decide what each role may see.
 
 pub(crate) mod conversation;
 pub(crate) mod cost;

@@ -1,9 +1,8 @@
-//! Whether a change comes from our own pages. Beside `SameSite` this is what keeps other websites from using a visitor's
-//! cookie.
+//! CSRF protection, in addition to `SameSite` cookies.
 //!
-//! Browsers say where a request comes from in `Sec-Fetch-Site` (Fetch Metadata), which no page can set; those that do
-//! not, or not over plain http, send `Origin` with every unsafe request. Whoever sends neither is no browser, has no
-//! cookies that somebody else could use, and is let through: `curl` works.
+//! Browsers send `Sec-Fetch-Site` (Fetch Metadata), which pages cannot forge. Where they do not (older ones, or
+//! plain http), they send `Origin` with every unsafe request. A client that sends neither, such as `curl`, is
+//! not a browser, has no cookies to abuse, and is let through.
 
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
@@ -14,7 +13,6 @@ use crate::state::Site;
 
 const SEC_FETCH_SITE: &str = "sec-fetch-site";
 
-/// Refuses what another website has sent.
 pub(crate) fn check(headers: &HeaderMap, site: &Site) -> Result<(), Problem> {
     let value = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or_default());
     let ours = match (value(SEC_FETCH_SITE), value(header::ORIGIN.as_str())) {
@@ -29,8 +27,7 @@ pub(crate) fn check(headers: &HeaderMap, site: &Site) -> Result<(), Problem> {
     Err(cross_site("Changes are taken from the panel's own pages only", site))
 }
 
-/// Refuses a WebSocket to every page but our own: browsers put no other bound on who opens one, and always say in
-/// `Origin` which page does (RFC 6455 §10.2).
+/// Rejects cross-origin WebSockets. Browsers let any page open one, but always send `Origin` (RFC 6455 §10.2).
 pub(crate) fn same_origin(request: &HttpRequest, site: &Site) -> Result<(), Problem> {
     let headers = request.headers();
     let ours = Origins::new(std::slice::from_ref(&site.origin));

@@ -1,4 +1,4 @@
-//! Who is calling, as the gate has found out. Extractors: a handler that takes one cannot run without.
+//! Extractors for the caller that the gate has authenticated.
 
 use std::future::{Ready, ready};
 use std::time::Duration;
@@ -14,30 +14,26 @@ use deskbell_store::model::user::{Session, User};
 
 use crate::audit::Actor;
 
-/// Whoever has shown who they are is taken to sit there for so long.
+/// How long after a login or confirmation sensitive actions are allowed.
 const PRESENT_FOR: Duration = Duration::from_secs(600);
 
-/// A user who is logged in.
 #[derive(Clone, Debug)]
 pub(crate) struct CurrentUser {
     pub(crate) id: UserId,
     pub(crate) email: String,
     pub(crate) name: String,
     pub(crate) role: UserRole,
-    /// Of the session that they use.
     pub(crate) session: TokenHash,
-    /// When they last showed who they are.
+    /// When the user last logged in or confirmed their identity.
     shown_at: Timestamp,
 }
 
-/// A user who is logged in as admin.
 #[derive(Clone, Debug)]
 pub(crate) struct AdminUser(pub(crate) CurrentUser);
 
-/// Someone who has opened a chat by a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LinkHolder {
-    /// Where; it may have opened others, too.
+    /// Identifies the browser, which may have other chats open too.
     pub(crate) browser: TokenHash,
     pub(crate) conversation_id: ConversationId,
     pub(crate) recipient_id: RecipientId,
@@ -49,10 +45,8 @@ impl CurrentUser {
         Self { id: user.id, email: user.email, name: user.name, role: user.role, session: token, shown_at }
     }
 
-    /// For whatever gives or takes an account: a browser left open does not suffice.
-    ///
-    /// # Errors
-    /// A 403 when it is some minutes ago that they showed who they are.
+    /// Guards actions that grant or remove access, so that an unattended browser is not enough. Fails with 403
+    /// unless the user authenticated within [`PRESENT_FOR`].
     pub(crate) fn must_be_present(&self, now: Timestamp) -> Result<(), Problem> {
         if now.since(self.shown_at) <= PRESENT_FOR {
             return Ok(());
@@ -67,7 +61,6 @@ impl CurrentUser {
         self.role == UserRole::Admin
     }
 
-    /// As the audit log names them.
     pub(crate) fn actor(&self) -> Actor {
         Actor::user(self.id, &self.email)
     }

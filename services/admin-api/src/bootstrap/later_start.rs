@@ -1,6 +1,5 @@
-//! What the settings of the first start still mean: numbers, while nobody is on the list, so that one that was mistyped can be
-//! corrected where it was typed. What else says something different from the panel is named, for whoever wonders why it does not
-//! count.
+//! First-start settings on later starts. Phone numbers still apply while there are no recipients, so that a typo
+//! can be fixed where it was made. Other settings that differ from the panel are logged as ignored.
 
 use deskbell_domain::Clock;
 use deskbell_domain::recipient::{Recipient, RecipientRole};
@@ -21,7 +20,7 @@ pub(super) async fn run(
     let people = match first.first_recipients() {
         Ok(numbers) => without_repeats(numbers, clock),
         Err(error) => {
-            // Earlier releases passed it over, and somebody may be told without it.
+            // Not fatal: earlier releases ignored a bad number, and there may be other recipients.
             tracing::warn!(error = %error, "a number in the settings cannot be texted");
             Vec::new()
         }
@@ -53,7 +52,7 @@ async fn add(people: &[Recipient], store: &Store, clock: &dyn Clock) -> anyhow::
     Ok(())
 }
 
-/// The variables that are set to something else than what the panel shows.
+/// The environment variables whose values differ from the panel's.
 fn passed_over(
     first: &FirstSettings,
     stored: &NotificationSettings,

@@ -1,4 +1,4 @@
-//! Numbers whose texts ring nobody.
+//! Numbers whose texts notify nobody.
 
 pub(crate) mod block;
 pub(crate) mod list;
@@ -9,10 +9,10 @@ use deskbell_http::Problem;
 
 use crate::state::AppState;
 
-/// Those of the longest number, and of a prefix for calls abroad.
+/// The longest E.164 number plus an international dialling prefix.
 const DIGITS_MAX: usize = 15 + 3;
 
-/// Any kind of number: spam also comes from those that cannot be texted.
+/// Accepts any kind of number: spam also comes from numbers that cannot be texted.
 async fn number(state: &AppState, typed: &str) -> Result<PhoneNumber, Problem> {
     if typed.chars().filter(|c| c.is_numeric()).count() > DIGITS_MAX {
         return Err(Problem::invalid("enter one number at a time"));

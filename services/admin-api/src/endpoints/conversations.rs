@@ -1,5 +1,3 @@
-//! The inbox.
-
 mod change;
 
 pub(crate) mod add_note;

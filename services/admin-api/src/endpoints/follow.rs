@@ -1,5 +1,3 @@
-//! `GET /api/v1/live`: the WebSocket of an open panel.
-
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_http::{ClientIp, Problem};

@@ -1,4 +1,4 @@
-//! Links that make a user of the panel, or give one a new password.
+//! Links that create a user or reset a user's password.
 
 pub(crate) mod accept;
 pub(crate) mod invite;

@@ -1,4 +1,4 @@
-//! Oneself: name, sessions, the second factor, passkeys.
+//! The current user's name, sessions, second factor and passkeys.
 
 pub(crate) mod add_passkey;
 pub(crate) mod begin_passkey;

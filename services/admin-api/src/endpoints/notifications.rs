@@ -1,4 +1,4 @@
-//! Who is told what, and what became of it.
+//! Notification settings, recipients and the delivery log.
 
 mod settings_body;
 

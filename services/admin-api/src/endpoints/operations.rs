@@ -1,4 +1,4 @@
-//! How the system is doing, and what was done to it.
+//! Health, the doctor, dead letters and the audit log.
 
 pub(crate) mod dismiss_dead_letter;
 pub(crate) mod list_audit;

@@ -1,5 +1,3 @@
-//! Users of the panel.
-
 pub(crate) mod add_user;
 pub(crate) mod edit_user;
 pub(crate) mod list_users;

@@ -1,4 +1,4 @@
-//! The texts that agents answer with at one tap.
+//! Canned answers that agents send with one tap.
 
 mod replies_body;
 

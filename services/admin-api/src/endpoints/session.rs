@@ -1,5 +1,3 @@
-//! Logging in and out, and oneself.
-
 pub(crate) mod begin_passkey_login;
 pub(crate) mod change_password;
 pub(crate) mod confirm_session;

@@ -1,4 +1,4 @@
-//! The first run: whoever has read the code in the log makes the first user.
+//! First run: creating the first user with the setup code from the log.
 
 pub(crate) mod finish_setup;
 pub(crate) mod show_setup;

@@ -1,4 +1,4 @@
-//! The chat on the company's websites.
+//! Settings of the chat widget on the company's websites.
 
 mod site_body;
 

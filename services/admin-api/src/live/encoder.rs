@@ -1,4 +1,4 @@
-//! What agents are told of the conversations that they follow.
+//! Encodes room events as panel frames.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversation::Author;
@@ -8,7 +8,6 @@ use super::frames::ServerFrame;
 use super::people::People;
 use crate::view::conversation::MessageView;
 
-/// Frames for the panel, in which people are called by these names.
 pub(super) fn agent_encoder(people: People) -> Box<FrameEncoder> {
     Box::new(move |conversation_id, event| match event {
         RoomEvent::Message(message) => {
@@ -20,7 +19,7 @@ pub(super) fn agent_encoder(people: People) -> Box<FrameEncoder> {
             Some(Frame::json(&ServerFrame::Typing { conversation_id, author, agent }))
         }
         RoomEvent::Seen(author, seq) => Some(seen_frame(conversation_id, author, seq)),
-        // Every panel is told of it, whether it follows the conversation or not.
+        // State changes are sent to every panel, not only to followers.
         RoomEvent::State(_) => None,
         RoomEvent::Gone => {
             Some(error_frame("conversation_not_found", "the conversation is no more", Some(conversation_id)))

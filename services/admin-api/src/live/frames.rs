@@ -1,4 +1,4 @@
-//! What is said over a panel's live connection: JSON in text frames, tagged by `type`.
+//! The panel's WebSocket protocol: JSON in text frames, tagged by `type`.
 
 use deskbell_domain::conversation::Author;
 use deskbell_domain::{ConversationId, EventId, Timestamp, UserId};

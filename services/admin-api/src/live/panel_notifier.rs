@@ -1,5 +1,5 @@
 //! Receives hints and tells every open panel what changed: conversations, notices, and who is online. Also
-//! looks whether the panels' sessions are still good.
+//! checks that the panels' sessions are still valid.
 
 use std::collections::HashSet;
 use std::hash::Hash;
@@ -23,18 +23,17 @@ use super::people::People;
 use super::presence::Presence;
 use crate::view::conversation::ConversationView;
 
-/// How often other processes are told who is here, names are read and sessions are looked at.
+/// How often presence is published, names are reloaded and sessions are checked.
 const REFRESH_EVERY: Duration = Duration::from_secs(10);
-/// The shortest time between two batches of news.
+/// Minimum time between two batches.
 const BATCH_GAP: Duration = Duration::from_millis(100);
-/// The same after the database did not answer.
+/// Replaces `BATCH_GAP` after a database error.
 const RETRY_GAP: Duration = Duration::from_secs(1);
-/// Most news of each kind in a batch, so that no panel that reads is ever told more than its mailbox holds.
+/// Most updates of each kind per batch, so that a batch cannot overflow the mailbox of a panel that keeps up.
 const BATCH_MAX: usize = 100;
-/// Most news of each kind that wait. What does not fit is found when panels read their lists again.
+/// Most queued updates of each kind. The rest are dropped; panels catch up when they reload their lists.
 const WAITING_MAX: usize = 2_000;
 
-/// See the module.
 pub(super) struct PanelNotifier {
     store: Store,
     bus: Bus,
@@ -46,13 +45,12 @@ pub(super) struct PanelNotifier {
     presence: Presence,
     /// Whether the other processes know that nobody is here.
     is_absence_published: bool,
-    /// Who the panels were told is there.
+    /// The presence list last sent to the panels.
     shown: Vec<PresentAgent>,
     changed: HashSet<ConversationId>,
     moved: HashSet<NoticeHint>,
-    /// When the next batch may be told.
     next_batch_at: Instant,
-    /// Whether something has changed, or been missed, that a round finds.
+    /// Set when users changed or hints were missed.
     is_refresh_due: bool,
     is_failing: bool,
 }
@@ -85,9 +83,9 @@ impl PanelNotifier {
         }
     }
 
-    /// Runs until told to stop, then tells other processes so.
+    /// On stop, publishes an empty presence list to the other processes.
     pub(super) async fn run(mut self, stop: CancellationToken) {
-        // An error says that the token was cancelled, which is how this ends.
+        // Only cancellation or a closed hint channel ends this.
         let _stopped = stop.run_until_cancelled(self.follow()).await;
         hint::publish_presence(&self.bus, &self.presence.own_hint(Vec::new()));
     }
@@ -141,12 +139,11 @@ impl PanelNotifier {
             ConversationActivity::Noted => {
                 self.panels.post(&Frame::json(&ServerFrame::Note { conversation_id }));
             }
-            // Those who follow the conversation are told.
+            // Followers get this through the room.
             ConversationActivity::Typing { .. } => {}
         }
     }
 
-    /// What is done now and then in any case.
     async fn refresh(&mut self) {
         let refreshed = self.people.refresh().await;
         self.report(&refreshed);
@@ -166,10 +163,10 @@ impl PanelNotifier {
         Ok(())
     }
 
-    /// Tells the panels who is there, if that has changed; the other processes as well, if they are to know.
+    /// Sends presence to the panels if it changed, and to the other processes if `tell_others`.
     fn show_presence(&mut self, tell_others: bool) {
         let ours = self.panels.present();
-        // A process without panels has nothing to say, once it has said so.
+        // A process without panels publishes its empty list only once.
         if tell_others && !(ours.is_empty() && self.is_absence_published) {
             self.is_absence_published = ours.is_empty();
             hint::publish_presence(&self.bus, &self.presence.own_hint(ours.clone()));
@@ -212,7 +209,7 @@ impl PanelNotifier {
     async fn send_conversations(&self, ids: &[ConversationId]) -> StoreResult<()> {
         let rows = self.store.conversations_of(ids).await?;
         if !rows.iter().all(|conversation| self.people.names().know_assignee_of(conversation)) {
-            // Somebody new, of whom no round has heard yet.
+            // The assignee was added since the last refresh.
             self.people.refresh().await?;
         }
         for &conversation_id in ids.iter().filter(|id| !rows.iter().any(|row| row.id == **id)) {
@@ -226,7 +223,7 @@ impl PanelNotifier {
         Ok(())
     }
 
-    /// What could not be read is read again later.
+    /// Logs only the first of consecutive failures; the read is retried later.
     fn report(&mut self, done: &StoreResult<()>) {
         if let Err(error) = done
             && !self.is_failing
@@ -243,7 +240,6 @@ fn remember<T: Eq + Hash>(waiting: &mut HashSet<T>, news: T) {
     }
 }
 
-/// Takes the news of one batch.
 fn take<T: Copy + Eq + Hash>(waiting: &mut HashSet<T>) -> Vec<T> {
     let batch: Vec<T> = waiting.iter().take(BATCH_MAX).copied().collect();
     for news in &batch {

@@ -1,4 +1,4 @@
-//! The panels that are open at this process: whose they are, and how all of them are reached.
+//! The panels connected to this process.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -12,7 +12,6 @@ use tokio::sync::Notify;
 use super::frames::{PresentAgent, ServerFrame};
 use crate::access::CurrentUser;
 
-/// See the module.
 #[derive(Default)]
 pub(super) struct Panels {
     inner: Mutex<Inner>,
@@ -24,9 +23,9 @@ struct Inner {
     next: u64,
     /// In the order in which they were opened.
     open: BTreeMap<u64, Panel>,
-    /// What they were told last of who is there.
+    /// The last presence frame sent.
     presence: Option<Frame>,
-    /// Those of them who are not away.
+    /// Users in that frame who are not away.
     available: Vec<UserId>,
 }
 
@@ -37,14 +36,13 @@ struct Panel {
     looking_at: Option<ConversationId>,
 }
 
-/// A panel's place among them; given back when dropped.
+/// Unregisters the panel when dropped.
 pub(super) struct PanelGuard {
     panels: Arc<Panels>,
     key: u64,
 }
 
 impl Panels {
-    /// Enters a panel.
     pub(super) fn open(self: &Arc<Self>, mailbox: &Arc<Mailbox>, user: &CurrentUser) -> PanelGuard {
         let mut inner = self.lock();
         let key = inner.next;
@@ -60,17 +58,16 @@ impl Panels {
         PanelGuard { panels: Arc::clone(self), key }
     }
 
-    /// Waits until somebody came, went or looks elsewhere.
+    /// Waits until a panel opens, closes or switches conversation.
     pub(super) async fn changed(&self) {
         self.changed.notified().await;
     }
 
-    /// Tells all of them.
     pub(super) fn post(&self, frame: &Frame) {
         self.lock().post(frame);
     }
 
-    /// Tells all of them who is there, and those who come later.
+    /// Sends presence to all panels, and keeps it for panels that open later.
     pub(super) fn show_presence(&self, agents: &[PresentAgent]) {
         let frame = Frame::json(&ServerFrame::Presence { agents });
         let mut inner = self.lock();
@@ -84,12 +81,11 @@ impl Panels {
         self.lock().available.contains(&user)
     }
 
-    /// Whether there is none.
     pub(super) fn is_empty(&self) -> bool {
         self.lock().open.is_empty()
     }
 
-    /// Their users, each once, with what stands on the panel that they opened last.
+    /// One entry per user, with the conversation shown in their newest panel that shows one.
     pub(super) fn present(&self) -> Vec<Present> {
         let inner = self.lock();
         let mut present: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();
@@ -100,12 +96,11 @@ impl Panels {
         present.into_iter().map(|(user_id, looking_at)| Present { user_id, looking_at }).collect()
     }
 
-    /// The sessions that they were opened with.
     pub(super) fn sessions(&self) -> HashSet<TokenHash> {
         self.lock().open.values().map(|panel| panel.session).collect()
     }
 
-    /// Has those of a session closed that is no more.
+    /// Closes the panels of an ended session.
     pub(super) fn log_out(&self, session: TokenHash) {
         for panel in self.lock().open.values().filter(|panel| panel.session == session) {
             panel.mailbox.close(CloseCode::UNAUTHORIZED);
@@ -126,7 +121,6 @@ impl Inner {
 }
 
 impl PanelGuard {
-    /// Another conversation stands on this panel now, or none.
     pub(super) fn look_at(&self, conversation_id: Option<ConversationId>) {
         let mut inner = self.panels.lock();
         let Some(panel) = inner.open.get_mut(&self.key) else { return };

@@ -1,5 +1,5 @@
-//! Who has the panel open anywhere: what the processes say of themselves, put together. What one has said holds for a
-//! while only, so that a process that died takes nobody along for long.
+//! Merges the presence reports of all processes. Reports expire, so that the users of a crashed process do not
+//! stay online.
 
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
@@ -10,10 +10,8 @@ use tokio::time::Instant;
 
 /// How long a report is valid.
 const BELIEVED_FOR: Duration = Duration::from_secs(45);
-/// Most other processes.
 const OTHERS_MAX: usize = 64;
 
-/// See the module.
 pub(super) struct Presence {
     /// This process.
     instance: u64,
@@ -25,13 +23,11 @@ impl Presence {
         Self { instance, others: HashMap::new() }
     }
 
-    /// What this process says of itself.
     pub(super) fn own_hint(&self, mut present: Vec<Present>) -> PresenceHint {
         present.truncate(PRESENT_MAX);
         PresenceHint { instance: self.instance, present }
     }
 
-    /// Takes what a process says of itself.
     pub(super) fn apply(&mut self, said: PresenceHint, now: Instant) {
         let is_known = self.others.contains_key(&said.instance);
         if said.instance == self.instance || (!is_known && self.others.len() == OTHERS_MAX) {
@@ -44,7 +40,7 @@ impl Presence {
         }
     }
 
-    /// Everybody, each once; `ours` are here.
+    /// One entry per user across all processes; `ours` are the users of this one.
     pub(super) fn everybody(&mut self, ours: Vec<Present>, now: Instant) -> Vec<Present> {
         self.others.retain(|_, (heard_at, _)| now.duration_since(*heard_at) < BELIEVED_FOR);
         let mut everybody: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! One open panel, from its greeting to its end.
+//! One panel's WebSocket connection.
 
 mod following;
 
@@ -27,7 +27,6 @@ pub(crate) struct Visit {
     pub(crate) network: NetworkKey,
 }
 
-/// A panel that has been greeted.
 struct Session {
     visit: Visit,
     connection: Connection<TcpStream>,
@@ -35,7 +34,6 @@ struct Session {
     entry: PanelGuard,
 }
 
-/// Serves a connection to its end.
 pub(crate) async fn visit(visit: Visit, stream: TcpStream, received: Bytes) {
     let guard = match visit.state.live.registry.register(visit.network) {
         Ok(guard) => guard,
@@ -56,7 +54,6 @@ pub(crate) async fn visit(visit: Visit, stream: TcpStream, received: Bytes) {
     }
 }
 
-/// Waits for the greeting.
 async fn greeting(connection: &mut Connection<TcpStream>) -> Result<(), End> {
     match connection.next().await {
         Event::Text(text) => match serde_json::from_str(&text) {
@@ -76,7 +73,7 @@ impl Session {
         let live = &visit.state.live;
         let me = Person { id: visit.user.id, name: visit.user.name.clone() };
         if !live.people.names().knows(me.id) {
-            // They are new: colleagues are to read their name when they say something.
+            // A new user: reload the names so that colleagues see theirs.
             if let Err(error) = live.people.refresh().await {
                 tracing::warn!(error = %error, "names cannot be read, trying again soon");
             }
@@ -100,7 +97,6 @@ impl Session {
         }
     }
 
-    /// Sends what has come for the panel.
     async fn deliver(&mut self, mail: VecDeque<Mail>) -> Result<(), End> {
         for mail in mail {
             match mail.room {

@@ -1,4 +1,4 @@
-//! What the pages load: their look, and the scripts that keep an open chat and the list of chats up to date.
+//! The stylesheet and scripts of the link pages.
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
@@ -8,17 +8,14 @@ const STYLESHEET: &str =
 const CHAT_SCRIPT: &str = include_str!("../../../../web/link/page.js");
 const LIST_SCRIPT: &str = include_str!("../../../../web/link/chats.js");
 
-/// `GET /assets/page.css`.
 pub(crate) async fn stylesheet() -> HttpResponse {
     asset("text/css; charset=utf-8", STYLESHEET)
 }
 
-/// `GET /assets/page.js`.
 pub(crate) async fn chat_script() -> HttpResponse {
     asset("text/javascript; charset=utf-8", CHAT_SCRIPT)
 }
 
-/// `GET /assets/chats.js`.
 pub(crate) async fn list_script() -> HttpResponse {
     asset("text/javascript; charset=utf-8", LIST_SCRIPT)
 }

@@ -1,4 +1,4 @@
-//! `POST /r/chat/{id}/take`, `…/close` and the like: what somebody does about a chat without writing.
+//! `POST /r/chat/{id}/take`, `…/close` and the other actions on a chat.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
@@ -18,18 +18,16 @@ use crate::reaching;
 use crate::state::AppState;
 use crate::taken::tell_of_change;
 
-/// They look after it, so nobody need be told again soon.
 pub(crate) async fn take(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
     change(&state, holder, ConversationChange::ClaimByLink(holder.recipient_id)).await
 }
 
-/// What the page showed: whoever has not read the customer's last words cannot mean them.
+/// The last message that the page showed, so that the action does not apply to unread ones.
 #[derive(Deserialize)]
 struct Shown {
     seen: i64,
 }
 
-/// What the customer wrote last needs no answer.
 pub(crate) async fn end_wait(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
     match form::read(&body) {
         Ok(Shown { seen }) => change(&state, holder, ConversationChange::EndWait { seen }).await,
@@ -37,7 +35,6 @@ pub(crate) async fn end_wait(state: Data<AppState>, holder: LinkHolder, body: Bo
     }
 }
 
-/// It is over, until somebody writes again.
 pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
     match form::read(&body) {
         Ok(Shown { seen }) => change(&state, holder, ConversationChange::Close { seen: Some(seen) }).await,
@@ -53,7 +50,6 @@ pub(crate) async fn reopen(state: Data<AppState>, holder: LinkHolder) -> HttpRes
     change(&state, holder, ConversationChange::Reopen).await
 }
 
-/// What the customer has not seen is texted at once.
 pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
     let id = holder.conversation_id;
     let sent =
@@ -74,7 +70,7 @@ async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange
     }
 }
 
-/// Changes the chat; that somebody else has it, or that the customer has written again, shows on the page.
+/// Conflicts (someone else has the chat, or a message is unread) are not errors: the page shows them.
 async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange) -> Result<(), Problem> {
     let id = holder.conversation_id;
     let actor = actor(state, holder).await?;

@@ -1,5 +1,3 @@
-//! The page of one chat.
-
 use std::time::Duration;
 
 use actix_web::HttpResponse;
@@ -25,20 +23,20 @@ use crate::view::conversation::Presence;
 use crate::view::reach::{ReachState, ReachView};
 use crate::view::user::Names;
 
-/// The latest messages; who needs the rest has the inbox.
+/// Older messages are only in the inbox.
 const SHOWN_MAX: u16 = 200;
 
-/// What one person writes within this time stands together.
+/// Messages by one author within this time are grouped.
 const SAME_TIME: Duration = Duration::from_secs(5 * 60);
 
-/// What was wrong with an answer, and the answer, which must not be lost.
+/// An unsent answer and its error, shown again so that the text is not lost.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Draft<'a> {
     pub(super) text: &'a str,
     pub(super) wrong: Option<&'a str>,
 }
 
-/// Reads the chat and shows it. That counts as seen, unless the page says that nobody is looking at it.
+/// Also marks the chat as seen if `is_watched`.
 pub(super) async fn show(
     state: &AppState,
     holder: LinkHolder,
@@ -72,7 +70,6 @@ pub(super) async fn show(
     Ok(chat_page(status, &format!("Chat with {}", chat.customer()), &chat.markup(draft)))
 }
 
-/// Notes that the company has seen the chat.
 async fn mark_seen(state: &AppState, chat: &Conversation) -> Result<(), Problem> {
     if chat.seen_by_agent < chat.last_seq
         && state.store.mark_seen(chat.id, Author::Agent, chat.last_seq).await.map_err(store_problem)?
@@ -117,7 +114,7 @@ impl Chat {
         customer(&self.conversation)
     }
 
-    /// What has `data-live` is replaced by the script when it has changed.
+    /// The script replaces elements with `data-live` when they change.
     fn markup(&self, draft: Draft<'_>) -> Markup {
         html! {
             header id="head" data-live {
@@ -144,7 +141,7 @@ impl Chat {
                     " (asks for your login)"
                 }
             }
-            // From the bottom up, so that it opens at the latest message without a script too.
+            // Laid out bottom-up, so that it opens at the latest message even without a script.
             div id="thread" tabindex="0" role="region" aria-label="Messages" data-customer=(self.customer()) {
                 p id="refresh" { a href=(address(self.holder.conversation_id)) { "Show new messages" } }
                 ol.messages id="messages" data-live {
@@ -165,7 +162,7 @@ impl Chat {
         dialled(self.conversation.phone.as_deref()?, self.clock.country())
     }
 
-    /// An answer into a window that nobody looks at must not look delivered.
+    /// Shows whether answers reach the customer, so that an unseen one does not look delivered.
     fn away(&self) -> Markup {
         let ReachView { state, at, why, by, .. } = self.reach;
         let morning = at.map(|at| self.clock.since(at)).unwrap_or_default();
@@ -250,7 +247,7 @@ impl Chat {
         }
     }
 
-    /// Who wrote it and when is said once for what one person wrote at a time.
+    /// Author and time are shown once per group of messages.
     fn message(&self, message: &Message, next: Option<&Message>) -> Markup {
         let by = match (message.author, message.author_id, message.recipient_id) {
             (Author::Visitor, ..) => self.customer(),
@@ -294,7 +291,7 @@ impl Chat {
                     }
                 }
                 div.write {
-                    // Without a `maxlength`: it would cut off what is pasted, and say nothing.
+                    // No `maxlength`: it would silently truncate pasted text.
                     textarea id="body" name="body" rows="2" required aria-label="Your answer"
                         placeholder="Your answer"
                         aria-invalid=[draft.wrong.map(|_| "true")] aria-describedby="notice" {

@@ -1,7 +1,7 @@
 //! `GET /r/chat/{id}/live`: the WebSocket of a chat that was opened by the link in an SMS.
 //!
-//! What is sent only says that the page is to be read again, or that the customer is writing. Whatever the page says, in
-//! text frames, means that somebody is writing there.
+//! The page uses frames only as a signal to reload, or to show that the customer is typing. Any text frame from
+//! the page means that the recipient is typing.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ use tokio::time::Instant;
 use crate::access::{LinkHolder, holder_of, same_origin};
 use crate::state::AppState;
 
-/// That somebody is writing is passed on this often at most.
+/// Minimum time between typing hints.
 const TYPING_GAP: Duration = Duration::from_secs(3);
 
 struct OpenPage {

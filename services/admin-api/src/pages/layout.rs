@@ -1,4 +1,4 @@
-//! The frame of every page, its headers, and pages that say why something is not shown.
+//! The shared page layout, response headers and error pages.
 
 use actix_web::cookie::Cookie;
 use actix_web::http::{StatusCode, header};
@@ -6,29 +6,25 @@ use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
 use maud::{DOCTYPE, Markup, html};
 
-/// Beside [`POLICY`] for pages that keep themselves up to date. Their scripts turn no text into markup.
+/// Appended to [`POLICY`] for live pages. Their scripts never turn text into markup.
 const LIVE_POLICY: &str =
     "; script-src 'self'; connect-src 'self'; require-trusted-types-for 'script'; trusted-types 'none'";
 
-/// Nothing is loaded but our own stylesheet, and forms go nowhere else.
 const POLICY: &str =
     "default-src 'none'; style-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
-/// With `no-referrer` browsers would send `Origin: null` with our own forms, and those could not be told from a
-/// stranger's. Like this, other sites learn nothing of the address either.
+/// With `no-referrer`, browsers would send `Origin: null` with our own forms, which would fail the origin
+/// check. `same-origin` still hides the URL from other sites.
 const REFERRER_POLICY: &str = "same-origin";
 
-/// A page.
 pub(super) fn page(status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
     respond(status, POLICY, document(title, &html! { main { (content) } }))
 }
 
-/// A page of an open chat: it fills the screen, and its script shows what is new.
 pub(super) fn chat_page(status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
     live_page(status, title, &html! { main.chat { (content) } }, "/assets/page.js")
 }
 
-/// A list of chats, which its script keeps up to date.
 pub(super) fn list_page(title: &str, content: &Markup) -> HttpResponse {
     live_page(StatusCode::OK, title, &html! { main { (content) } }, "/assets/chats.js")
 }
@@ -44,7 +40,7 @@ fn document(title: &str, body: &Markup) -> Markup {
         html lang="en" {
             head {
                 meta charset="utf-8";
-                // With the keyboard open the field and the last message stay in view.
+                // Keeps the input and the last message in view while the keyboard is open.
                 meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content";
                 meta name="robots" content="noindex, nofollow, noarchive";
                 title { (title) }
@@ -64,17 +60,14 @@ fn respond(status: StatusCode, policy: &str, document: Markup) -> HttpResponse {
         .body(document.into_string())
 }
 
-/// To another page, by GET.
 pub(super) fn see_other(path: &str) -> HttpResponse {
     HttpResponse::SeeOther().insert_header((header::LOCATION, path)).finish()
 }
 
-/// The same with a cookie.
 pub(super) fn see_other_with(path: &str, cookie: Cookie<'_>) -> HttpResponse {
     HttpResponse::SeeOther().insert_header((header::LOCATION, path)).cookie(cookie).finish()
 }
 
-/// A page that says kindly why something is not shown, and what to do.
 pub(super) fn error_page(status: StatusCode, title: &str, why: &str, what_to_do: &str) -> HttpResponse {
     page(
         status,
@@ -88,7 +81,6 @@ pub(super) fn error_page(status: StatusCode, title: &str, why: &str, what_to_do:
     )
 }
 
-/// A problem as a page.
 pub(crate) fn refusal(problem: &Problem) -> HttpResponse {
     let status = problem.status_code();
     let (title, why, what_to_do) = match problem.code() {

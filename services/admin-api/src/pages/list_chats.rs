@@ -1,4 +1,4 @@
-//! `GET /r/chat`: the chats that this browser has opened by links, those who wait first. Where there is only one, its page.
+//! `GET /r/chat`: lists the chats that links have opened in this browser, or redirects if there is only one.
 
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -23,7 +23,7 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, request: H
 
 async fn answer(state: &AppState, holder: LinkHolder, is_unwatched: bool) -> Result<HttpResponse, Problem> {
     let opened = state.store.opened_chats(holder.browser, state.now()).await.map_err(store_problem)?;
-    // A chat that opens by itself would count as seen.
+    // Redirecting an unattended page would mark the chat as seen.
     if opened.len() > 1 || is_unwatched {
         list(state, &opened).await
     } else {
@@ -67,7 +67,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     Ok(list_page(&title, &content))
 }
 
-/// Whoever waits comes first, the longest wait before the others; then the latest message.
+/// Sort key: waiting chats first, longest wait first; then the others by latest message.
 fn place(chat: &Conversation) -> (bool, i64) {
     match chat.waiting_since.filter(|_| is_waiting(chat)) {
         Some(since) => (false, since.as_micros()),

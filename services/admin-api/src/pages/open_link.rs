@@ -1,7 +1,7 @@
-//! `POST /r/{token}`: spends the link, which opens its chats in this browser, beside those that are open there.
+//! `POST /r/{token}`: spends the link and adds its chats to those open in this browser.
 //!
-//! A browser that has opened none yet is known by what the page with the button has chosen. So whoever taps twice, or never
-//! saw the first answer, is let in by the second tap, while the link is spent for everybody else.
+//! A browser without a cookie is identified by the session token in the form. A double tap, or a retry after a
+//! lost response, therefore succeeds, while the link is spent for everyone else.
 
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -66,7 +66,7 @@ async fn answer(
     })
 }
 
-/// Whoever has a chat of a used link open is let in.
+/// A spent link still admits a browser that has one of its chats open.
 async fn enter_again(
     state: &AppState,
     token: &LinkToken,
@@ -81,7 +81,7 @@ async fn enter_again(
     }
 }
 
-/// To what the link has opened. The cookie lasts for as long as one of the browser's chats is open.
+/// Redirects to the link's chats. The cookie lasts until the browser's last open chat expires.
 async fn enter(
     state: &AppState,
     chats: &[ConversationId],

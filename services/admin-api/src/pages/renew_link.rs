@@ -1,5 +1,5 @@
-//! `POST /r/{token}/renew`: texts another link to whoever had this one, which is used or too old. It goes to their number
-//! and no other, so that whoever finds an old link gains nothing by it.
+//! `POST /r/{token}/renew`: replaces a spent or expired link. The new one goes only to the original recipient,
+//! so finding an old link gives no access.
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -22,7 +22,7 @@ use crate::state::AppState;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Renew {
-    /// Chosen with the button, so that whoever taps twice gets one text.
+    /// Generated with the form, so that a double tap sends one text.
     request_id: EventId,
 }
 

@@ -1,4 +1,4 @@
-//! `POST /r/chat/{id}/reply`: an answer through the link. Sent twice it is stored once.
+//! `POST /r/chat/{id}/reply`: an answer through the link. Idempotent on `client_message_id`.
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -24,7 +24,7 @@ use crate::taken::tell_others;
 struct Answer {
     client_message_id: ClientMessageId,
     body: String,
-    /// One that was tapped where no script runs: it is put into the answer, which is not sent yet.
+    /// Set when a quick reply is tapped without JavaScript. It is appended to the draft, not sent.
     quick_reply: Option<String>,
 }
 

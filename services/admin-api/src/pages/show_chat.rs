@@ -1,5 +1,3 @@
-//! `GET /r/chat/{id}`: a chat that a link has opened in this browser.
-
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};

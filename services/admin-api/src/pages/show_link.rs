@@ -1,5 +1,5 @@
-//! `GET /r/{token}`: what the link in an SMS shows first. It changes nothing: messengers and mail scanners fetch links to
-//! preview them. The button does what the link is for.
+//! `GET /r/{token}`: a link's landing page. It has no side effects, because messengers and mail scanners fetch
+//! links for previews. Only its button spends the link.
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -47,7 +47,7 @@ async fn answer(state: &AppState, request: &HttpRequest, token: &str) -> Result<
     Ok(invitation(&settings.business_name, open, chats.len() - open))
 }
 
-/// Reads a link's token. Phones may take the dot along that ends the sentence behind which the link stands.
+/// Ignores trailing punctuation, which phones may include in the link.
 pub(super) fn read_token(written: &str) -> Result<LinkToken, TokenError> {
     LinkToken::parse(written.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '>', '"', '\'', '*']))
 }
@@ -62,7 +62,7 @@ pub(super) async fn chats_of(
     Ok(std::iter::once(link.conversation_id).chain(others).collect())
 }
 
-/// How many of a link's chats a browser has open: by this link, or by others to the same recipient.
+/// How many of a link's chats the browser has open, through any link to the same recipient.
 pub(super) async fn count_open(
     state: &AppState,
     browser: &SessionToken,
@@ -73,7 +73,6 @@ pub(super) async fn count_open(
     open.map_err(store_problem)
 }
 
-/// Where a link leads: to its chat, or to the list if it opens several.
 pub(super) fn destination(chats: &[ConversationId]) -> String {
     if let [chat] = chats { address(*chat) } else { LIST.to_owned() }
 }
@@ -95,7 +94,7 @@ fn invitation(business_name: &str, open: usize, closed: usize) -> HttpResponse {
             p.business { (business_name) }
             h1 { (title) }
             p { "This link opens " (what) ", once, in this browser." }
-            // Without an action a form goes to the page's own address, the link itself.
+            // Without an action, the form posts to the link itself.
             form method="post" {
                 input type="hidden" name="session" value=(SessionToken::generate(&mut rand::rng()).reveal());
                 button.big type="submit" { (button) }
@@ -104,7 +103,6 @@ fn invitation(business_name: &str, open: usize, closed: usize) -> HttpResponse {
     )
 }
 
-/// There is no such link.
 pub(crate) fn unknown() -> HttpResponse {
     error_page(
         StatusCode::NOT_FOUND,
@@ -136,7 +134,6 @@ pub(super) fn revoked() -> HttpResponse {
     )
 }
 
-/// Says why the link opens nothing, and offers another one.
 fn renewable(state: &AppState, token: &LinkToken, title: &str, why: &str) -> HttpResponse {
     page(
         StatusCode::GONE,

@@ -1,4 +1,4 @@
-//! What is said of a chat wherever it is shown: who the customer is, whether they wait, and who looks after them.
+//! A chat's customer name and status line, shared by the chat page and the list.
 
 use deskbell_domain::RecipientId;
 use deskbell_domain::company_clock::CompanyClock;
@@ -8,17 +8,15 @@ use maud::{Markup, html};
 
 use crate::view::user::Names;
 
-/// What the customer calls themselves, or how they can be reached.
 pub(super) fn customer(chat: &Conversation) -> &str {
     chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("a customer")
 }
 
-/// Whether the customer waits for an answer.
 pub(super) fn is_waiting(chat: &Conversation) -> bool {
     chat.needs_answer_since().is_some()
 }
 
-/// "Urgent, Sam has it, waiting since 14:02", for somebody who was texted.
+/// For example "Urgent, Sam has it, waiting since 14:02".
 pub(super) fn standing(
     chat: &Conversation,
     reader: RecipientId,

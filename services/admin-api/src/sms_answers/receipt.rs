@@ -1,4 +1,4 @@
-//! What the sender of an SMS is told of it, with the customers told apart.
+//! The wording of receipts for answers sent by SMS.
 
 use deskbell_domain::body::single_line;
 use deskbell_domain::company_clock::CompanyClock;
@@ -11,7 +11,7 @@ use crate::view::user::Names;
 /// How much is shown of a colleague's answer.
 const ANSWER_CHARS: usize = 40;
 
-/// What the sender is told, and of which chat; nothing where the customer simply reads it.
+/// The receipt and the chat it concerns; `None` if the answer simply reached the customer.
 pub(super) fn of<'a>(
     answer: &'a SmsAnswer,
     names: &Names,
@@ -37,7 +37,7 @@ fn outcome<'a>(
             let nothing = "nothing was waiting. What customers have read cannot be taken back. All chats:";
             return Some((None, nothing.to_owned()));
         }
-        // All that was left is what they mean.
+        // The refusal covers all their unsent texts, so the note below is not needed.
         SettledAnswer::Refused => return Some((None, "nobody gets what you wrote. All chats:".to_owned())),
         SettledAnswer::Sent { is_confirmed: false, before: None, held_until: None, .. }
             if answer.left == 0 =>
@@ -85,14 +85,14 @@ fn outcome<'a>(
         SettledAnswer::Picture => (None, "not sent, customers cannot see pictures. All chats:".to_owned()),
     };
     if answer.left > 0 {
-        // What leads to the link stays beside it.
+        // Keep the phrase that introduces the link at the end.
         let end = receipt.rfind(". ").filter(|_| receipt.ends_with(':')).unwrap_or(receipt.len());
         receipt.insert_str(end, ". What you wrote before was not sent");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
 }
 
-/// Who else has the only chat that can be meant.
+/// Names the colleague who has the chat, if any.
 fn colleague_with(chat: &Conversation, answer: &SmsAnswer, names: &Names) -> String {
     match chat.assignee() {
         Some(Assignee::Recipient(id)) if id != answer.sender.id => {
@@ -102,7 +102,7 @@ fn colleague_with(chat: &Conversation, answer: &SmsAnswer, names: &Names) -> Str
     }
 }
 
-/// That a colleague has answered as well, so that two do not promise different things.
+/// Mentions a colleague's earlier answer, so that the two do not promise different things.
 fn after(message: &Message, names: &Names) -> String {
     let who = match (message.author_id, message.recipient_id) {
         (Some(user), _) => names.of(user),
@@ -128,8 +128,8 @@ fn question(choices: &[(usize, String)], has_words: bool, wants_number_alone: bo
     }
 }
 
-/// Who is offered. Of those who would look the same, the words are shown in which they differ; where there are none, the time at
-/// which each wrote.
+/// Labels for the offered customers. Identical labels are told apart by the words in which the messages differ,
+/// or else by the time of each message.
 fn choices(offered: &[(usize, TextedCustomer)], clock: &CompanyClock) -> Vec<(usize, String)> {
     let labels: Vec<String> = offered.iter().map(|(_, customer)| label(customer)).collect();
     let labels: Vec<String> = offered
@@ -161,7 +161,7 @@ fn label(customer: &TextedCustomer) -> String {
     sms_answer::label(customer.conversation.name.as_deref(), last_words, customer.needs_words)
 }
 
-/// A customer alone: there is room for the whole name.
+/// The label for a single customer, where the full name fits.
 fn whole(customer: &TextedCustomer) -> String {
     let words = customer.last_words.as_ref().map(|(words, _)| sms_answer::quoted(words));
     match (&customer.conversation.name, words) {

@@ -1,5 +1,3 @@
-//! Conversations and messages.
-
 use deskbell_domain::body::mailto_uri;
 use deskbell_domain::conversation::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
@@ -97,7 +95,7 @@ pub(crate) struct PreviewView {
 }
 
 impl ConversationView {
-    /// Conversations as agents see them, in the order given.
+    /// Keeps the order of `conversations`.
     pub(crate) async fn all(
         store: &Store,
         conversations: Vec<Conversation>,
@@ -118,7 +116,6 @@ impl ConversationView {
         Ok(shown.collect())
     }
 
-    /// One conversation.
     pub(crate) async fn one(state: &AppState, conversation: Conversation) -> Result<Self, Problem> {
         let names = Names::read(&state.store).await?;
         let country = state.site.default_country;
@@ -135,7 +132,7 @@ impl ConversationView {
     ) -> Self {
         let waiting_since = conversation.needs_answer_since();
         let hand_over = conversation.hand_over_id.zip(conversation.handed_over_by);
-        // Whoever has taken it on their phone has it at their desk, too.
+        // A chat taken by phone is shown as assigned to the linked user.
         let (assignee, taker) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.user_of(id) {
                 Some(user) => (Some(names.person(user)), None),
@@ -181,7 +178,7 @@ impl ConversationView {
     }
 }
 
-/// Whether a customer is on the website, or when they left it; neither is known of everybody.
+/// Whether a customer is on the website, or when they left. Both may be unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Presence {
     pub(crate) online: bool,
@@ -189,7 +186,6 @@ pub(crate) struct Presence {
 }
 
 impl Presence {
-    /// For somebody who was known to be online until an instant.
     pub(crate) fn at(now: Timestamp, online_until: Option<Timestamp>) -> Self {
         let online_until = online_until.map(|until| until.within(VISIT_HOLDS, now));
         let online = online_until.is_some_and(|until| until > now);

@@ -1,5 +1,3 @@
-//! What segments cost, by the price that the owner has entered.
-
 use deskbell_domain::settings::NotificationSettings;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,5 +1,4 @@
-//! Deliveries: who was told of what, how far it came, and what to do when it did not arrive. Agents see masked numbers
-//! and no text, since the text holds a link that opens the chat.
+//! Agents see deliveries with masked numbers and without the text, because its link opens the chat.
 
 mod step;
 
@@ -21,12 +20,9 @@ use crate::problems::store_problem;
 
 pub(crate) use step::{Step, step};
 
-/// How much of a delivery is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Detail {
-    /// Numbers and texts.
     Full,
-    /// Masked numbers, no texts.
     Masked,
 }
 
@@ -118,7 +114,7 @@ pub(crate) struct AttemptView {
     code: Option<i32>,
 }
 
-/// Deliveries with their attempts, in the order given.
+/// Keeps the order of `deliveries`.
 pub(crate) async fn with_attempts(
     store: &Store,
     deliveries: Vec<Delivery>,
@@ -155,7 +151,7 @@ impl DeliveryView {
             due_at: delivery.due_at,
             created_at: delivery.created_at,
             updated_at: delivery.updated_at,
-            // Texts to customers are seen to by this service, not by a person.
+            // Texts to customers are acknowledged by this service, not by a person.
             acknowledged_at: delivery.acknowledged_at.filter(|_| delivery.kind != NoticeKind::CustomerAnswer),
             attempts: attempts.into_iter().map(|attempt| AttemptView::new(attempt, detail)).collect(),
         }
@@ -165,20 +161,20 @@ impl DeliveryView {
         self.created_at
     }
 
-    /// Where it stands among those of the same instant: the owner first, then by name.
+    /// Sort key: by time, then the owner first, then by name.
     pub(crate) fn place(&self) -> (Timestamp, bool, &str) {
         let recipient = self.recipient.as_ref();
         let is_owner = recipient.is_some_and(|recipient| recipient.role == AddresseeRole::Owner);
         (self.created_at, !is_owner, recipient.map_or("", |recipient| &recipient.name))
     }
 
-    /// Whether nothing more is expected.
+    /// Whether no further status is expected.
     pub(crate) fn is_done(&self) -> bool {
         self.step.is_last() || (self.provider == MAIL && self.step == Step::Sent)
     }
 }
 
-/// The provider's code says more exactly what happened; what is done about it by itself, only the reason knows.
+/// The provider's code gives the more precise title; only the reason knows what is done automatically.
 fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
     let (title, remedy) = match code.and_then(|code| u32::try_from(code).ok()).map(known) {
         None => (reason.title(), reason.remedy()),

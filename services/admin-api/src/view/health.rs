@@ -1,4 +1,4 @@
-//! The health of the system in plain words, one for each part of it.
+//! A plain-language health status for each part of the system.
 
 use std::time::Duration;
 
@@ -47,7 +47,6 @@ enum HealthStatus {
     Alarm,
 }
 
-/// What is known when the words are chosen.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct HealthFacts<'a> {
     pub(crate) notices: &'a NoticeHealth,
@@ -60,14 +59,12 @@ pub(crate) struct HealthFacts<'a> {
     pub(crate) settings: Option<&'a Check>,
     /// Whether the company has switched off all texts about chats.
     pub(crate) is_switched_off: bool,
-    /// Whether the database takes what is written.
     pub(crate) takes_writes: bool,
     /// Which services are not running, if any are.
     pub(crate) missing: Option<&'a Check>,
 }
 
 impl HealthFacts<'_> {
-    /// A word for each part.
     pub(crate) fn in_words(self) -> Vec<HealthItem> {
         vec![
             self.of_database(),
@@ -83,7 +80,7 @@ impl HealthFacts<'_> {
         ]
     }
 
-    /// The facts were read from it, so it answers.
+    /// Reachability is not checked: the facts were just read from the database.
     fn of_database(self) -> HealthItem {
         if self.takes_writes {
             return ok(Part::Database, "The database takes what customers write.");
@@ -289,7 +286,7 @@ fn texts(count: i64) -> String {
     if count == 1 { "one text".to_owned() } else { format!("{count} texts") }
 }
 
-/// As people say it: the largest unit alone.
+/// Uses a single unit, such as "5 minutes".
 fn in_words(age: Duration) -> String {
     let (count, unit) = match age.as_secs() {
         seconds @ ..120 => (seconds, "second"),

@@ -1,4 +1,4 @@
-//! Invitations and the links that carry them. A link is shown once: only its hash is stored.
+//! An invitation link is shown only once, because only its hash is stored.
 
 use deskbell_domain::token::InvitationToken;
 use deskbell_domain::user::UserRole;
@@ -66,7 +66,7 @@ impl ResetLink {
     }
 }
 
-/// The token stands behind the #, which browsers send to nobody: it is in no log and no Referer.
+/// The token is in the fragment, which browsers never send, so it appears in no log or Referer.
 fn url(site: &Site, token: &InvitationToken) -> String {
     format!("{}/invite#{}", site.url, token.reveal())
 }

@@ -1,5 +1,3 @@
-//! Whoever is logged in, as they see themselves.
-
 use deskbell_domain::user::UserRole;
 use deskbell_domain::{Timestamp, UserId};
 use deskbell_http::Problem;
@@ -26,7 +24,6 @@ pub(crate) struct Me {
 }
 
 impl Me {
-    /// Reads what the session does not tell.
     pub(crate) async fn read(store: &Store, user: CurrentUser) -> Result<Self, Problem> {
         let (status, away_until) = store.sign_in_status(user.id).await.map_err(store_problem)?;
         Ok(Self {

@@ -1,5 +1,3 @@
-//! What agents note among themselves.
-
 use deskbell_domain::{ClientNoteId, NoteId, Timestamp};
 use deskbell_store::model::note::Note;
 use serde::Serialize;

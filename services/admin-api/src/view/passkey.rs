@@ -1,5 +1,3 @@
-//! Passkeys and the questions that they answer.
-
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use deskbell_http::Problem;
 use deskbell_store::model::credential::Passkey;
@@ -44,7 +42,7 @@ pub(crate) struct PasskeyChallenge {
 }
 
 impl PasskeyChallenge {
-    /// Keeps what the answer will be checked against.
+    /// Stores the ceremony's state for verifying the response.
     pub(crate) async fn keep(
         state: &AppState,
         user: Option<UserId>,

@@ -1,4 +1,4 @@
-//! How far an answer has followed a customer who has not seen it.
+//! The delivery status of answers that the customer has not seen in the chat.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversation::Via;

@@ -1,5 +1,3 @@
-//! Recipients, as users see them.
-
 use std::collections::BTreeSet;
 
 use deskbell_domain::body::masked_address;
@@ -46,13 +44,11 @@ pub(crate) struct RecipientView {
 }
 
 impl RecipientView {
-    /// Adds what they said in the panel.
     pub(crate) fn with_absence(self, names: &Names) -> Self {
         let away_until = self.user_id.and_then(|user| names.away_until(user));
         Self { away_until, ..self }
     }
 
-    /// As agents see them: without the whole number.
     pub(crate) fn masked(recipient: Recipient) -> Self {
         let phone = recipient.phone.masked();
         let email = recipient.email.as_deref().map(masked_address);

@@ -1,5 +1,3 @@
-//! Users, and the names under which others see them.
-
 use std::collections::HashMap;
 
 use deskbell_domain::recipient::Recipient;
@@ -41,7 +39,7 @@ pub(crate) struct UserView {
 }
 
 impl UserView {
-    /// Adds what is for an admin.
+    /// Adds the fields that only admins see.
     pub(crate) fn show_sign_in_status(&mut self, status: SignInStatus, site: &Site) {
         self.totp = Some(status.totp);
         self.passkeys = Some(status.passkeys);
@@ -73,7 +71,7 @@ pub(crate) struct Person {
     pub(crate) name: String,
 }
 
-/// The names of all who answer customers.
+/// The names of users and recipients.
 #[derive(Debug, Default)]
 pub(crate) struct Names {
     colleagues: HashMap<UserId, Colleague>,
@@ -94,7 +92,7 @@ impl Names {
         })
     }
 
-    /// Somebody who is gone still has an id.
+    /// A removed user keeps their id and gets a placeholder name.
     pub(crate) fn person(&self, id: UserId) -> Person {
         Person { id, name: self.of(id).to_owned() }
     }
@@ -103,23 +101,19 @@ impl Names {
         self.colleagues.get(&id).map_or("a former user", |colleague| colleague.name.as_str())
     }
 
-    /// Somebody who was texted, by the link in the message.
     pub(crate) fn recipient(&self, id: RecipientId) -> &str {
         self.recipients.get(&id).map_or("a former recipient", |recipient| &recipient.name)
     }
 
-    /// Who a recipient is in the panel.
     pub(crate) fn user_of(&self, id: RecipientId) -> Option<UserId> {
         self.recipients.get(&id)?.user_id
     }
 
-    /// Whoever wrote a message of the company's: a user, or somebody by the link in a text message.
     pub(crate) fn author(&self, user: Option<UserId>, recipient: Option<RecipientId>) -> Option<String> {
         let user = user.map(|id| self.of(id));
         user.or(recipient.map(|id| self.recipient(id))).map(str::to_owned)
     }
 
-    /// Whoever looks after a conversation.
     pub(crate) fn assignee(&self, assignee: Assignee) -> String {
         match assignee {
             Assignee::User(id) => self.of(id).to_owned(),
@@ -139,7 +133,6 @@ impl Names {
         self.colleagues.contains_key(&id)
     }
 
-    /// Until when somebody does not want to be asked.
     pub(crate) fn away_until(&self, id: UserId) -> Option<Timestamp> {
         self.colleagues.get(&id).and_then(|colleague| colleague.away_until)
     }

@@ -1,4 +1,4 @@
-//! Who may call what: every route of the table, tried by everybody.
+//! Calls every route as every kind of caller.
 
 use std::collections::BTreeSet;
 
@@ -26,7 +26,7 @@ enum Caller {
 const CALLERS: [Caller; 5] =
     [Caller::Anonymous, Caller::Agent, Caller::Admin, Caller::Link, Caller::LinkAsPanel];
 
-/// 401 for strangers, 403 for those who are known and not allowed, anything else for those who are.
+/// 401 for unauthenticated callers, 403 for forbidden ones, `None` for allowed ones.
 fn expected(access: Access, caller: Caller) -> Option<u16> {
     match (access, caller) {
         (Access::Anyone, _)
@@ -65,14 +65,14 @@ async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: Te
     }
 }
 
-/// Programs get problems, people get pages.
+/// API routes refuse with JSON problems, pages with HTML.
 fn assert_form(answer: &Answer, path: &str, what: &str) {
     let form =
         if path.starts_with("/api/") { "application/problem+json" } else { "text/html; charset=utf-8" };
     assert_eq!(answer.header("content-type"), form, "{what}");
 }
 
-/// Somebody, and a chat; whoever comes by a link has opened it.
+/// Returns a client and a chat id. Link callers have opened that chat.
 async fn become_caller(app: &TestApp, caller: Caller) -> (Client<'_>, String) {
     let chat = app.chat("Maria", "Hello").await;
     let client = match caller {

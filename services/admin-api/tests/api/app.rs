@@ -1,4 +1,4 @@
-//! An admin API of one's own, on a port and a database of its own.
+//! An admin API per test, with its own port and database.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
@@ -33,7 +33,6 @@ const DEFAULTS: [(&str, &str); 7] = [
     ("DESKBELL__ADMIN__TEST_NOTIFICATIONS_PER_HOUR", "0"),
 ];
 
-/// A running admin API.
 pub(crate) struct TestApp {
     pub(crate) service: TestService,
     http: reqwest::Client,
@@ -62,7 +61,7 @@ impl TestApp {
         Self::with(Database::postgres().await, &[]).await
     }
 
-    /// An app with further settings; limits are off unless they are among them.
+    /// `settings` override the defaults.
     pub(crate) async fn with(database: Arc<Database>, settings: &[(&str, &str)]) -> Self {
         let settings = [&DEFAULTS, settings].concat();
         let service = TestService::start(run, database, memory_bus(), &settings).await;
@@ -80,7 +79,6 @@ impl TestApp {
         format!("{}{path}", self.base_url)
     }
 
-    /// Somebody with a browser that has no cookies yet.
     pub(crate) fn anonymous(&self) -> Client<'_> {
         Client::new(self, &self.http)
     }
@@ -123,7 +121,6 @@ impl TestApp {
         self.anonymous().with_cookie("deskbell", &token.reveal())
     }
 
-    /// A customer begins a chat.
     pub(crate) async fn chat(&self, name: &str, text: &str) -> Chat {
         let token = VisitorToken::generate(&mut rand::rng());
         let visitor = Visitor { name: Some(name.to_owned()), ..Visitor::default() };
@@ -147,12 +144,11 @@ impl TestApp {
             raise: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };
         self.store.start_conversation(start).await.unwrap();
-        // The event of the chat is not what is tested here.
+        // The chat's own event is not under test.
         self.store.mark_published(&[event_id], clock.now()).await.unwrap();
         Chat { id, token }
     }
 
-    /// The customer writes again.
     pub(crate) async fn visitor_writes(&self, chat: &Chat, text: &str) {
         let clock = &*self.clock;
         let append = AppendMessage {
@@ -181,19 +177,16 @@ fn run(parts: Parts, listening: oneshot::Sender<u16>) -> LocalBoxFuture<'static,
     .boxed_local()
 }
 
-/// A conversation, as its visitor knows it.
 pub(crate) struct Chat {
     pub(crate) id: ConversationId,
     pub(crate) token: VisitorToken,
 }
 
 impl Chat {
-    /// Where the API has it.
     pub(crate) fn path(&self, rest: &str) -> String {
         format!("/api/v1/conversations/{}{rest}", self.id)
     }
 
-    /// Where it is shown to whoever has opened it by a link.
     pub(crate) fn page(&self, rest: &str) -> String {
         format!("/r/chat/{}{rest}", self.id)
     }

@@ -1,4 +1,4 @@
-//! A device that holds passkeys: P-256, "none" attestation, as WebAuthn level 3 has it, with whatever flags a test wants.
+//! A fake WebAuthn level 3 authenticator: P-256, "none" attestation, configurable flags.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -11,18 +11,13 @@ pub(crate) const PRESENT: u8 = 0x01;
 pub(crate) const VERIFIED: u8 = 0x04;
 const WITH_KEY: u8 = 0x40;
 
-/// One passkey on a device.
 #[derive(Clone)]
 pub(crate) struct Authenticator {
     key: SigningKey,
     credential_id: Vec<u8>,
-    /// Whose it is.
     pub(crate) user_handle: String,
-    /// What it counts up with each use.
     pub(crate) counter: u32,
-    /// What it claims about its user.
     pub(crate) flags: u8,
-    /// The website that the browser is on.
     pub(crate) origin: String,
 }
 

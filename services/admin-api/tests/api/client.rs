@@ -1,4 +1,4 @@
-//! A client of the API: one browser, with the cookies it was given.
+//! A test client that acts as one browser with its cookies.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,6 @@ use serde_json::Value;
 
 use crate::app::TestApp;
 
-/// Somebody who calls the API.
 #[derive(Clone)]
 pub(crate) struct Client<'a> {
     app: &'a TestApp,
@@ -17,7 +16,6 @@ pub(crate) struct Client<'a> {
     pub(crate) cookies: BTreeMap<String, String>,
 }
 
-/// An answer, read to its end.
 #[derive(Debug)]
 pub(crate) struct Answer {
     pub(crate) status: u16,
@@ -68,12 +66,10 @@ impl<'a> Client<'a> {
         read(request).await
     }
 
-    /// Sends a form, as a page does.
     pub(crate) async fn submit(&self, path: &str, fields: &[(&str, &str)]) -> Answer {
         read(self.request(Method::POST, path).form(fields)).await
     }
 
-    /// Takes the cookies of an answer, as browsers do.
     pub(crate) fn keep_cookies(&mut self, answer: &Answer) {
         for cookie in answer.cookies() {
             let (name, value) = cookie.split(';').next().unwrap().split_once('=').unwrap();
@@ -81,7 +77,6 @@ impl<'a> Client<'a> {
         }
     }
 
-    /// The cookies as a header holds them.
     pub(crate) fn cookie_header(&self) -> String {
         let pairs: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         pairs.join("; ")
@@ -107,14 +102,12 @@ impl Answer {
         serde_json::from_str(&self.text).unwrap_or_else(|error| panic!("{error}: {self:?}"))
     }
 
-    /// The JSON of a success.
     #[track_caller]
     pub(crate) fn ok(&self, status: u16) -> Value {
         assert_eq!(self.status, status, "{self:?}");
         if self.text.is_empty() { Value::Null } else { self.json() }
     }
 
-    /// Asserts that this is a problem of this kind, in the form of a problem.
     #[track_caller]
     pub(crate) fn assert_problem(&self, status: u16, code: &str) {
         assert_eq!(
@@ -125,7 +118,7 @@ impl Answer {
         assert_eq!(self.headers["content-type"], "application/problem+json");
     }
 
-    /// Asserts that one field is at fault, and returns what is said about it.
+    /// Asserts a 422 for this field and returns its message.
     #[track_caller]
     pub(crate) fn assert_field(&self, pointer: &str) -> String {
         self.assert_problem(422, "invalid_body");
@@ -134,7 +127,7 @@ impl Answer {
         body["errors"][0]["message"].as_str().unwrap().to_owned()
     }
 
-    /// The cookies that it sets, whole.
+    /// The full `Set-Cookie` values.
     pub(crate) fn cookies(&self) -> Vec<String> {
         self.headers.get_all("set-cookie").iter().map(|cookie| cookie.to_str().unwrap().to_owned()).collect()
     }

@@ -1,4 +1,4 @@
-//! What gives or takes an account is done by whoever sits there, and not by whoever finds the browser open.
+//! Actions that grant or remove access require recent authentication.
 
 use std::time::Duration;
 
@@ -20,7 +20,7 @@ async fn an_open_browser_gives_and_takes_no_account(app: TestApp) {
     let ben = json!({ "email": "ben@example.com", "name": "Ben", "role": "admin" });
     let with_password =
         json!({ "email": "cleo@example.com", "name": "Cleo", "role": "admin", "password": "correct horse" });
-    // Whoever is texted gets links that open chats without a log-in.
+    // Recipients get links that open chats without a login.
     let person = |name: &str, phone: &str| json!({ "name": name, "phone": phone, "role": "manager", "verified": true });
     let owner = admin.post(RECIPIENTS, person("Owner", "+14155552671")).await.ok(201);
     let owner = format!("{RECIPIENTS}/{}", owner["id"].as_str().unwrap());

@@ -1,4 +1,4 @@
-//! All that one customer has written goes at once, however much it is.
+//! Erasing all of a customer's conversations.
 
 use deskbell_domain::token::VisitorToken;
 use deskbell_store::Visitor;

@@ -1,4 +1,4 @@
-//! What clients are built against: the forms of problems, the OpenAPI document, the probes.
+//! The client contract: problem bodies, the OpenAPI document and the probes.
 
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -1,4 +1,4 @@
-//! What an empty database gets, and that it gets it once.
+//! An empty database is seeded exactly once.
 
 use deskbell_admin_api::create_admin;
 use deskbell_testkit::service::Database;
@@ -20,7 +20,7 @@ async fn the_environment_is_the_first_content(database: std::sync::Arc<Database>
     let settings = admin.get("/api/v1/notifications/settings").await.ok(200);
     assert_eq!(settings["business_name"], "Acme Plumbing");
     assert_eq!(settings["types"], json!(["new_chat", "urgent_chat", "customer_reply"]));
-    // Without a provider the texts stand in the log; they are not switched off.
+    // Without a provider, texts are logged rather than switched off.
     assert_eq!(settings["enabled"], true);
     let recipients = admin.get("/api/v1/notifications/recipients").await.ok(200);
     let listed: Vec<_> = recipients["recipients"].as_array().unwrap().iter().collect();
@@ -64,7 +64,7 @@ async fn after_the_first_start_the_database_rules() {
     assert_eq!(admin.get("/api/v1/users").await.ok(200)["users"].as_array().unwrap().len(), 1);
 }
 
-/// Whoever forgot the number, or mistyped it, corrects it where it was typed.
+/// A missing or mistyped number can be fixed in the environment.
 #[tokio::test]
 async fn a_number_that_is_set_later_counts_while_nobody_is_on_the_list() {
     let database = Database::sqlite();

@@ -1,5 +1,3 @@
-//! Giving a chat to a colleague.
-
 use deskbell_domain::Clock as _;
 use deskbell_domain::notice::NoticeKind;
 use serde_json::{Value, json};
@@ -24,7 +22,7 @@ async fn id_of(user: &Client<'_>) -> Value {
     user.get("/api/v1/me").await.ok(200)["id"].clone()
 }
 
-/// Who is texted, in how many seconds.
+/// Each recipient's name, and the seconds until their text is due.
 async fn planned(app: &TestApp, chat: &Chat) -> Vec<(String, u64)> {
     let notices = app.store.deliveries_of_conversation(chat.id, 10).await.unwrap().into_iter();
     let notices = notices.filter(|notice| notice.kind == NoticeKind::HandedOver);

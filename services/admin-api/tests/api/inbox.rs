@@ -1,4 +1,4 @@
-//! Conversations: finding, answering, and who has them.
+//! Searching, answering and assigning conversations.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Links that make users, and links that give them new passwords.
+//! Invitation and password reset links.
 
 use deskbell_testkit::service::Database;
 use std::time::Duration;
@@ -23,7 +23,6 @@ fn accept(token: &str) -> Value {
     json!({ "token": token, "password": "a long password" })
 }
 
-/// What stands behind the #.
 pub(crate) fn token_in(link: &Value) -> String {
     let url = link["url"].as_str().unwrap();
     url.strip_prefix("http://panel.example/invite#").unwrap().to_owned()
@@ -111,7 +110,7 @@ async fn what_is_invited_is_looked_at(app: TestApp) {
     let short = json!({ "token": token, "password": "short" });
     app.anonymous().post(ACCEPT, short).await.assert_field("/password");
 
-    // Somebody with the address has come another way meanwhile.
+    // The address is taken before the invitation is accepted.
     let other =
         json!({ "email": "ada@example.com", "name": "A", "role": "agent", "password": "long enough" });
     admin.post("/api/v1/users", other).await.ok(201);

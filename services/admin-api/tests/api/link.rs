@@ -16,7 +16,6 @@ use crate::notifier::{self, Texted};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// A browser in which the link was opened.
 pub(crate) async fn opened<'a>(app: &'a TestApp, texted: &Texted) -> Client<'a> {
     let mut client = app.anonymous();
     open(&mut client, texted).await;
@@ -65,7 +64,7 @@ async fn it_opens_once(app: TestApp) {
     assert!(again.text.contains("has been used") && again.text.contains("Send me a new link"), "{again:?}");
     assert_eq!(app.anonymous().get(&texted.path()).await.status, 410);
 
-    // Where it was opened, the same link leads to the chat for as long as it is good.
+    // In the browser that opened it, the link leads to the chat until it expires.
     let here = client.get(&texted.path()).await;
     assert_eq!((here.status, here.header("location")), (303, &*chat.page("")));
     assert_eq!(client.submit(&texted.path(), &[]).await.status, 303);
@@ -76,7 +75,7 @@ async fn whoever_taps_twice_is_let_in(app: TestApp) {
     let page = app.anonymous().get(&texted.path()).await.text;
     let session =
         page.split("name=\"session\" value=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
-    // The answer to the first tap, and with it the cookie, never arrives.
+    // The response to the first tap, with its cookie, is lost.
     let lost = app.anonymous().submit(&texted.path(), &[("session", session)]).await;
     assert_eq!(lost.status, 303);
     let mut client = app.anonymous();
@@ -84,7 +83,7 @@ async fn whoever_taps_twice_is_let_in(app: TestApp) {
     assert_eq!(answer.status, 303, "{answer:?}");
     client.keep_cookies(&answer);
     assert_eq!(client.get(&chat.page("")).await.status, 200);
-    // Another look at the page chooses another session, for which the link is spent.
+    // Reloading the page generates another session, for which the link is spent.
     assert_eq!(app.anonymous().submit(&texted.path(), &[("session", "x")]).await.status, 410);
 }
 
@@ -247,7 +246,7 @@ async fn one_browser_keeps_every_chat_that_it_has_opened(app: TestApp) {
         let page = client.get(&chat.page("")).await;
         assert!(page.status == 200 && page.text.contains("All chats, 1 waiting"), "{page:?}");
     }
-    // A page that was open all the time still answers its own customer.
+    // A page opened earlier still answers its own customer.
     let key = Uuid::new_v4().to_string();
     let reply = [("client_message_id", key.as_str()), ("body", "For Maria")];
     assert_eq!(client.submit(&maria.page("/reply"), &reply).await.status, 303);
@@ -325,7 +324,7 @@ async fn what_was_not_read_is_not_put_aside(app: TestApp) {
     let (chat, texted) = texted(&app).await;
     let client = opened(&app, &texted).await;
     let agent = app.agent("Ada").await;
-    // As a page that was made before the customer's message.
+    // Simulates a page rendered before the customer's message.
     for verb in ["/end-wait", "/close"] {
         assert_eq!(client.submit(&chat.page(verb), &[("seen", "0")]).await.status, 303);
         let refused = agent.post(&chat.path(&format!("{verb}?seen=0")), json!({})).await;

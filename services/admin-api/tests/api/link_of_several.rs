@@ -1,4 +1,4 @@
-//! The link of a text about several customers, on a phone that has some of their chats open already.
+//! A bundle's link, on a phone that already has some of its chats open.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::notifier::{self, Texted};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// One text about three customers, and a phone that has opened the chat of one of them by that one's own.
+/// A bundle about three customers, and a phone that has opened one of the chats through its own link.
 async fn one_of_three_is_open(app: &TestApp) -> ([Chat; 3], Texted, Client<'_>) {
     add_recipient(app).await;
     let chats = [
@@ -26,7 +26,7 @@ async fn one_of_three_is_open(app: &TestApp) -> ([Chat; 3], Texted, Client<'_>) 
     (chats, about_all, phone)
 }
 
-/// Presses the button of the link's page; tells where it leads.
+/// Presses the button on the link's page and returns the redirect target.
 async fn tap(phone: &mut Client<'_>, texted: &Texted) -> String {
     let answer = phone.submit(&texted.path(), &[]).await;
     assert_eq!(answer.status, 303, "{answer:?}");

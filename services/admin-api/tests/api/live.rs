@@ -1,4 +1,4 @@
-//! Open panels, and the visitors on the other side.
+//! The panel's WebSocket, and customers on the other side.
 
 mod anything;
 mod following;
@@ -15,17 +15,16 @@ use uuid::Uuid;
 use crate::app::{Chat, TestApp};
 use crate::client::Client;
 
-/// The panel's own pages are of this origin.
 pub(crate) const ORIGIN: &str = "http://panel.example";
 
 impl TestApp {
-    /// Opens a live connection with somebody's cookies, and says nothing yet.
+    /// Connects with the client's cookies without sending `hello`.
     pub(crate) async fn connected(&self, client: &Client<'_>) -> WebSocket {
         let cookie = client.cookie_header();
         WebSocket::connect(&self.live_url(), &[("cookie", &cookie), ("origin", ORIGIN)]).await.unwrap()
     }
 
-    /// Opens somebody's panel, greeted.
+    /// Connects and completes the `hello` handshake.
     pub(crate) async fn panel(&self, client: &Client<'_>) -> WebSocket {
         let mut panel = self.connected(client).await;
         panel.say(&json!({ "type": "hello" })).await;
@@ -42,7 +41,7 @@ pub(crate) fn follow(chat: &Chat, after_seq: i64) -> Value {
     json!({ "type": "follow", "conversation_id": chat.id, "after_seq": after_seq })
 }
 
-/// The numbers of the next messages of a chat, up to one; anything else is passed over.
+/// Collects the chat's message numbers until `up_to`, skipping other frames.
 pub(crate) async fn numbers(panel: &mut WebSocket, chat: &Chat, up_to: i64) -> Vec<i64> {
     let mut numbers = Vec::new();
     while numbers.last().is_none_or(|last| *last < up_to) {
@@ -52,7 +51,7 @@ pub(crate) async fn numbers(panel: &mut WebSocket, chat: &Chat, up_to: i64) -> V
     numbers
 }
 
-/// Waits for a frame of this type that fits; others are passed over.
+/// Waits for a matching frame of this type, skipping others.
 pub(crate) async fn heard(panel: &mut WebSocket, kind: &str, fits: impl Fn(&Value) -> bool) -> Value {
     loop {
         let frame = panel.frame_of(kind).await;

@@ -1,8 +1,8 @@
-//! The admin API as its users meet it, over HTTP, on SQLite and on PostgreSQL.
+//! HTTP tests of the admin API, on SQLite and PostgreSQL.
 
 #![expect(clippy::unwrap_used, reason = "the behaviours are tests, though clippy sees functions")]
 
-/// Runs behaviours, functions of a running app, against an app on each database.
+/// Runs each function, which takes a `TestApp`, as a test on each database.
 macro_rules! on_each_database {
     ($($behaviour:ident),+ $(,)?) => {
         mod on_sqlite {

@@ -1,4 +1,4 @@
-//! What a text says and costs before it is sent, and what was spent.
+//! Notice previews, prices and spend.
 
 use std::time::Duration;
 

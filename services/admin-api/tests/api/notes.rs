@@ -1,5 +1,3 @@
-//! What agents note among themselves.
-
 use serde_json::{Value, json};
 use uuid::Uuid;
 

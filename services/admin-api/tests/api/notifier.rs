@@ -1,4 +1,4 @@
-//! Stands in for the notifier: plans deliveries, makes attempts with links, and hears of their fate.
+//! A stand-in for the notifier: plans deliveries, makes attempts with links, and records their outcomes.
 
 use deskbell_domain::delivery::{
     AttemptOutcome, DeliveryState, Lookup, Progress, ProviderStatus, SendOutcome, StatusReport, after_crash,
@@ -22,7 +22,6 @@ use crate::app::TestApp;
 const SENDER: &str = "test";
 const LINK_TTL: Duration = Duration::from_secs(172_800);
 
-/// A text that was sent.
 pub(crate) struct Texted {
     pub(crate) recipient_name: String,
     pub(crate) attempt_id: AttemptId,
@@ -35,19 +34,16 @@ impl Texted {
     }
 }
 
-/// Tells every recipient of a new chat.
 pub(crate) async fn tell_of_chat(app: &TestApp, chat: ConversationId) -> Vec<Texted> {
     let kind = NoticeKind::Chat(NoticeType::NewChat);
     tell(app, EventId::mint(&*app.clock), Some(chat), kind).await
 }
 
-/// Rings every recipient's phone because a chat is urgent.
 pub(crate) async fn tell_of_urgent_chat(app: &TestApp, chat: ConversationId) -> Vec<Texted> {
     let kind = NoticeKind::Chat(NoticeType::UrgentChat);
     tell(app, EventId::mint(&*app.clock), Some(chat), kind).await
 }
 
-/// Sends a test to every recipient.
 pub(crate) async fn tell_of_test(app: &TestApp, event: EventId) -> Vec<Texted> {
     tell(app, event, None, NoticeKind::Test).await
 }
@@ -140,7 +136,7 @@ async fn send_what_is_due(app: &TestApp) -> Vec<Texted> {
     texted.into_inner().unwrap()
 }
 
-/// The provider has taken it.
+/// The provider accepts the text.
 pub(crate) async fn accepted(app: &TestApp, texted: &Texted) {
     let now = app.clock.now();
     let outcome = SendOutcome::Accepted { sid: "SM1".to_owned(), report: ProviderStatus::Accepted.into() };
@@ -151,7 +147,7 @@ pub(crate) async fn accepted(app: &TestApp, texted: &Texted) {
     .await;
 }
 
-/// The request has broken off, and the provider says nothing of it.
+/// The request is interrupted, and the provider has no record of it.
 pub(crate) async fn lost(app: &TestApp, texted: &Texted) {
     let now = app.clock.now();
     apply(app, texted, move |progress, _| after_crash(progress, now)).await;
@@ -160,7 +156,7 @@ pub(crate) async fn lost(app: &TestApp, texted: &Texted) {
     apply(app, texted, move |progress, _| after_lookup(progress, Lookup::Missing, now, &policy, later)).await;
 }
 
-/// The carrier has a word on it.
+/// The carrier reports a status.
 pub(crate) async fn reported(app: &TestApp, texted: &Texted, status: ProviderStatus, code: Option<u32>) {
     let now = app.clock.now();
     let report = StatusReport { code, ..status.into() };

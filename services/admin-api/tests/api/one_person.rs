@@ -1,4 +1,4 @@
-//! Somebody who answers at a desk and on a phone is one person.
+//! A user and their linked recipient count as one person.
 
 use deskbell_domain::Clock as _;
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ async fn id_of(user: &Client<'_>) -> Value {
     user.get("/api/v1/me").await.ok(200)["id"].clone()
 }
 
-/// Ada answers in the panel, and her phone is texted. Tells where she is changed as a user.
+/// Adds a recipient linked to Ada and returns her user path.
 async fn with_a_phone(app: &TestApp, ada: &Client<'_>) -> String {
     let id = id_of(ada).await;
     let phone = json!({ "name": "Ada's phone", "phone": "+14155552671", "role": "manager", "verified": true, "user_id": id });

@@ -1,4 +1,4 @@
-//! The pages: strangers' text stays text, and browsers are told to load nothing but what is ours.
+//! Escaping and security headers of the link pages.
 
 use deskbell_domain::token::VisitorToken;
 use deskbell_store::Visitor;
@@ -25,7 +25,7 @@ const CORPUS: [&str; 14] = [
     "&lt;script&gt;alert(1)&lt;/script&gt;",
 ];
 
-/// The elements and attributes that our own templates write, nothing else.
+/// Asserts that the page has only elements and attributes from our templates.
 fn assert_only_our_markup(page: &str, payload: &str) {
     const OURS: [&str; 33] = [
         "!DOCTYPE", "html", "head", "meta", "title", "link", "body", "main", "h1", "h2", "p", "a", "dl",

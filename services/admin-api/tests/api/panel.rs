@@ -1,4 +1,4 @@
-//! The panel's page and its files: where it answers, where it does not, and what browsers may do with it.
+//! The panel's routing, caching and security headers.
 
 use reqwest::Method;
 
@@ -70,7 +70,7 @@ async fn a_wrong_address_of_something_else_is_not_the_panel() {
     ] {
         browser.get(path).await.assert_problem(404, "not_found");
     }
-    // A program that asks for no page is told that there is none; and nothing is changed at a place of the panel.
+    // Requests that do not accept HTML get a 404, as do unsafe methods on panel routes.
     app.anonymous().get("/inbox").await.assert_problem(404, "not_found");
     for method in [Method::POST, Method::PUT, Method::DELETE] {
         browser.call(method, "/inbox", None).await.assert_problem(404, "not_found");
@@ -97,7 +97,7 @@ async fn what_is_known_is_not_sent_again() {
     assert!(again.header("content-security-policy").contains("default-src 'none'"));
 }
 
-/// The files that the page names; none in a program that was built without the panel, beside the pages' own stylesheet.
+/// In a build without the panel, the page refers only to the link pages' stylesheet.
 #[tokio::test]
 async fn what_the_page_names_is_there_and_kept_for_good_when_its_name_is_a_hash() {
     let app = TestApp::on_sqlite().await;

@@ -1,5 +1,3 @@
-//! Logging in with a passkey, and without one that is good.
-
 use deskbell_testkit::service::Database;
 use std::time::Duration;
 
@@ -19,7 +17,6 @@ fn password() -> Value {
     json!({ "password": ADMIN_PASSWORD })
 }
 
-/// Adds a new passkey for whoever is logged in.
 async fn added(client: &Client<'_>, name: &str) -> (Authenticator, String) {
     let mut device = Authenticator::new();
     let begun = client.post(BEGIN, password()).await.ok(200);
@@ -111,7 +108,7 @@ async fn a_challenge_is_answered_once_in_time_and_by_the_one_it_was_for(app: Tes
         .await
         .assert_problem(409, "challenge_gone");
 
-    // What an agent was asked is not for the admin, and no log-in either.
+    // An agent's registration challenge works neither for the admin nor for a login.
     for foreign in [true, false] {
         let begun = agent.post(BEGIN, password()).await.ok(200);
         let mut other = Authenticator::new();

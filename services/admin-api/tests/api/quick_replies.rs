@@ -1,5 +1,3 @@
-//! The texts that agents answer with at one tap.
-
 use serde_json::json;
 use uuid::Uuid;
 

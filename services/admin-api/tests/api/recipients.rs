@@ -1,5 +1,3 @@
-//! Recipients.
-
 use std::time::Duration;
 
 use deskbell_domain::Clock as _;

@@ -1,4 +1,4 @@
-//! Logging in and out, cookies, throttles, and requests of other websites.
+//! Logging in and out, cookies, rate limits and cross-site requests.
 
 use deskbell_testkit::service::Database;
 use deskbell_testkit::wait_until;
@@ -213,7 +213,7 @@ async fn nobody_alone_locks_the_owner_out() {
     let proxied = ("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1");
     let unlimited = ("DESKBELL__ADMIN__LOGINS_PER_IP_PER_MINUTE", "0");
     let app = TestApp::with(Database::sqlite(), &[proxied, unlimited]).await;
-    // With a whole /24, with a whole /48.
+    // The attacker has a whole /24, then a whole /48.
     for network in ["198.51.100.{}", "2001:db8:1:{}::1"] {
         let guess = async |number: u32| {
             let guesser =
@@ -239,7 +239,7 @@ async fn a_browser_that_the_account_knows_passes_while_others_guess() {
     owner.keep_cookies(&owner.post("/api/v1/session", credentials()).await);
     owner.delete("/api/v1/session").await.ok(204);
 
-    // From many networks, that of the owner among them.
+    // Guesses come from many networks, including the owner's.
     let guess = async |number: u32| {
         let network =
             if number.is_multiple_of(2) { "127.0.0.1".to_owned() } else { format!("192.0.2.{number}") };
@@ -253,7 +253,7 @@ async fn a_browser_that_the_account_knows_passes_while_others_guess() {
     let answer = owner.post("/api/v1/session", credentials()).await;
     answer.ok(204);
 
-    // Whoever chooses a new password because of the guesses does not become a stranger by it.
+    // The browser stays known after a password change.
     owner.keep_cookies(&answer);
     let change = json!({ "current": ADMIN_PASSWORD, "new": "another password" });
     owner.put("/api/v1/me/password", change).await.ok(204);

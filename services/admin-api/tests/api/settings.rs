@@ -1,5 +1,3 @@
-//! The notification settings.
-
 use deskbell_events::EventName;
 use deskbell_events::v1::Envelope;
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! The first run: the code in the log makes the first user, once.
+//! First run: the setup code creates the first user, once.
 
 use deskbell_domain::Clock as _;
 use deskbell_domain::token::SetupCode;
@@ -14,7 +14,6 @@ use crate::team::audited;
 const PATH: &str = "/api/v1/setup";
 const NOBODY: [(&str, &str); 3] = [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", ""), ("BUSINESS_NAME", "Acme")];
 
-/// A code as the log shows it.
 async fn code(app: &TestApp) -> String {
     let code = SetupCode::generate(&mut rand::rng());
     app.store.add_setup_code(code.hash(), app.clock.now()).await.unwrap();

@@ -1,4 +1,4 @@
-//! The chat on the company's websites, as the panel edits it.
+//! The chat widget's settings.
 
 use deskbell_events::EventName;
 use deskbell_events::v1::Envelope;
@@ -60,7 +60,7 @@ async fn the_company_has_one_name(app: TestApp) {
     notifications["business_name"] = "Brighter Homes".into();
     admin.put(settings, notifications).await.ok(200);
     assert_eq!(read(&admin).await["business_name"], "Brighter Homes");
-    // Whoever had the site open does not write the old name back.
+    // A stale site form cannot restore the old name.
     admin.put(PATH, site).await.assert_problem(409, "settings_changed");
 }
 

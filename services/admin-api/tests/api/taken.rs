@@ -1,4 +1,4 @@
-//! Who has an urgent chat, for the others whose phones it has rung.
+//! Telling the other alerted recipients who has an urgent chat.
 
 use std::time::Duration;
 
@@ -29,7 +29,7 @@ async fn rung(app: &TestApp) -> (Chat, Vec<Texted>) {
     (chat, texted)
 }
 
-/// Who is told, and who has it.
+/// Pairs of the recipient told and the person who took the chat.
 async fn told(mut app: TestApp) -> Vec<(String, String)> {
     let names: Vec<_> = app.store.recipients().await.unwrap();
     let name = |taken: &ChatTaken| {

@@ -11,7 +11,7 @@ async fn path_of(client: &Client<'_>) -> String {
     format!("{USERS}/{}", client.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap())
 }
 
-/// Lines of the audit log about one thing that is done; the time stands still, so their order says nothing.
+/// Audit entries for one action. The clock is frozen, so their order is meaningless.
 pub(crate) async fn audited(admin: &Client<'_>, action: &str) -> Vec<Value> {
     let log = admin.get("/api/v1/audit?limit=200").await.ok(200);
     let lines = log["entries"].as_array().unwrap();

@@ -1,5 +1,3 @@
-//! Trying out whether notifications arrive.
-
 use deskbell_domain::EventId;
 use deskbell_domain::delivery::ProviderStatus;
 use deskbell_events::v1::Event;

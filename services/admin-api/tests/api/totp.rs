@@ -1,4 +1,4 @@
-//! Codes of an authenticator app, and the codes on paper.
+//! Authenticator app codes and recovery codes.
 
 use std::time::Duration;
 
@@ -22,7 +22,6 @@ pub(crate) struct App {
 }
 
 impl App {
-    /// What it shows now.
     fn code(&self, app: &TestApp) -> String {
         let secret = Secret::try_from_base32(&self.secret).unwrap();
         let totp = Builder::new().with_secret(secret).build().unwrap();

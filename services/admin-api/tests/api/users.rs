@@ -1,5 +1,3 @@
-//! Users of the panel.
-
 use serde_json::{Value, json};
 
 use crate::app::TestApp;

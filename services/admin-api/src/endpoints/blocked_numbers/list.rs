@@ -1,5 +1,3 @@
-//! `GET /api/v1/silenced`.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
 use deskbell_http::Problem;

@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/silenced/{number}`.
-
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_http::Problem;

@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/notes`: a note for the other agents. The same `client_note_id` again is the same note.
+//! Idempotent on `client_note_id`.
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};

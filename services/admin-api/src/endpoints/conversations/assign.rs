@@ -1,5 +1,3 @@
-//! `POST /api/v1/conversations/{id}/assign`: gives a conversation to somebody, or to nobody.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
@@ -63,7 +61,7 @@ pub(crate) async fn handle(
 }
 
 impl Assign {
-    /// Who is meant, and how the audit log names them. A phone stands for its owner, if they use the panel.
+    /// The assignee and their name for the audit log. A recipient linked to an active user resolves to that user.
     async fn assignee(&self, state: &AppState) -> Result<Option<(Assignee, String)>, Problem> {
         let (user, phone) = match (self.user_id, self.recipient_id) {
             (None, None) => return Err(Problem::invalid_field("/user_id", "is missing: null for nobody")),

@@ -1,5 +1,3 @@
-//! `POST /api/v1/conversations/{id}/block`: closes a spammer's chat for good.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;

@@ -1,4 +1,4 @@
-//! What claim, assign, close and reopen have in common: one change with its audit line, then a hint.
+//! Shared by claim, assign, close and reopen: writes the change with its audit entry, then publishes a hint.
 
 use actix_web::web::Json;
 use deskbell_domain::ConversationId;
@@ -41,7 +41,7 @@ pub(super) async fn apply(
     }
 }
 
-/// Tells open panels of a change that is made, and the phones that have rung.
+/// Announces a committed change to open panels and to the recipients who were alerted.
 pub(super) async fn tell(
     state: &AppState,
     conversation: Conversation,

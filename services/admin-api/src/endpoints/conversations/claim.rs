@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/claim`: takes a conversation, if nobody else has it. Of several at once one gets it; the others are told who.
+//! Of several concurrent claims one wins; the others are told who has the conversation.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

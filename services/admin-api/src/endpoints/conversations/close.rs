@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/close`: it is over, until somebody writes again.
+//! A new message reopens a closed conversation.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

@@ -1,5 +1,3 @@
-//! `GET /api/v1/conversations/counts`: how much there is to do.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 use serde::Serialize;

@@ -1,6 +1,3 @@
-//! `DELETE /api/v1/conversations/{id}`: forgets a chat with all that belongs to it, or a customer with all their chats, as
-//! they may ask for.
-
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::ConversationId;
@@ -57,7 +54,7 @@ pub(crate) async fn handle(
     loop {
         let others = other_conversations(&state, &conversation).await?;
         let mut ids: Vec<ConversationId> = others.iter().map(|other| other.id).collect();
-        // The one that was asked about goes last: should this be interrupted, it is still there to go on from.
+        // The requested conversation is deleted last, so that an interrupted request can be retried.
         let is_last = ids.len() < CONVERSATIONS_MAX;
         ids.extend(is_last.then_some(*id));
         let detail = json!({ "conversations": ids.len() });

@@ -1,5 +1,3 @@
-//! `PUT /api/v1/conversations/{id}/contact`: a customer's name, number or address, corrected.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_domain::body::{ContactEmail, ContactPhone, CustomerName};
@@ -49,7 +47,7 @@ pub(crate) async fn handle(
         email: body.email.map(|typed| ContactEmail::new(&typed).map(ContactEmail::into_string)),
         country: state.country().await?,
     };
-    // Without the details: the audit log outlasts a customer who asks to be forgotten.
+    // No contact details: the audit log is kept after a customer's data is erased.
     let entry = audit::entry(
         &*state.clock,
         &user.actor(),

@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/end-wait`: what the customer wrote last needs no answer, so nobody is reminded of it.
+//! Marks the customer's last message as needing no answer, which stops the reminders.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

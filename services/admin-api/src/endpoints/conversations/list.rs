@@ -1,5 +1,3 @@
-//! `GET /api/v1/conversations`: the inbox, in pages.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::UserId;
 use deskbell_domain::conversation::ConversationStatus;

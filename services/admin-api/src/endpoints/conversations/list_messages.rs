@@ -1,5 +1,3 @@
-//! `GET /api/v1/conversations/{id}/messages`: what was written, in order.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::{Problem, QueryParams};
@@ -46,7 +44,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<Messages>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     let page = state.store.messages(*id, query.after_seq.unwrap_or(0), limit).await.map_err(store_problem)?;
-    // A conversation has messages from its first moment on: only a page without any may be of none.
+    // Every conversation has a message, so only an empty page needs the existence check.
     if page.messages.is_empty() && state.store.conversation(*id).await.map_err(store_problem)?.is_none() {
         return Err(no_such_conversation());
     }

@@ -1,5 +1,3 @@
-//! `GET /api/v1/conversations/{id}/notes`: what the agents noted.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
@@ -11,7 +9,6 @@ use crate::state::AppState;
 use crate::view::note::NoteView;
 use crate::view::user::Names;
 
-/// Most notes that are shown.
 const NOTES_MAX: i64 = 500;
 
 /// The latest notes.

@@ -1,4 +1,4 @@
-//! `GET /api/v1/conversations/{id}/same-customer`: what else a customer has written, before all of it is deleted.
+//! Shows what deleting a customer would remove.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

@@ -1,5 +1,3 @@
-//! `POST /api/v1/conversations/{id}/reopen`: takes the end back.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;

@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/messages`: an answer. The same `client_message_id` again is the same answer.
+//! Idempotent on `client_message_id`.
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};

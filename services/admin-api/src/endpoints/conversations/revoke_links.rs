@@ -1,5 +1,4 @@
-//! `DELETE /api/v1/conversations/{id}/links`: the links that were texted open this chat no more, for example because a
-//! phone was lost.
+//! Revokes the texted links to a conversation, for example after a phone was lost.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

@@ -1,4 +1,4 @@
-//! `POST /api/v1/conversations/{id}/send-now`: what the customer has not seen is texted at once, at night too.
+//! Texts unseen answers to the customer immediately, even at night.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

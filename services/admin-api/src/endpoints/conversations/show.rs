@@ -1,5 +1,3 @@
-//! `GET /api/v1/conversations/{id}`: one conversation.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;

@@ -1,5 +1,4 @@
-//! `GET /api/v1/conversations/{id}/timeline`: everything that happened in a conversation in the order of time: messages,
-//! notes, who did what with it, and who was notified with how far that came.
+//! A conversation's messages, notes, changes and deliveries, in time order.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, Timestamp};
@@ -18,7 +17,7 @@ use crate::view::delivery::{DeliveryView, Detail, with_attempts};
 use crate::view::note::NoteView;
 use crate::view::user::Names;
 
-/// Most of each kind.
+/// Per kind of entry.
 const SHOWN_MAX: u16 = 500;
 
 /// What happened.

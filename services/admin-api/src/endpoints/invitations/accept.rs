@@ -1,5 +1,5 @@
-//! `POST /api/v1/invitations/accept`: uses a link up. Makes the user, or sets their new password; either way they are
-//! logged in. After a reset nothing of what opened the panel before does so any more.
+//! Consumes the link, creates the user or sets the new password, and logs them in. A reset invalidates all of
+//! the user's earlier credentials and sessions.
 
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};

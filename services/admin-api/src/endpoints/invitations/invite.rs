@@ -1,4 +1,4 @@
-//! `POST /api/v1/invitations`: a link with which somebody becomes a user. An older one for the same address ends.
+//! A new invitation replaces any older one for the same address.
 
 use deskbell_domain::user::UserRole;
 use std::time::Duration;

@@ -1,5 +1,3 @@
-//! `GET /api/v1/invitations`: who has been invited and has not come yet.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! `POST /api/v1/invitations/show`: whom a link is for. A POST, because the token is a secret and addresses are logged.
+//! A POST, because the token is a secret and URLs are logged.
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Json};
@@ -57,7 +57,6 @@ pub(crate) async fn handle(
     Ok(Json(InvitationShown { email: invitation.email, name: invitation.name, business_name, purpose }))
 }
 
-/// The invitation that a token stands for, if it can be used now.
 pub(super) async fn usable_invitation(
     state: &AppState,
     token: &str,
@@ -76,7 +75,7 @@ pub(super) async fn usable_invitation(
     Ok((token, invitation))
 }
 
-/// 404; also for one that was withdrawn.
+/// Also returned for a withdrawn invitation.
 pub(super) fn invitation_not_found() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "invitation_not_found", "There is no such invitation")
         .with_detail("it may have been withdrawn, or another one sent since")

@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/invitations/{id}`: the link is good no more.
-
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::InvitationId;

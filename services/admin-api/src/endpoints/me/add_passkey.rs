@@ -1,5 +1,3 @@
-//! `POST /api/v1/me/passkeys`: adds the passkey that the browser has made.
-
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::{ChallengeId, PasskeyId};

@@ -1,5 +1,4 @@
-//! `POST /api/v1/me/passkeys/begin`: what the browser needs to make a passkey. Takes the password: a passkey opens the panel
-//! for good, and a browser left open must not suffice for that.
+//! Requires the password: a passkey grants lasting access, so an unattended browser must not be enough.
 
 use actix_web::web::{Data, Json};
 use deskbell_http::{JsonBody, Problem};

@@ -1,4 +1,4 @@
-//! `POST /api/v1/me/totp`: a new secret for an authenticator app. Nothing is asked for until it is confirmed.
+//! Login does not ask for a code until the new secret is confirmed.
 
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;

@@ -1,5 +1,3 @@
-//! `POST /api/v1/me/totp/confirm`: shows that the app works. From then on logging in asks for its code.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::recovery_code::{RECOVERY_CODES, RecoveryCode};
 use deskbell_domain::token::TokenHash;

@@ -1,5 +1,3 @@
-//! `PUT /api/v1/me`: another name for oneself.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;

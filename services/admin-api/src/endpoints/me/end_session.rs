@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/me/sessions/{id}`: logs out one browser, for example of a phone that was lost.
-
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};

@@ -1,5 +1,4 @@
-//! `DELETE /api/v1/me/totp`: logging in asks for the password alone again. Takes the password, so that a browser left
-//! open does not suffice.
+//! Requires the password, so that an unattended browser is not enough.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;

@@ -1,5 +1,3 @@
-//! `GET /api/v1/me/passkeys`: one's passkeys.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 use serde::Serialize;

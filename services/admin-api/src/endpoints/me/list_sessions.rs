@@ -1,5 +1,3 @@
-//! `GET /api/v1/me/sessions`: where one is logged in.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
 use deskbell_http::Problem;
@@ -12,7 +10,6 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Most sessions that are listed.
 pub(super) const SESSIONS_MAX: i64 = 100;
 
 /// Where one is logged in.
@@ -50,7 +47,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     Ok(Json(Sessions { sessions: open.into_iter().map(view).collect() }))
 }
 
-/// A part of the token's hash: it cannot be turned back into anything that opens the panel.
+/// A prefix of the token's hash, from which the token cannot be recovered.
 pub(super) fn id_of(session: &OpenSession) -> Uuid {
     let mut id = [0; 16];
     id.copy_from_slice(&session.token.as_bytes()[..16]);

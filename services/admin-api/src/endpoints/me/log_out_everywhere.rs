@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/me/sessions`: ends all of one's sessions, this one too.
-
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_http::Problem;

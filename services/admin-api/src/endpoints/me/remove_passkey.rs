@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/me/passkeys/{id}`: a passkey opens the panel no more.
-
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};

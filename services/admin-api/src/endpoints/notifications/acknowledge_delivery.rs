@@ -1,5 +1,3 @@
-//! `POST /api/v1/notifications/deliveries/{id}/acknowledge`: somebody has seen to a text of which nobody knows whether it arrived.
-
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};

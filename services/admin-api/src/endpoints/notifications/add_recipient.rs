@@ -1,7 +1,5 @@
-//! `POST /api/v1/notifications/recipients`: somebody more to tell.
-//!
-//! A number counts as verified only when the admin says so: `"verified": true` means "I know that this is their number".
-//! Nobody is texted before, except with a test, which is how to find out.
+//! A number is verified only when the admin says so with `"verified": true`. Until then it gets only test texts,
+//! which is how the admin can check it.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +22,7 @@ use crate::problems::{no_such_user, number_taken, store_problem};
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 
-/// Most recipients. Every notice is one SMS to each.
+/// Every notice costs one SMS per recipient.
 const RECIPIENTS_MAX: usize = 50;
 
 /// A recipient to add.
@@ -65,7 +63,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<AddRecipient>,
 ) -> Result<HttpResponse, Problem> {
     if body.verified {
-        // They are sent links that open chats without a log-in.
+        // Verified recipients get links that open chats without a login.
         admin.must_be_present(state.now())?;
     }
     let phone = parse_phone(&state, &body.phone).await?;
@@ -99,14 +97,13 @@ pub(crate) async fn handle(
     Ok(HttpResponse::Created().json(RecipientView::from(recipient)))
 }
 
-/// A user, if there is one with this id.
 pub(super) async fn known_user(state: &AppState, id: Option<UserId>) -> Result<Option<UserId>, Problem> {
     let Some(id) = id else { return Ok(None) };
     let user = state.store.user(id).await.map_err(store_problem)?;
     user.map(|user| Some(user.id)).ok_or_else(no_such_user)
 }
 
-/// A number that can be texted, or what is wrong with it. Without + it is one of the company's country.
+/// A number without + is read in the company's country.
 pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumber, Problem> {
     let chosen = state.store.settings().await.map_err(store_problem)?.settings.country;
     let country = chosen.unwrap_or(state.site.default_country);
@@ -114,7 +111,7 @@ pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumb
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/phone", error.to_string()))
 }
 
-/// A blank address is none, which will do for whoever wants no mails.
+/// A blank address is allowed only with `MailWhen::Never`.
 pub(super) fn parse_email(raw: Option<&str>, when: MailWhen) -> Result<Option<String>, Problem> {
     let raw = raw.unwrap_or_default().trim();
     if raw.is_empty() && when == MailWhen::Never {
@@ -126,7 +123,6 @@ pub(super) fn parse_email(raw: Option<&str>, when: MailWhen) -> Result<Option<St
         .ok_or_else(|| Problem::invalid_field("/email", "must be one address, such as sam@example.com"))
 }
 
-/// One line of 1 to 60 characters.
 pub(super) fn one_line(name: &str) -> Result<(), ValidationError> {
     let name = name.trim();
     if (1..=60).contains(&name.chars().count()) && !name.chars().any(char::is_control) {

@@ -1,7 +1,5 @@
-//! `PATCH /api/v1/notifications/recipients/{id}`: changes what is given and leaves the rest.
-//!
-//! A new number is unverified until the admin confirms it (`"verified": true`), is not switched off any more, and
-//! withdraws the links that were sent to the old one. `"disabled_reason": null` switches a recipient on again.
+//! Changing the number re-enables the recipient, revokes the links sent to the old number, and leaves the new
+//! one unverified until the admin confirms it (`"verified": true`).
 
 use std::collections::BTreeSet;
 
@@ -95,7 +93,7 @@ pub(crate) async fn handle(
             "this is the phone of somebody who is disabled: remove it, or enable them first under Team";
         return Err(Problem::conflict("user_disabled", detail));
     }
-    // Who is texted is sent links that open chats without a log-in.
+    // Recipients get links that open chats without a login.
     if listed.iter().any(|known| known.id == *id && gives_access(known)) {
         admin.must_be_present(now)?;
     }
@@ -114,7 +112,7 @@ pub(crate) async fn handle(
 }
 
 impl EditRecipient {
-    /// Leaves the address in the form in which it is stored.
+    /// Also normalizes the address to its stored form.
     fn check_email(&mut self, known: &Recipient) -> Result<(), Problem> {
         let address = parse_email(
             self.email.as_ref().unwrap_or(&known.email).as_deref(),
@@ -162,7 +160,7 @@ impl EditRecipient {
     }
 }
 
-/// Tells `null` from a field that is not there.
+/// Distinguishes `null` from an absent field.
 fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Option<T>>, D::Error> {

@@ -1,5 +1,3 @@
-//! `GET /api/v1/notifications/deliveries`: the log of deliveries, newest first.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notice::NoticeKind;

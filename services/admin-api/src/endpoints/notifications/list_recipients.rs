@@ -1,4 +1,4 @@
-//! `GET /api/v1/notifications/recipients`: everybody who may be texted. Agents see masked numbers.
+//! Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::reaching::SenderKind;
@@ -54,7 +54,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
 async fn can_text(state: &AppState) -> StoreResult<bool> {
     Ok(match state.store.sender_kind().await? {
         Some(kind) => kind != SenderKind::Simulated,
-        // It texts no customers, which says nothing of recipients.
+        // No sender for customers; recipients may still be texted.
         None => {
             !state.site.doctor.only_shows_texts() && !state.store.notice_health(state.now()).await?.is_dry_run
         }

@@ -1,4 +1,4 @@
-//! `PUT /api/v1/notifications/recipients/order`: who stands where in the list. The owner is texted first all the same.
+//! The owner is texted first regardless of the order.
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::RecipientId;

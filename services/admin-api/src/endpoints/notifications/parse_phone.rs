@@ -1,5 +1,3 @@
-//! `POST /api/v1/notifications/recipients/parse-phone`: whether what somebody is typing is a number that can be texted.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! `POST /api/v1/notifications/preview`: the text of a notice, by the very code that words it, and what it costs.
+//! Composes the preview with the same code as real notices.
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::notice::{NoticeKind, NoticeType};
@@ -12,7 +12,7 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::cost::Cost;
 
-/// As long as a real one.
+/// The same length as a real token.
 const EXAMPLE_TOKEN: &str = "Ab3dEf6hIj9lMn2pQr5tUv";
 const EXAMPLE_CUSTOMER: &str = "Maria Lopez";
 const EXAMPLE_BODY: &str = "Hello, my sink is leaking. Can you come today?";
@@ -83,7 +83,7 @@ pub(crate) async fn handle(
 }
 
 impl Preview {
-    /// What was given; a test tells of no customer, so nothing is made up for it.
+    /// Falls back to the example, except for a test, which has no customer.
     fn shown<'a>(&self, given: Option<&'a str>, example: &'static str, kind: NoticeKind) -> Option<&'a str> {
         given.or((kind != NoticeKind::Test).then_some(example))
     }

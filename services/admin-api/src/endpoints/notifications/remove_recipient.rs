@@ -1,4 +1,4 @@
-//! `DELETE /api/v1/notifications/recipients/{id}`: nobody to tell any more. Their links are withdrawn.
+//! Removing a recipient also revokes their links.
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};

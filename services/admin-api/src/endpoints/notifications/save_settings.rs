@@ -1,5 +1,3 @@
-//! `PUT /api/v1/notifications/settings`: new settings, unless somebody else has changed them meanwhile.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_http::{JsonBody, Problem, RequestTrace};

@@ -1,4 +1,4 @@
-//! `POST /api/v1/notifications/test`: an SMS to see whether they arrive. It costs money, so there are only a few an hour.
+//! Test texts cost money, so they are limited per hour.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;

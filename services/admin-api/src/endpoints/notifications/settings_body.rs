@@ -1,4 +1,4 @@
-//! The notification settings as JSON, with their version: what is read is what may be written back.
+//! One versioned body for both GET and PUT.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,3 @@
-//! `GET /api/v1/notifications/default-urgent-words`: the urgent words that a new installation begins with.
-
 use actix_web::web::Json;
 use deskbell_domain::urgency::UrgentWords;
 

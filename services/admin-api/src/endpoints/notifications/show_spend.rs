@@ -1,5 +1,4 @@
-//! `GET /api/v1/notifications/spend`: how many segments were sent today, this month and on each of the last days, and for how
-//! much. Days are those of the company. What may have been sent counts, as it does for the cap.
+//! Days are in the company's time zone. Texts that may have been sent are counted, as they are for the cap.
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
@@ -14,7 +13,6 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::cost::Cost;
 
-/// How many days are listed one by one.
 const DAYS: i64 = 30;
 
 /// What was sent.
@@ -98,7 +96,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Spend>, Problem
     }))
 }
 
-/// Of a day that is counted from 1970-01-01.
+/// `day` counts from 1970-01-01.
 fn date_of(day: i64) -> Result<Date, jiff::Error> {
     let midnight = jiff::Timestamp::from_microsecond(Timestamp::of_utc_day(day).as_micros())?;
     Ok(midnight.to_zoned_datetime(TimeZone::UTC).date())

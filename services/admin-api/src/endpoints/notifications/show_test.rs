@@ -1,5 +1,3 @@
-//! `GET /api/v1/notifications/test/{event_id}`: how far a test notification has come, for each recipient.
-
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::EventId;
 use deskbell_domain::notice::NoticeKind;

@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/dead-letters/{id}`: nothing is to come of a message, and nobody need be reminded of it.
-
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::DeadLetterId;

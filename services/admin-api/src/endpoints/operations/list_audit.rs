@@ -1,5 +1,3 @@
-//! `GET /api/v1/audit`: who changed what, newest first.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::{AuditId, Timestamp, UserId};
 use deskbell_http::{Problem, QueryParams};

@@ -1,5 +1,3 @@
-//! `GET /api/v1/dead-letters`: messages from the broker that could not be handled, with the reason.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 use deskbell_http::Problem;

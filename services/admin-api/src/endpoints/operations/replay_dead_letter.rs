@@ -1,5 +1,3 @@
-//! `POST /api/v1/dead-letters/{id}/replay`: sends a message through once more, after its cause was mended.
-
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::{DeadLetterId, EventId};
@@ -24,7 +22,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let letter = state.store.dead_letter(*id).await.map_err(store_problem)?;
     let letter = letter.ok_or_else(no_such_dead_letter)?;
-    // The name is the routing key: under one that nobody is bound to, it would never arrive anywhere.
+    // The name is the routing key: an unknown one has no binding, so the event would be lost.
     let name = letter.name.parse::<EventName>().map_err(|error| {
         Problem::conflict("not_replayable", format!("no event is called {:?}: {error}", letter.name))
     })?;
@@ -43,7 +41,6 @@ pub(crate) async fn handle(
     Ok(HttpResponse::Accepted().finish())
 }
 
-/// How the audit log names a dead letter.
 pub(super) fn of_dead_letter(id: DeadLetterId) -> String {
     format!("dead_letter:{id}")
 }

@@ -1,5 +1,4 @@
-//! `GET /api/v1/doctor`: each thing an installation needs, whether it is there, and how to mend it. It asks Twilio about
-//! the account, so there are only a few a minute.
+//! Rate limited, because each run queries the Twilio account.
 
 use actix_web::web::{Data, Json};
 use deskbell_doctor::{Check, Status};

@@ -1,5 +1,3 @@
-//! `GET /api/v1/health`: whether notices get out, at one glance. An old due notice is an alarm: somebody is waiting.
-
 use std::time::Duration;
 
 use actix_web::web::{Data, Json};
@@ -13,7 +11,7 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::health::{HealthFacts, HealthItem};
 
-/// In a flood an event may wait for so long until sms-notifier takes it up.
+/// Under heavy load, sms-notifier may take this long to pick up an event.
 const TAKEN_UP_WITHIN: Duration = Duration::from_secs(30);
 
 /// How the notices stand.

@@ -1,5 +1,3 @@
-//! `POST /api/v1/users`: adds a user with a first password.
-
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::UserId;

@@ -1,4 +1,4 @@
-//! `PATCH /api/v1/users/{id}`: another name or role, or whether somebody may log in. One admin always stays.
+//! The last admin cannot be demoted or disabled.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::UserId;

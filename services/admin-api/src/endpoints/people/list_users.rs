@@ -1,5 +1,3 @@
-//! `GET /api/v1/users`: to whom a conversation can be assigned; for an admin also how people log in.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 use serde::Serialize;

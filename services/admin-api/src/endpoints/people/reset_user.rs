@@ -1,5 +1,5 @@
-//! `POST /api/v1/users/{id}/reset`: a link with which somebody chooses a new password. Nothing changes until it is used;
-//! then their sessions end, and their authenticator app and passkeys are forgotten.
+//! Creates a password reset link. Nothing changes until it is used; then the user's sessions end and their
+//! authenticator app and passkeys are removed.
 
 use std::time::Duration;
 
@@ -16,7 +16,6 @@ use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 use crate::view::invitation::ResetLink;
 
-/// A lost password is a matter of today.
 const GOOD_FOR: Duration = Duration::from_secs(86_400);
 
 /// Let a user choose a new password
@@ -31,7 +30,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<ResetLink>, Problem> {
     admin.must_be_present(state.now())?;
     if *id == admin.id {
-        // Else a browser left open would be enough to take the account over.
+        // Otherwise an unattended browser would be enough to take over the account.
         return Err(Problem::conflict(
             "own_account",
             "change your own password in your profile, or ask another admin",

@@ -1,4 +1,4 @@
-//! The quick replies as JSON, with their version: what is read is what may be written back.
+//! One versioned body for both GET and PUT.
 
 use deskbell_domain::QuickReplyId;
 use deskbell_domain::quick_reply::{QuickReplies, QuickReply, QuickReplyError};

@@ -1,5 +1,3 @@
-//! `PUT /api/v1/quick-replies`: new quick replies, unless somebody else has changed them meanwhile.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::quick_reply::QuickReplies;
 use deskbell_http::{JsonBody, Problem};

@@ -1,5 +1,3 @@
-//! `GET /api/v1/quick-replies`: the quick replies in force.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 

@@ -1,5 +1,3 @@
-//! `POST /api/v1/session/passkey/begin`: what the browser needs to ask for a passkey.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::{ClientIp, Problem};
 

@@ -1,4 +1,4 @@
-//! `PUT /api/v1/me/password`: a new password for oneself. Ends all of one's sessions, this one too.
+//! Ends all of the user's sessions, including this one.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;

@@ -1,5 +1,5 @@
-//! `POST /api/v1/session/confirm`: shows again who sits in front of the browser, by password or passkey. Whatever gives or takes an
-//! account asks for it (403 `confirm_first`) when the log-in is some minutes ago.
+//! Re-authenticates by password or passkey. Actions that grant or remove access require it (403 `confirm_first`)
+//! when the login is more than a few minutes old.
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;

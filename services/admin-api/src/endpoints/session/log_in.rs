@@ -1,8 +1,6 @@
-//! `POST /api/v1/session`: begins a session for a password, and for a code where the user has asked for that.
-//!
-//! Unknown address, wrong password and a user who is switched off get the same answer after the same work. How often an
-//! account can be tried is counted for each network, and for all strangers together; a browser in which its user has logged in
-//! before has attempts of its own.
+//! An unknown address, a wrong password and a disabled user get the same response after the same work. Attempts
+//! on an account are limited per network and across all unknown browsers; a browser in which the user has logged
+//! in before has its own limit.
 
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -74,7 +72,7 @@ pub(crate) async fn handle(
     sessions::begin(&state, &request, client, &user, Proof::Password).await
 }
 
-/// The user whose address this is, however its host is written, if they may log in.
+/// Matches both the Unicode and the Punycode form of the host. `None` for a disabled user.
 async fn user_with(state: &AppState, email: Option<&MailAddress>) -> Result<Option<User>, Problem> {
     let spellings = email.into_iter().flat_map(MailAddress::spellings);
     for spelling in spellings {

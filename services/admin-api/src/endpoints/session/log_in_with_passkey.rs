@@ -1,4 +1,4 @@
-//! `POST /api/v1/session/passkey`: begins a session for a passkey, which stands for account, password and code alike.
+//! A passkey replaces the address, the password and the second factor.
 
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -41,7 +41,6 @@ pub(crate) async fn handle(
     sessions::begin(&state, &request, client, &user, Proof::Passkey).await
 }
 
-/// Whose passkey has answered.
 pub(super) async fn user_of_passkey(
     state: &AppState,
     LogInWithPasskey { challenge_id, credential: answer }: LogInWithPasskey,

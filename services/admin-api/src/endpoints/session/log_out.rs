@@ -1,5 +1,3 @@
-//! `DELETE /api/v1/session`: ends the session.
-
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_http::Problem;

@@ -1,5 +1,3 @@
-//! `PUT /api/v1/me/availability`: until when one does not want to be asked.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
 use deskbell_http::{JsonBody, Problem};

@@ -1,5 +1,3 @@
-//! `GET /api/v1/me`: who is logged in.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 

@@ -1,5 +1,4 @@
-//! `POST /api/v1/setup`: makes the first user, an admin, and names the business. Only while there is no user, and only
-//! for somebody with the code that the log shows.
+//! Creates the first admin and names the business. Needs the setup code, and works only while there is no user.
 
 use actix_web::http::StatusCode;
 use actix_web::web::Data;

@@ -1,5 +1,3 @@
-//! `GET /api/v1/setup`: whether the first user is still to be made.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! `GET /api/v1/site/installations`: the websites that have loaded the chat, also those that may not use it yet.
+//! Includes websites that are not allowed to use the chat yet.
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;

@@ -1,5 +1,3 @@
-//! `PUT /api/v1/site`: another name, other websites or another look, unless somebody else has changed them meanwhile.
-
 use actix_web::web::{Data, Json};
 use deskbell_domain::phone::names_a_number;
 use deskbell_http::{JsonBody, Problem, RequestTrace};
@@ -49,7 +47,7 @@ pub(crate) async fn handle(
     Ok(Json(VersionedSite { version, ..wanted }.into()))
 }
 
-/// Whoever needs the number has no time to find out that it is a wrong one.
+/// Rejects impossible numbers: an emergency is no time to discover a typo.
 async fn check_phone(state: &AppState, typed: Option<&str>) -> Result<(), Problem> {
     let Some(typed) = typed else { return Ok(()) };
     if names_a_number(typed, state.country().await?) {

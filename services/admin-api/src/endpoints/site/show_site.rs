@@ -1,5 +1,3 @@
-//! `GET /api/v1/site`: the chat on the company's websites.
-
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 

@@ -1,4 +1,4 @@
-//! `GET /api/v1/site/snippet`: what puts the chat on a website. The look comes with the script.
+//! The snippet holds no appearance settings: they are served with the script.
 
 use actix_web::web::{Data, Json};
 use deskbell_runtime::settings::Reach;
@@ -48,7 +48,7 @@ impl Snippet {
     }
 }
 
-/// As the value of an attribute, in HTML and in JSX.
+/// Quotes and escapes an HTML or JSX attribute value.
 fn quoted(value: &str) -> String {
     format!("\"{}\"", value.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;"))
 }

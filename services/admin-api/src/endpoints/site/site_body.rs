@@ -1,4 +1,4 @@
-//! The website settings as JSON, with their version: what is read is what may be written back.
+//! One versioned body for both GET and PUT.
 
 use std::collections::BTreeSet;
 
@@ -92,7 +92,7 @@ fn refused(field: &str, expected: &str) -> Problem {
     Problem::invalid_field(format!("/{field}"), format!("must be {expected}"))
 }
 
-/// Each website once, in the order given.
+/// Drops duplicates and keeps the order.
 fn origins(typed: &[String]) -> Result<Vec<WebOrigin>, Problem> {
     let mut known = BTreeSet::new();
     let mut origins = Vec::with_capacity(typed.len());

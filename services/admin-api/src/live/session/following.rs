@@ -1,5 +1,3 @@
-//! The conversations that a panel follows.
-
 use std::time::Duration;
 
 use deskbell_domain::ConversationId;
@@ -11,19 +9,17 @@ use tokio::time::Instant;
 use super::{Session, store_problem};
 use crate::live::encoder::seen_frame;
 
-/// Most conversations that one panel follows.
 const FOLLOWED_MAX: usize = 20;
-/// That an agent is writing is passed on this often at most, for each conversation.
+/// Minimum time between typing hints, per conversation.
 const TYPING_GAP: Duration = Duration::from_secs(3);
 
-/// One of them.
 pub(super) struct Followed {
     transcript: Transcript,
     typed_at: Option<Instant>,
 }
 
 impl Session {
-    /// Sends what has come from a conversation's room. What was still on its way when following ended is dropped.
+    /// Frames still queued when the panel unfollowed are dropped.
     pub(super) async fn deliver_from(&mut self, id: ConversationId, mail: Mail) -> Result<(), End> {
         let Some(followed) = self.followed.get_mut(&id) else { return Ok(()) };
         let store = &self.visit.state.store;
@@ -31,19 +27,19 @@ impl Session {
         self.sent(id, sent)
     }
 
-    /// Begins to follow a conversation, and sends what the panel lacks of it.
+    /// Also sends the messages after `after_seq`.
     pub(super) async fn follow(&mut self, id: ConversationId, after_seq: i64) -> Result<(), End> {
         if after_seq < 0 {
             self.refuse("invalid_frame", "after_seq is a number from 0 on", Some(id));
             return Ok(());
         }
-        // Who follows once more begins anew.
+        // Following again restarts from `after_seq`.
         self.followed.remove(&id);
         if self.followed.len() == FOLLOWED_MAX {
             self.refuse("too_many_followed", "a panel follows at most 20 conversations", Some(id));
             return Ok(());
         }
-        // The subscription comes first: what is committed after the look at the database comes to the mailbox.
+        // Subscribe before reading, so that anything committed after the read reaches the mailbox.
         let live = &self.visit.state.live;
         let subscription = live.rooms.subscribe(id, self.connection.guard().mailbox());
         let view = match self.visit.state.store.live_views(&[id]).await {
@@ -58,7 +54,7 @@ impl Session {
             return Ok(());
         };
         let (view, _state) = subscription.settle(view);
-        // A panel that has more than there is has it of a state of the database that is no more.
+        // A panel ahead of the database means that a backup was restored: resend everything.
         let sent_seq = if after_seq <= view.last_seq { after_seq } else { 0 };
         let mut transcript = Transcript::new(subscription, sent_seq);
         let store = &self.visit.state.store;
@@ -101,7 +97,7 @@ impl Session {
             return;
         }
         match state.store.mark_seen(id, Author::Agent, seq).await {
-            // The hint reaches this process too, and by it the other panels.
+            // This process receives the hint too, and forwards it to its other panels.
             Ok(_) => hint::publish_activity(
                 &state.bus,
                 id,

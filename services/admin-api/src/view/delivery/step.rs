@@ -1,5 +1,3 @@
-//! How far a notice came, as people follow it.
-
 use deskbell_domain::delivery::DeliveryState;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -27,7 +25,7 @@ pub(crate) enum Step {
 }
 
 impl Step {
-    /// Whether nothing more is expected. A number without receipts stays `sent` for ever.
+    /// Whether no further status is expected. Without delivery receipts a text stays `sent` forever.
     pub(crate) const fn is_last(self) -> bool {
         !matches!(self, Self::Queued | Self::Sending | Self::Sent)
     }

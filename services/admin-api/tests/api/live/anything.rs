@@ -1,4 +1,4 @@
-//! Whatever panels say, in whatever order: nothing falls over, and nobody's order breaks.
+//! Random frame sequences must not crash the service or break message order.
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::app::{Chat, TestApp};
 use crate::live::{answered, follow, numbers};
 
-/// What a panel says next, about one of three chats.
+/// A panel's next action; the index selects one of three chats.
 #[derive(Clone, Debug)]
 enum Move {
     Follow(usize, i64),
@@ -94,7 +94,7 @@ async fn play(app: &TestApp, moves: &[Move]) {
         known[which] += 1;
         assert_eq!(frame["message"]["seq"], known[which]);
     }
-    // The player's own connection stands, and begins anew when asked to.
+    // The player's connection is still open and can follow again.
     player.say(&follow(&chats[0], last[0])).await;
     answered(&agent, &chats[0], "The end").await;
     let seen = numbers(&mut player, &chats[0], last[0] + 1).await;

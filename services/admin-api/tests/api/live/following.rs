@@ -1,4 +1,4 @@
-//! Conversations that a panel follows: all of what was written, in order, each once.
+//! A followed conversation's messages arrive in order, exactly once.
 
 use futures_util::future::join_all;
 use serde_json::json;
@@ -43,7 +43,7 @@ async fn with_others_writing_nothing_is_missed_or_repeated(app: TestApp) {
     let last = i64::try_from(2 * EACH + 1).unwrap();
     let read = async {
         let mut known = [0, 0];
-        // Now and then the connection is lost, and the panel comes back with what it has.
+        // Reconnect now and then, resuming from the last message received.
         for round in 0..6 {
             if round > 0 {
                 panel = app.panel(&one).await;
@@ -77,7 +77,7 @@ async fn only_what_is_followed_comes(app: TestApp) {
         .await;
     }
     panel.say(&json!({ "type": "unfollow", "conversation_id": chat.id })).await;
-    // An answer tells that all before it has been taken in.
+    // The reply proves that all earlier frames were processed.
     panel.say(&json!({ "type": "hello" })).await;
     assert_eq!(panel.frame_of("error").await["code"], "unexpected_frame");
     answered(&agent, &chat, "Not for you").await;

@@ -1,4 +1,4 @@
-//! The chat that the link in an SMS opens, while its page is open.
+//! The link page's WebSocket.
 
 use deskbell_testkit::WebSocket;
 use serde_json::json;

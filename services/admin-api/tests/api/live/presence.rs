@@ -1,11 +1,9 @@
-//! Who has the panel open, wherever.
-
 use deskbell_testkit::WebSocket;
 use serde_json::{Value, json};
 
 use crate::app::TestApp;
 
-/// Waits until these are said to be there, and on which conversation.
+/// Waits for a presence frame with exactly these agents and conversations.
 async fn there_are(panel: &mut WebSocket, expected: &[(&str, Value)]) {
     loop {
         let frame = panel.frame_of("presence").await;

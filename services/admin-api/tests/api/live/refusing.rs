@@ -1,4 +1,4 @@
-//! Who is not let in, and what ends a connection.
+//! Rejected and closed connections.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What every panel is told, whatever it follows.
+//! Frames sent to every panel, whatever it follows.
 
 use deskbell_domain::{Clock as _, EventId};
 use deskbell_live::hint::{self, NoticeHint};

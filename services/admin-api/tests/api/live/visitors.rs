@@ -1,4 +1,4 @@
-//! Agents and visitors: what one side does is seen by the other, through both services.
+//! Each side sees the other's activity, across admin-api and chat-api.
 
 use deskbell_chat_api::Application;
 use deskbell_testkit::WebSocket;
@@ -12,7 +12,7 @@ use uuid::Uuid;
 use crate::app::{Chat, TestApp};
 use crate::live::{answered, follow, heard};
 
-/// The visitors' API on the same database, bus and clock.
+/// A chat API on the same database, bus and clock.
 struct ChatApi(TestService);
 
 impl ChatApi {
@@ -21,7 +21,7 @@ impl ChatApi {
         Self(app.service.beside(run, &settings).await)
     }
 
-    /// Opens a visitor's window that has the messages up to a number.
+    /// Opens a customer's chat window that has the messages up to `after_seq`.
     async fn window(&self, chat: &Chat, after_seq: i64) -> WebSocket {
         let url =
             format!("{}/api/v1/conversations/{}/live", self.0.base_url.replacen("http", "ws", 1), chat.id);
@@ -83,7 +83,7 @@ async fn each_side_sees_the_other_writing_and_reading(app: TestApp) {
     let note = json!({ "client_note_id": Uuid::new_v4(), "body": "Owes us money" });
     agent.post(&chat.path("/notes"), note).await.ok(201);
     agent.post(&chat.path("/close"), json!({})).await.ok(200);
-    // The note came before, if it came at all.
+    // A leaked note would arrive before the closing frame.
     loop {
         let frame = window.frame().await;
         assert!(!frame.to_string().contains("money"), "{frame}");
