@@ -1,54 +1,46 @@
-//! What Twilio posts to us: status callbacks and inbound SMS, both as forms.
+//! Parses Twilio's webhooks: status callbacks and inbound SMS.
 //!
-//! Parses only; the signature must have been checked over the same parameters before ([`crate::signature`]). Unknown
-//! fields are ignored, because Twilio adds fields without notice.
+//! The caller must first check the [signature](crate::signature) over the same parameters. Unknown fields are
+//! ignored, because Twilio adds fields without notice.
 
 use std::collections::HashMap;
 use std::fmt;
 
 use crate::message::MessageStatus;
 
-/// Most media attachments that are read from one inbound message (Twilio's own limit).
+/// Twilio's limit on attachments per message.
 const MEDIA_MAX: usize = 10;
 
-/// A form that lacks what makes it a callback.
+/// A required parameter is missing or empty.
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
 #[error("the callback has no {field}")]
 pub struct CallbackError {
-    /// The parameter that is missing or empty.
     pub field: &'static str,
 }
 
-/// Decodes a form body into its parameters, in their order: what [`crate::signature::validate`] and the parsers take.
+/// Decodes a form body, keeping the parameters' order.
 pub fn parse_form(body: &[u8]) -> Vec<(String, String)> {
     form_urlencoded::parse(body).into_owned().collect()
 }
 
-/// A change of a message's status. There is none for the initial status, and they may arrive in any order, repeated,
-/// or before the answer to the request that created the message.
+/// A status change; none is sent for the initial status. Callbacks may arrive out of order, more than once,
+/// or before the response to the create request.
 #[derive(Clone, PartialEq, Eq)]
 pub struct StatusCallback {
-    /// The message, `SM…`.
     pub message_sid: String,
-    /// The account, `AC…`.
     pub account_sid: Option<String>,
-    /// The new status.
     pub status: MessageStatus,
-    /// Why, on `failed` and `undelivered`; see [`crate::explain`].
+    /// Set on `failed` and `undelivered`; see [`crate::explain`].
     pub error_code: Option<u32>,
-    /// The recipient, E.164.
+    /// E.164.
     pub to: Option<String>,
-    /// The sender.
     pub from: Option<String>,
     /// The carrier's receipt time, `YYMMDDhhmm`, as received.
     pub raw_dlr_done_date: Option<String>,
 }
 
 impl StatusCallback {
-    /// Reads a status callback from its form parameters.
-    ///
-    /// # Errors
-    /// When the message's id or its status is missing.
+    /// Fails if the message's id or status is missing.
     pub fn parse(params: &[(String, String)]) -> Result<Self, CallbackError> {
         let fields = Fields::new(params);
         let status = fields.get("MessageStatus").or_else(|| fields.get("SmsStatus"));
@@ -74,27 +66,21 @@ impl fmt::Debug for StatusCallback {
     }
 }
 
-/// What Twilio's Advanced Opt-Out recognised in an inbound message, and has answered itself.
+/// A keyword that Twilio's Advanced Opt-Out recognised and has already answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OptOutType {
-    /// The person wants no more messages.
     Stop,
-    /// The person wants messages again.
     Start,
-    /// The person asked for help.
     Help,
 }
 
-/// An SMS that somebody sent to one of our numbers.
 #[derive(Clone, PartialEq, Eq)]
 pub struct InboundMessage {
     /// The message, `SM…` or `MM…`.
     pub message_sid: String,
-    /// The account, `AC…`.
     pub account_sid: Option<String>,
-    /// The Messaging Service that received it.
     pub messaging_service_sid: Option<String>,
-    /// Who sent it, E.164.
+    /// E.164.
     pub from: String,
     /// Our number.
     pub to: String,
@@ -107,10 +93,7 @@ pub struct InboundMessage {
 }
 
 impl InboundMessage {
-    /// Reads an inbound message from its form parameters.
-    ///
-    /// # Errors
-    /// When the message's id, its sender or its recipient is missing.
+    /// Fails if the message's id, sender or recipient is missing.
     pub fn parse(params: &[(String, String)]) -> Result<Self, CallbackError> {
         let fields = Fields::new(params);
         let required = |field| fields.owned(field).ok_or(CallbackError { field });
@@ -126,8 +109,7 @@ impl InboundMessage {
         })
     }
 
-    /// What the message asks for, by Advanced Opt-Out's verdict or else by Twilio's standard words (the whole message,
-    /// whatever its case).
+    /// Advanced Opt-Out's result, or else a match against Twilio's standard keywords.
     pub fn opt_out_word(&self) -> Option<OptOutType> {
         self.opt_out_type.or_else(|| opt_out_word(&self.body))
     }
@@ -142,7 +124,7 @@ impl fmt::Debug for InboundMessage {
     }
 }
 
-/// What a text asks for by Twilio's standard words.
+/// Matches the whole message, case-insensitively, against Twilio's standard keywords.
 pub fn opt_out_word(body: &str) -> Option<OptOutType> {
     match body.trim().to_ascii_uppercase().as_str() {
         "STOP" | "STOP." | "STOP!" | "STOPALL" | "UNSUBSCRIBE" | "END" | "QUIT" | "CANCEL" | "REVOKE"
@@ -162,7 +144,7 @@ fn opt_out_type(name: &str) -> Option<OptOutType> {
     }
 }
 
-/// A form's parameters by name; of repeated names the first counts.
+/// Form parameters by name; the first of duplicates wins.
 struct Fields<'a>(HashMap<&'a str, &'a str>);
 
 impl<'a> Fields<'a> {

@@ -1,4 +1,4 @@
-//! The HTTP client for the Messages API. Sends each request exactly once and says precisely what became of it.
+//! The HTTP client for the Messages API. It never retries, and reports each request's exact outcome.
 
 mod credentials;
 mod outcome;
@@ -17,12 +17,10 @@ use url::Url;
 use crate::message::{Account, Message};
 use crate::number::IncomingNumber;
 
-/// Where and as whom the client speaks.
 #[derive(Clone, Debug)]
 pub struct ClientSettings {
     /// `https://api.twilio.com`, or the stand-in; a path in it is kept as a prefix.
     pub base_url: Url,
-    /// Who is speaking.
     pub credentials: Credentials,
 }
 
@@ -34,26 +32,20 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client that sends through `http`, which should come from [`http_client`]: another client might repeat requests.
+    /// `http` should come from [`http_client`]: another client might retry requests.
     pub fn new(http: reqwest::Client, settings: ClientSettings) -> Self {
         Self { http, settings }
     }
 
-    /// Asks Twilio to send a message. The request is written at most once.
-    ///
-    /// # Errors
-    /// [`SendError`] tells whether the message was certainly not sent, refused, or may have been sent.
+    /// The request is written at most once. [`SendError`] tells whether the message was certainly not sent,
+    /// rejected, or possibly sent.
     pub async fn create_message(&self, message: &NewMessage) -> Result<Message, SendError> {
         let request = self.http.post(self.account_url("/Messages.json")).form(&message.to_form());
         outcome::parse_create_response(self.authorized(request).send().await).await
     }
 
-    /// The messages that match `filter`, following the pages up to `page_limit` of them. Twilio does not document their
-    /// order, nor whether a message shows at once.
-    ///
-    /// # Errors
-    /// [`ReadError`] when any page could not be read: an incomplete list is never returned as if it were complete,
-    /// except for what lies past `page_limit`.
+    /// Reads up to `page_limit` pages, and fails instead of returning a partial list if one cannot be read.
+    /// Twilio documents neither the order nor whether a new message is listed at once.
     pub async fn list_messages(
         &self,
         filter: &ListFilter,
@@ -73,27 +65,18 @@ impl Client {
         Ok(messages)
     }
 
-    /// One message by its id, `SM…`.
-    ///
-    /// # Errors
-    /// [`ReadError`]; an unknown id is [`ReadError::Api`] with status 404.
+    /// An unknown id is [`ReadError::Api`] with status 404.
     pub async fn fetch_message(&self, sid: &str) -> Result<Message, ReadError> {
         let segment: String = form_urlencoded::byte_serialize(sid.as_bytes()).collect();
         self.read(self.account_url(&format!("/Messages/{segment}.json"))).await
     }
 
-    /// The account itself: shows whether the credentials work, without sending anything.
-    ///
-    /// # Errors
-    /// [`ReadError`]; wrong credentials are [`ReadError::Api`] with status 401.
+    /// Checks the credentials without sending anything. Wrong ones give [`ReadError::Api`] with status 401.
     pub async fn fetch_account(&self) -> Result<Account, ReadError> {
         self.read(self.account_url(".json")).await
     }
 
-    /// One of the account's numbers, in E.164 form; none if it is not among them.
-    ///
-    /// # Errors
-    /// [`ReadError`]
+    /// Looks up an E.164 number; `None` if the account does not have it.
     pub async fn find_number(&self, number: &str) -> Result<Option<IncomingNumber>, ReadError> {
         let mut url = self.account_url("/IncomingPhoneNumbers.json");
         url.query_pairs_mut().append_pair("PhoneNumber", number);

@@ -1,6 +1,6 @@
 //! What Twilio's error codes mean for the sender and for the operator.
 //!
-//! Codes are the only stable part of an error: Twilio changes the wording, so nothing here reads it.
+//! Only the codes are stable: Twilio changes its wording, so nothing here parses messages.
 
 mod table;
 
@@ -13,23 +13,22 @@ const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// What the sender should do about an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ErrorClass {
-    /// Never processed: repeat after a pause.
+    /// Not processed: retry after a pause.
     Backoff,
-    /// Not now: repeat much later, or tell the next person.
+    /// Retry much later, or notify the next recipient.
     Later,
-    /// May have been processed: find out before anything is repeated.
+    /// May have been processed: look it up before retrying.
     Ambiguous,
-    /// The recipient wants no messages.
     OptedOut,
     /// This recipient can never be reached at this number.
     PermanentRecipient,
-    /// This account or sender may not text this number as things stand; others get theirs all the same.
+    /// The account or sender may not currently text this number; other numbers are unaffected.
     NotAllowed,
-    /// The sender is not fit for this number, or for none at all.
+    /// The sender cannot text this number, or possibly any number.
     Sender,
     /// This request can never succeed; others may.
     PermanentRequest,
-    /// Nothing succeeds before the operator mends a setting or the account.
+    /// Nothing succeeds until the operator fixes a setting or the account.
     Config,
 }
 
@@ -49,7 +48,6 @@ impl ErrorClass {
         }
     }
 
-    /// Whether nothing gets better before somebody does something.
     pub const fn needs_human_action(self) -> bool {
         match self {
             Self::Backoff | Self::Later | Self::Ambiguous => false,
@@ -63,46 +61,42 @@ impl ErrorClass {
     }
 }
 
-/// When an error was reported, which decides about codes that are not in the table.
+/// When an error was reported. Determines the class of unknown codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// In the answer to the request, with this HTTP status.
+    /// In the response to the create request.
     Create {
-        /// The answer's HTTP status.
         status: u16,
     },
     /// Later, in a status callback or a fetched message: the message was accepted and then failed.
     Delivery,
 }
 
-/// An error in words for the operator.
+/// An error explained for the operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Explanation {
     /// What happened, one sentence.
     pub title: &'static str,
-    /// What the operator can do about it.
     pub remedy: &'static str,
-    /// What the sender does about it.
     pub class: ErrorClass,
 }
 
-/// What to do about a code that nobody here knows.
+/// The remedy for an unknown code.
 pub const LOOK_UP_CODE: &str = "Look the error code up at www.twilio.com/docs/api/errors.";
 
-/// Explains a code that is in the table.
 pub fn known(code: u32) -> Option<Explanation> {
     let index = table::TABLE.binary_search_by_key(&code, |row| row.code).ok()?;
     let row = table::TABLE.get(index)?;
     Some(Explanation { title: row.title, remedy: row.remedy, class: row.class })
 }
 
-/// How long a message that has just failed with this code, after Twilio had taken it, has to wait at least before it is sent once
-/// more; none where that would change nothing.
+/// The minimum delay before resending a message that Twilio accepted and that just failed with this code;
+/// `None` if resending would not help.
 pub fn repeat_after(code: u32, now: Timestamp) -> Option<Duration> {
     match code {
-        // The brand's daily cap begins anew at midnight on the Pacific coast.
+        // The brand's daily cap resets at midnight Pacific time.
         30_023 => Some(rest_of_pacific_day(now).unwrap_or(DAY)),
-        // The account's limit counts the last 24 hours.
+        // The account's limit is a rolling 24 hours.
         63_038 => Some(Duration::from_secs(3_600)),
         // Twilio blocks the number for 15 to 30 minutes.
         30_450 => Some(Duration::from_secs(30 * 60)),
@@ -116,12 +110,12 @@ fn rest_of_pacific_day(now: Timestamp) -> Option<Duration> {
     now.duration_until(&midnight).try_into().ok()
 }
 
-/// Explains a code of a status callback or a fetched message; see [`explain_in`] for answers to requests.
+/// Explains a code from a status callback or a fetched message; see [`explain_in`] for responses.
 pub fn explain(code: u32) -> Explanation {
     explain_in(Some(code), Phase::Delivery)
 }
 
-/// Explains an error by its code or, where that is absent or unknown, by the phase in which it came.
+/// Falls back on the phase if the code is absent or unknown.
 pub fn explain_in(code: Option<u32>, phase: Phase) -> Explanation {
     match (code.and_then(known), phase) {
         (Some(known), _) => known,

@@ -1,8 +1,8 @@
-//! Twilio's Messages API, seen from a sender that must never text anybody twice.
+//! A client for Twilio's Messages API, built so that no message is sent twice.
 //!
-//! Owns: the HTTP client with its exact account of what may have happened to a request ([`SendError`]), the signature of
-//! webhooks ([`signature`]), the forms of webhooks ([`callback`]) and the meaning of error codes ([`explain`]).
-//! Refuses: retries, backoff, scheduling and storage; those are decisions of the delivery state machine.
+//! It covers request outcomes ([`SendError`]), webhook signatures ([`signature`]), webhook parsing
+//! ([`callback`]) and error codes ([`explain`]). Retries, backoff, scheduling and storage belong to the delivery
+//! state machine.
 
 pub mod callback;
 mod client;

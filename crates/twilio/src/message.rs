@@ -1,4 +1,4 @@
-//! A message and an account as Twilio's API shows them. All fields but the id may be null there.
+//! Twilio's message and account resources. Any field but the id may be null.
 
 use std::fmt;
 
@@ -8,41 +8,32 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-/// Where a message stands, in Twilio's words.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MessageStatus {
-    /// Taken by a Messaging Service that has yet to choose a number.
+    /// Accepted by a Messaging Service that has yet to choose a number.
     Accepted,
-    /// To be sent later.
     Scheduled,
-    /// A scheduled message was called off.
     Canceled,
     /// Waiting for its turn on the sending number.
     Queued,
-    /// On its way to the carrier.
     Sending,
-    /// The carrier has it; numbers without receipts stay here for ever.
+    /// Handed to the carrier; final for numbers without delivery receipts.
     Sent,
     /// Never left Twilio.
     Failed,
-    /// The carrier confirmed the delivery.
     Delivered,
-    /// The carrier could not deliver it.
     Undelivered,
-    /// Inbound, being received.
     Receiving,
-    /// Inbound, received.
     Received,
     /// Opened by the recipient (channels with read receipts).
     Read,
     /// Some recipients of a group have it.
     PartiallyDelivered,
-    /// A word that this version does not know.
+    /// A status that this version does not know.
     Other(String),
 }
 
 impl MessageStatus {
-    /// The word that Twilio uses.
     pub fn as_str(&self) -> &str {
         match self {
             Self::Accepted => "accepted",
@@ -64,7 +55,6 @@ impl MessageStatus {
 }
 
 impl Default for MessageStatus {
-    /// The status of a message that does not tell.
     fn default() -> Self {
         Self::Other(String::new())
     }
@@ -97,40 +87,35 @@ impl fmt::Display for MessageStatus {
     }
 }
 
-/// A message as Twilio's API shows it.
-///
-/// Only the id must be there: a field of an unexpected type counts as absent, because it must not turn a message that
-/// was accepted into one whose fate is unknown.
+/// Only the id is required. A field of an unexpected type counts as absent, so that it cannot turn an accepted
+/// message into an ambiguous one.
 #[derive(Clone, Deserialize)]
 pub struct Message {
-    /// Its id, `SM…`.
+    /// `SM…`.
     #[serde(deserialize_with = "non_empty")]
     pub sid: String,
-    /// Where it stood when Twilio answered.
     #[serde(default, deserialize_with = "status")]
     pub status: MessageStatus,
-    /// The recipient, E.164.
+    /// E.164.
     #[serde(default, deserialize_with = "lenient")]
     pub to: Option<String>,
-    /// The sender; null until a Messaging Service has chosen one.
+    /// Null until a Messaging Service has chosen a number.
     #[serde(default, deserialize_with = "lenient")]
     pub from: Option<String>,
-    /// The Messaging Service, `MG…`.
     #[serde(default, deserialize_with = "lenient")]
     pub messaging_service_sid: Option<String>,
-    /// The text; empty once redacted. A trial account puts a sentence before it.
+    /// Empty once redacted. A trial account prefixes it with a sentence.
     #[serde(default, deserialize_with = "lenient")]
     pub body: Option<String>,
     /// `outbound-api`, `inbound`, …
     #[serde(default, deserialize_with = "lenient")]
     pub direction: Option<String>,
-    /// How many SMS it takes; 0 as long as a Messaging Service has not decided.
+    /// 0 until a Messaging Service has decided.
     #[serde(default, deserialize_with = "count")]
     pub num_segments: Option<u32>,
-    /// How many pictures or other files come with it.
     #[serde(default, deserialize_with = "count")]
     pub num_media: Option<u32>,
-    /// What it cost, negative, such as `-0.00750`; null until known.
+    /// Negative, such as `-0.00750`; null until known.
     #[serde(default, deserialize_with = "lenient")]
     pub price: Option<String>,
     /// The currency of `price`, ISO 4217.
@@ -139,13 +124,12 @@ pub struct Message {
     /// Why it failed; see [`crate::explain`].
     #[serde(default, deserialize_with = "lenient")]
     pub error_code: Option<u32>,
-    /// Twilio's words on `error_code`.
     #[serde(default, deserialize_with = "lenient")]
     pub error_message: Option<String>,
     /// When it was created, to the second; for an inbound one, when Twilio received it.
     #[serde(default, deserialize_with = "date")]
     pub date_created: Option<Timestamp>,
-    /// When it left, or was posted to the webhook, to the second; null until then.
+    /// When it was sent or posted to the webhook, to the second; null until then.
     #[serde(default, deserialize_with = "date")]
     pub date_sent: Option<Timestamp>,
 }
@@ -161,12 +145,9 @@ impl fmt::Debug for Message {
     }
 }
 
-/// The account that the credentials open.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Account {
-    /// Its id, `AC…`.
     pub sid: String,
-    /// The name its owner gave it.
     pub friendly_name: Option<String>,
     /// `active`, `suspended` or `closed`.
     pub status: Option<String>,

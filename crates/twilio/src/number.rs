@@ -1,22 +1,18 @@
-//! A telephone number of the account.
-
 use serde::Deserialize;
 
 /// A number that the account has rented.
 #[derive(Clone, Debug, Deserialize)]
 pub struct IncomingNumber {
-    /// Where Twilio posts what people write to it; empty if nowhere.
+    /// The webhook for inbound SMS; empty if there is none.
     #[serde(default)]
     pub sms_url: Option<String>,
-    /// What it can do.
     #[serde(default)]
     pub capabilities: Capabilities,
 }
 
-/// What a number can do; what Twilio does not mention it cannot.
+/// A capability that Twilio omits is `false`.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 pub struct Capabilities {
-    /// Send and receive SMS.
     #[serde(default, alias = "SMS")]
     pub sms: bool,
 }

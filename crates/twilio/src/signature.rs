@@ -14,16 +14,15 @@ use sha1::Sha1;
 use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
 
-/// Name of the header that carries the signature.
 pub const HEADER: &str = "X-Twilio-Signature";
 
 /// Query parameter that carries the SHA-256 of a body that is not a form.
 const BODY_HASH_PARAMETER: &str = "bodySHA256";
 
-/// Whether `signature` is Twilio's for a form post of `params` to `url`.
+/// Checks the signature of a form post, comparing in constant time.
 ///
-/// `url` is the public URL as Twilio was given it, query included; `params` are the decoded form parameters, all of
-/// them, untrimmed. Takes the same time whichever byte of the signature differs.
+/// `url` is the public URL as Twilio was given it, query included; `params` are all decoded form parameters,
+/// untrimmed.
 pub fn validate(auth_token: &SecretString, signature: &str, url: &str, params: &[(String, String)]) -> bool {
     let spellings = [without_port(url), with_port(url)];
     let mut valid = subtle::Choice::from(0);
@@ -34,8 +33,7 @@ pub fn validate(auth_token: &SecretString, signature: &str, url: &str, params: &
     valid.into()
 }
 
-/// Whether `signature` is Twilio's for a post of a body that is no form (JSON): the URL alone is signed, and its
-/// `bodySHA256` parameter vouches for the body.
+/// Checks the signature of a JSON post: only the URL is signed, and its `bodySHA256` parameter covers the body.
 pub fn validate_body(auth_token: &SecretString, signature: &str, url: &str, body: &[u8]) -> bool {
     let Some(claimed) = body_hash_in(url) else { return false };
     let actual = hex(&Sha256::digest(body));
@@ -43,7 +41,7 @@ pub fn validate_body(auth_token: &SecretString, signature: &str, url: &str, body
     validate(auth_token, signature, url, &[]) && same_body
 }
 
-/// The signature of a form post of `params` to exactly `url`.
+/// Signs exactly `url`, without trying port variants.
 pub fn sign(auth_token: &SecretString, url: &str, params: &[(String, String)]) -> String {
     let mut sorted: Vec<(&str, &str)> = params.iter().map(|(key, value)| (&**key, &**value)).collect();
     sorted.sort_unstable();
@@ -59,7 +57,6 @@ pub fn sign(auth_token: &SecretString, url: &str, params: &[(String, String)]) -
     BASE64.encode(mac.finalize().into_bytes())
 }
 
-/// The URL's `bodySHA256` parameter, if it has one.
 fn body_hash_in(url: &str) -> Option<Cow<'_, str>> {
     let (_, query) = url.split_once('?')?;
     let query = query.split('#').next().unwrap_or(query);
@@ -68,8 +65,8 @@ fn body_hash_in(url: &str) -> Option<Cow<'_, str>> {
         .map(|(_, value)| value)
 }
 
-/// The URL cut into scheme (with `://`), user and host, port (with `:`, or empty), and all that follows, byte for byte:
-/// parsing it with a URL library would normalise characters that Twilio signed as they were.
+/// Splits a URL into scheme (with `://`), user and host, port (with `:`, or empty) and the rest, byte for byte.
+/// A URL library would normalise characters and so break the signature.
 fn split(url: &str) -> Option<[&str; 4]> {
     let scheme_end = url.find("://")? + 3;
     let (scheme, rest) = url.split_at(scheme_end);

@@ -1,4 +1,4 @@
-//! Callbacks are read tolerantly and never show a number in a log.
+//! Callbacks are parsed leniently and never log a phone number.
 
 use deskbell_twilio::MessageStatus;
 use deskbell_twilio::callback::{CallbackError, InboundMessage, OptOutType, StatusCallback, parse_form};

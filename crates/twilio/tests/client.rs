@@ -1,4 +1,4 @@
-//! The client's account of what became of a request, against a server that follows a script byte by byte.
+//! Request outcomes, tested against a scripted server.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
 
@@ -38,7 +38,7 @@ fn message() -> NewMessage {
     }
 }
 
-/// What a create request comes to when the server does `steps`, and how many requests the server saw.
+/// Sends a create request to a server that follows `steps`; returns the result and the requests it received.
 async fn create(steps: Vec<Step>) -> (Result<deskbell_twilio::Message, SendError>, Vec<String>) {
     let script = Script::start(steps).await;
     let result = client(&script.url, token()).create_message(&message()).await;
@@ -159,7 +159,7 @@ async fn every_unclear_answer_is_ambiguous_and_no_request_is_repeated() {
         ),
         ("no HTTP", Step::Answer("SSH-2.0-OpenSSH\r\n\r\n".into(), false)),
     ] {
-        // The further steps would answer a repeated request.
+        // The second step would answer a retry.
         let (result, requests) = create(vec![step, answer("201 Created", "application/json", CREATED)]).await;
         let error = result.unwrap_err();
         assert!(matches!(error, SendError::Ambiguous { .. }), "{name}: {error:?}");

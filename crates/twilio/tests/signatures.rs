@@ -1,4 +1,4 @@
-//! The signature check agrees with Twilio's own library, whose verdicts are the fixture.
+//! The signature check agrees with Twilio's own library, whose results are the fixture.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
 
@@ -38,7 +38,6 @@ fn vectors() -> Vec<Vector> {
     serde_json::from_str::<Fixture>(include_str!("fixtures/signatures.json")).unwrap().vectors
 }
 
-/// The text with the character at `index` exchanged for another one.
 fn altered(text: &str, index: usize) -> String {
     text.chars()
         .enumerate()
@@ -50,7 +49,7 @@ fn altered(text: &str, index: usize) -> String {
         .collect()
 }
 
-/// The characters of an ASCII URL by which it can be altered: all but its port, which is free.
+/// The indices of an ASCII URL outside its port, which validation may ignore.
 fn url_indices_without_port(url: &str) -> Vec<usize> {
     let authority_start = url.find("://").unwrap() + 3;
     let authority_end = authority_start + url[authority_start..].find('/').unwrap();

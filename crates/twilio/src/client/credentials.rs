@@ -1,26 +1,22 @@
-//! Who the client speaks for. Secrets redact their `Debug`.
+//! Account credentials. Secrets are redacted in `Debug` output.
 
 use secrecy::SecretString;
 
-/// An account and the way to open it.
 #[derive(Clone, Debug)]
 pub struct Credentials {
-    /// The account, `AC…`; always in the path, whichever way of authentication is used.
+    /// `AC…`; always part of the URL path, even with an API key.
     pub account_sid: String,
-    /// The way to open it.
     pub auth: Auth,
 }
 
 /// How requests authenticate. Callbacks are signed with the auth token in either case.
 #[derive(Clone, Debug)]
 pub enum Auth {
-    /// The account's auth token.
     AuthToken(SecretString),
-    /// An API key, which can be revoked alone.
+    /// Can be revoked independently of the auth token.
     ApiKey {
-        /// Its id, `SK…`.
+        /// `SK…`.
         sid: String,
-        /// Its secret.
         secret: SecretString,
     },
 }

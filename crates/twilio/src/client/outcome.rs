@@ -1,4 +1,4 @@
-//! What became of a request: the distinctions on which "never twice, never lost" rests.
+//! Classifies request outcomes, so that a message is neither lost nor sent twice.
 
 use std::time::Duration;
 
@@ -10,27 +10,26 @@ use serde::Deserialize;
 use crate::errors::{ErrorClass, Phase, explain_in};
 use crate::message::Message;
 
-/// Most bytes of an answer about one message.
+/// Size limit for a response about one message.
 pub(super) const BODY_BYTES_MAX: usize = 64 * 1024;
 
-/// Longest `Retry-After` that is believed.
+/// Longer `Retry-After` values are capped to this.
 const RETRY_AFTER_MAX: Duration = Duration::from_hours(1);
 
 /// Why a message was not, or may not have been, accepted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SendError {
-    /// Not one byte of the request left: no address, connection refused or timed out, TLS not agreed. Safe to repeat.
+    /// No byte of the request was sent: DNS, connection or TLS failure. Safe to retry.
     #[error("no connection to Twilio: {reason}")]
     NotSent {
-        /// What failed, for the log.
         reason: String,
     },
-    /// Twilio took nothing because of a rate (429). Safe to repeat, later.
+    /// HTTP 429: nothing was accepted. Safe to retry later.
     #[error("Twilio asked to slow down (code {})", shown(*.code))]
     RateLimited {
-        /// How long Twilio asks to wait, at most an hour.
+        /// At most an hour.
         retry_after: Option<Duration>,
-        /// Twilio's code; 63038 means that the last 24 hours have had as many as the account may send.
+        /// 63038 means that the account has reached its limit for the last 24 hours.
         code: Option<u32>,
         /// [`ErrorClass::Backoff`], or [`ErrorClass::Later`] where a short pause does not help.
         class: ErrorClass,
@@ -38,25 +37,21 @@ pub enum SendError {
     /// Twilio refused the request (4xx): nothing was sent, and the same request will be refused again.
     #[error("Twilio refused the request (HTTP {status}, code {})", shown(*.code))]
     Rejected {
-        /// HTTP status.
         status: u16,
-        /// Twilio's code, when the answer was Twilio's.
+        /// `None` if the response did not come from Twilio.
         code: Option<u32>,
-        /// Twilio's words, phone numbers masked.
+        /// Twilio's message, with phone numbers masked.
         message: String,
-        /// What to do about it.
         class: ErrorClass,
     },
-    /// The message may have been accepted: find out before anything is repeated.
+    /// The message may have been accepted: look it up before retrying.
     #[error("Twilio's answer is unknown: {reason}")]
     Ambiguous {
-        /// What happened, for the log.
         reason: String,
     },
 }
 
 impl SendError {
-    /// What the sender should do about it.
     pub fn class(&self) -> ErrorClass {
         match self {
             Self::NotSent { .. } => ErrorClass::Backoff,
@@ -65,7 +60,6 @@ impl SendError {
         }
     }
 
-    /// Twilio's code, if it gave one.
     pub fn code(&self) -> Option<u32> {
         match self {
             Self::RateLimited { code, .. } | Self::Rejected { code, .. } => *code,
@@ -74,28 +68,23 @@ impl SendError {
     }
 }
 
-/// Why something could not be read from Twilio. Reading changes nothing, so all of it may be repeated.
+/// Reads have no side effects, so any of these is safe to retry.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
-    /// Twilio answered with an error.
     #[error("Twilio answered HTTP {status} (code {})", shown(*.code))]
     Api {
-        /// HTTP status.
         status: u16,
-        /// Twilio's code, when the answer was Twilio's.
+        /// `None` if the response did not come from Twilio.
         code: Option<u32>,
-        /// How long Twilio asks to wait, at most an hour.
+        /// At most an hour.
         retry_after: Option<Duration>,
     },
-    /// No answer came.
     #[error("no answer from Twilio: {0}")]
     Transport(String),
-    /// An answer came that makes no sense.
     #[error("Twilio's answer cannot be read: {0}")]
     Unreadable(String),
 }
 
-/// An error as Twilio's API writes it.
 #[derive(Default, Deserialize)]
 pub(super) struct ApiError {
     pub(super) code: Option<u32>,
@@ -103,7 +92,6 @@ pub(super) struct ApiError {
     message: Option<String>,
 }
 
-/// Judges the answer to a create request.
 pub(super) async fn parse_create_response(sent: reqwest::Result<Response>) -> Result<Message, SendError> {
     let response = sent.map_err(|error| {
         let reason = describe(&error);
@@ -143,12 +131,12 @@ fn rejected(status: StatusCode, error: ApiError) -> SendError {
     SendError::Rejected { status, code: error.code, message, class }
 }
 
-/// Twilio's error, or nothing when the body is not Twilio's: the status alone decides then.
+/// Empty if the body is not a Twilio error; the status alone then decides.
 pub(super) fn api_error(body: Result<Vec<u8>, String>) -> ApiError {
     body.ok().and_then(|body| serde_json::from_slice(&body).ok()).unwrap_or_default()
 }
 
-/// Reads a body, all of it, up to `limit` bytes.
+/// Fails if the body is longer than `limit` bytes.
 pub(super) async fn read_body(mut response: Response, limit: usize) -> Result<Vec<u8>, String> {
     let mut body = Vec::new();
     while let Some(chunk) = response.chunk().await.map_err(|error| describe(&error))? {
@@ -160,7 +148,7 @@ pub(super) async fn read_body(mut response: Response, limit: usize) -> Result<Ve
     Ok(body)
 }
 
-/// `Retry-After` in seconds or as a date, which is measured against the answer's own `Date`.
+/// Parses `Retry-After` as seconds or as a date, which is measured against the response's `Date`.
 pub(super) fn retry_after(headers: &HeaderMap) -> Option<Duration> {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok()).map(str::trim);
     let value = text(RETRY_AFTER)?;

@@ -1,5 +1,3 @@
-//! Answers to requests that change nothing.
-
 use reqwest::Response;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -9,10 +7,9 @@ use super::outcome::{ReadError, api_error, describe, read_body, retry_after};
 use crate::message::Message;
 use crate::number::IncomingNumber;
 
-/// Most bytes of a page: a thousand messages of 1,600 characters with room to spare.
+/// Fits a thousand messages of 1,600 characters, with room to spare.
 const PAGE_BYTES_MAX: usize = 8 * 1024 * 1024;
 
-/// One page of a list.
 #[derive(Deserialize)]
 pub(super) struct Page {
     pub(super) messages: Vec<Message>,
@@ -20,13 +17,11 @@ pub(super) struct Page {
     pub(super) next_page_uri: Option<String>,
 }
 
-/// The account's numbers that match.
 #[derive(Deserialize)]
 pub(super) struct Numbers {
     pub(super) incoming_phone_numbers: Vec<IncomingNumber>,
 }
 
-/// Judges the answer to a read request.
 pub(super) async fn parse_read_response<T: DeserializeOwned>(
     sent: reqwest::Result<Response>,
 ) -> Result<T, ReadError> {
@@ -41,7 +36,7 @@ pub(super) async fn parse_read_response<T: DeserializeOwned>(
     serde_json::from_slice(&body).map_err(|error| ReadError::Unreadable(error.to_string()))
 }
 
-/// The URL of the next page, which must stay on the same host: the credentials go with it.
+/// The next page must have the same origin, because the request carries the credentials.
 pub(super) fn next_page(base: &Url, uri: &str) -> Result<Url, ReadError> {
     let refused = || ReadError::Unreadable("the next page lies elsewhere".to_owned());
     let prefix = base.path().trim_end_matches('/');

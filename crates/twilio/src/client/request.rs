@@ -1,15 +1,11 @@
-//! What is asked of Twilio.
-
 use std::fmt;
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use url::Url;
 
-/// Most messages on one page of a list.
 const PAGE_SIZE_MAX: u16 = 1_000;
 
-/// Who a message comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sender {
     /// One of the account's numbers, E.164.
@@ -18,16 +14,13 @@ pub enum Sender {
     MessagingService(String),
 }
 
-/// A message to be sent.
 #[derive(Clone, PartialEq, Eq)]
 pub struct NewMessage {
-    /// The recipient, E.164.
+    /// E.164.
     pub to: String,
-    /// Who it comes from.
     pub sender: Sender,
     /// The text, 1 to 1,600 characters.
     pub body: String,
-    /// Where Twilio reports changes of its status.
     pub status_callback: Option<Url>,
     /// How long it may wait in Twilio's queue, 1 to 36,000 seconds; Twilio's default is ten hours.
     pub validity_period_s: Option<u32>,
@@ -55,14 +48,11 @@ impl fmt::Debug for NewMessage {
     }
 }
 
-/// Which messages to list.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct ListFilter {
-    /// Only to this number.
     pub to: Option<String>,
-    /// Only from this number.
     pub from: Option<String>,
-    /// Only what was sent, or came in, on the day (UTC) of this instant or later: Twilio documents no finer filter.
+    /// Only messages sent or received on or after this instant's UTC day; Twilio documents no finer filter.
     pub since_day_of: Option<Timestamp>,
     /// Messages per page, 1 to 1,000; Twilio's default is 50.
     pub page_size: Option<u16>,

@@ -1,4 +1,4 @@
-//! Twilio's codes with our verdict on each, sorted by code.
+//! Twilio's error codes and how we handle each.
 //!
 //! Source: <https://www.twilio.com/docs/api/errors>; what to do about a code is our own judgement.
 
@@ -7,7 +7,6 @@ use super::ErrorClass::{
     Sender,
 };
 
-/// One known code.
 pub(super) struct Row {
     pub(super) code: u32,
     pub(super) class: ErrorClass,
@@ -19,17 +18,13 @@ const fn row(code: u32, class: ErrorClass, title: &'static str, remedy: &'static
     Row { code, class, title, remedy }
 }
 
-/// What to say about a request that Twilio will never take and no setting can mend.
 const REPORT: &str = "This message cannot be sent as it is. Please report it with the error code.";
-/// What to say when it is looked after by itself.
 const LOOKED_UP: &str = "Nothing to do: the message is looked up before anything is sent again.";
-/// What to say about a delivery that is repeated once.
 const ONCE_MORE: &str = "Nothing to do: it is tried once more later, or the next person is told.";
 
-/// What to say about a trial account, which is good for nothing here.
 const UPGRADE: &str = "Upgrade the account in the Twilio console; what waits is sent then.";
 
-/// All known codes, ascending.
+/// Sorted by code, for binary search.
 #[rustfmt::skip]
 pub(super) static TABLE: &[Row] = &[
     row(14107, Later, "Too many replies between two numbers within 30 seconds.",

@@ -1,4 +1,4 @@
-//! A server that reads one whole request per step of its script and then does exactly what the step says.
+//! A scripted server that reads one whole request per step and then performs the step.
 
 use std::sync::{Arc, Mutex};
 
@@ -6,16 +6,12 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Notify;
 
-/// What the server does once it has read a request.
 #[derive(Clone)]
 pub enum Step {
-    /// Writes these bytes, then keeps the connection (or closes it).
+    /// Writes these bytes; `true` keeps the connection open.
     Answer(String, bool),
-    /// Closes the connection without a word.
     Close,
-    /// Resets the connection.
     Reset,
-    /// Never answers.
     Hang,
 }
 
@@ -30,9 +26,7 @@ pub fn answer(status: &str, content_type: &str, body: &str) -> Step {
     )
 }
 
-/// The running server.
 pub struct Script {
-    /// Its base URL.
     pub url: String,
     seen: Arc<Seen>,
 }
