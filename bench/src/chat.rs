@@ -1,5 +1,3 @@
-//! Conversations that visitors have begun, ready to be opened in windows.
-
 use std::cell::RefCell;
 use std::net::SocketAddr;
 use std::rc::Rc;
@@ -12,16 +10,14 @@ use crate::stack::Stack;
 
 const CONNECTIONS: usize = 32;
 
-/// A conversation.
 #[derive(Debug, Clone)]
 pub struct Chat {
-    /// What its server knows it by.
     pub id: String,
-    /// What opens it, where something is needed.
+    /// Empty if the stack needs none.
     pub token: String,
 }
 
-/// Begins so many, each with a first message.
+/// Starts `count` conversations, each with a first message.
 pub async fn begin(stack: &Stack, server: SocketAddr, count: u64) -> Result<Vec<Chat>> {
     let waiting: Vec<(u64, String)> =
         (0..count).map(|number| (number, stack.beginning(server, number))).collect();

@@ -1,4 +1,4 @@
-//! Driving a stack: messages as fast as they are answered (closed loop), or at a steady rate (open loop).
+//! Load generators: closed loop (as fast as the server responds) and open loop (at a fixed rate).
 
 use std::cell::{Cell, RefCell};
 use std::net::SocketAddr;
@@ -12,34 +12,29 @@ use tokio::time::{MissedTickBehavior, interval, sleep};
 use crate::http::Connection;
 use crate::timing::Latencies;
 
-/// Makes the request for the message with a given number.
 pub type Request = Rc<dyn Fn(u64) -> String>;
 
-/// When a closed loop ends.
 #[derive(Debug, Clone, Copy)]
 pub enum Until {
-    /// Once so much time has passed after the warm-up.
+    /// Counted from the end of the warm-up.
     Passed(Duration),
-    /// Once so many messages were sent.
     Sent(u64),
 }
 
-/// What a closed loop came to. Refused or failed requests are an error of the whole run.
+/// The result of a closed loop. Any refused or failed request fails the whole run.
 #[derive(Debug)]
 pub struct Load {
-    /// Of the messages answered after the warm-up.
+    /// Excludes the warm-up.
     pub latencies: Latencies,
-    /// From the end of the warm-up to the last answer that counts.
+    /// From the end of the warm-up to the last counted response.
     pub time: Duration,
 }
 
 impl Load {
-    /// Answered messages a second.
     pub fn per_second(&self) -> f64 {
         self.messages() / self.time.as_secs_f64()
     }
 
-    /// Answered messages.
     #[expect(clippy::cast_precision_loss, reason = "fewer messages are sent than a float counts exactly")]
     pub fn messages(&self) -> f64 {
         self.latencies.count() as f64
@@ -55,7 +50,7 @@ struct Loop {
     latencies: RefCell<Latencies>,
 }
 
-/// Each connection sends its next message when the last one was answered. `warm` is called when the warm-up ends.
+/// Each connection has one request in flight. `warm` is called when the warm-up ends.
 pub async fn closed_loop(
     address: SocketAddr,
     connections: usize,
@@ -115,8 +110,8 @@ async fn send(connection: &mut Connection, request: &Request, number: u64) -> Re
     Ok(())
 }
 
-/// Sends `count` messages at a steady rate, whether or not earlier ones were answered; `due` is told of each when it is
-/// due, before it is sent.
+/// Sends at `rate` per second without waiting for responses. `due` gets each message's scheduled time before
+/// it is sent.
 pub async fn open_loop(
     address: SocketAddr,
     request: Request,

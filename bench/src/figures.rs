@@ -1,26 +1,20 @@
-//! What is measured, as one list: name, unit, and the bar it has to clear.
+//! Every measured figure, with its unit and target.
 
-/// A figure that is measured.
 #[derive(Debug, PartialEq)]
 pub struct Figure {
-    /// For people.
     pub name: &'static str,
-    /// What it is counted in.
     pub unit: &'static str,
-    /// What it has to reach.
     pub bar: Bar,
 }
 
-/// What a figure has to reach.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Bar {
-    /// Nothing; it is shown for what it tells about the others.
     None,
-    /// At least so many times the other stack's.
+    /// Relative to the other stack.
     TimesAtLeast(f64),
-    /// At most so many times the other stack's.
+    /// Relative to the other stack.
     TimesAtMost(f64),
-    /// At most this, by itself.
+    /// An absolute limit.
     AtMost(f64),
 }
 

@@ -1,5 +1,5 @@
-//! Many idle windows, held open by another process: this program started once more, since one process may have too few
-//! open files for both ends, and so that the measured time and memory are the server's.
+//! Holds idle windows open in a second instance of this program. One process may not have enough file
+//! descriptors for both ends, and this way the measured time and memory are the server's.
 
 use std::cell::{Cell, RefCell};
 use std::io::{Write as _, stdin};
@@ -17,9 +17,8 @@ use tokio::time::timeout;
 
 use crate::window::{Opening, Window};
 
-/// The argument by which the program becomes the other process.
+/// The flag that starts the child process.
 pub const HOLD: &str = "--hold-windows";
-/// How many are being opened at any time.
 const AT_ONCE: usize = 64;
 const OPENED_WITHIN: Duration = Duration::from_secs(300);
 
@@ -29,29 +28,24 @@ struct Job {
     openings: Vec<Opening>,
 }
 
-/// What the other process tells when all windows are open.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 struct Opened {
     seconds: f64,
 }
 
-/// What it tells in the end.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 struct Held {
     windows: usize,
 }
 
-/// The other process.
 #[derive(Debug)]
 pub struct Holder {
     child: Child,
     told: Lines<BufReader<ChildStdout>>,
-    /// How long it took to open all windows.
     pub took: Duration,
 }
 
 impl Holder {
-    /// Has windows opened, and waits until all are.
     pub async fn open(address: SocketAddr, openings: Vec<Opening>) -> Result<Self> {
         let mut command = Command::new(std::env::current_exe()?);
         command.arg(HOLD).stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true);
@@ -65,7 +59,7 @@ impl Holder {
         Ok(Self { child, told, took: Duration::from_secs_f64(seconds) })
     }
 
-    /// Closes all windows; tells how many were still open.
+    /// Returns how many windows were still open.
     pub async fn close(mut self) -> Result<usize> {
         drop(self.child.stdin.take());
         let line = self.told.next_line().await?.context("it does not tell how many it held")?;
@@ -75,7 +69,7 @@ impl Holder {
     }
 }
 
-/// What the other process does: opens, tells, holds until its input ends, tells again.
+/// The child process: opens the windows, reports, holds them until stdin closes, and reports again.
 pub async fn hold() -> Result<()> {
     let job: Job = serde_json::from_str(&next_line()?)?;
     let start = Instant::now();
@@ -95,7 +89,7 @@ pub async fn hold() -> Result<()> {
     tell(Held { windows: held.get() })
 }
 
-/// The next line of the input; an empty one at its end.
+/// Empty at the end of stdin.
 fn next_line() -> std::io::Result<String> {
     let mut line = String::new();
     stdin().read_line(&mut line)?;

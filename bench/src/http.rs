@@ -1,5 +1,4 @@
-//! One keep-alive HTTP/1.1 connection, with as little work per request as can be: what the client does not use, the
-//! servers have. It understands answers with a `Content-Length`, which is all that is met here.
+//! A minimal keep-alive HTTP/1.1 client, which leaves the CPU to the servers. Needs `Content-Length`.
 
 use std::net::SocketAddr;
 
@@ -9,39 +8,33 @@ use tokio::net::TcpStream;
 
 const HEAD_END: &[u8] = b"\r\n\r\n";
 
-/// An open connection.
 #[derive(Debug)]
 pub struct Connection {
     stream: TcpStream,
     received: Vec<u8>,
 }
 
-/// An answer, whole.
 #[derive(Debug)]
 pub struct Answer<'a> {
-    /// The status code.
     pub status: u16,
     /// Status line and header lines.
     pub head: &'a str,
-    /// The content.
     pub body: &'a [u8],
 }
 
 impl Connection {
-    /// Connects.
     pub async fn open(address: SocketAddr) -> Result<Self> {
         let stream = TcpStream::connect(address).await?;
         stream.set_nodelay(true)?;
         Ok(Self { stream, received: Vec::with_capacity(4096) })
     }
 
-    /// Whether the server has closed it, as servers do with connections that rest for a while.
+    /// Servers close connections that have been idle for a while.
     pub fn is_closed(&self) -> bool {
         let mut byte = [0];
         !matches!(self.stream.try_read(&mut byte), Err(error) if error.kind() == std::io::ErrorKind::WouldBlock)
     }
 
-    /// Sends a request and reads the answer to it.
     pub async fn exchange(&mut self, request: &[u8]) -> Result<Answer<'_>> {
         self.received.clear();
         self.stream.write_all(request).await?;
@@ -57,16 +50,14 @@ impl Connection {
     }
 }
 
-/// How long a message's head (with the empty line) and body are.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MessageSize {
-    /// Head, up to and with the empty line.
+    /// Includes the empty line.
     pub head: usize,
-    /// Body.
     pub body: usize,
 }
 
-/// The size of the message at the beginning of what was received, once it is there in whole.
+/// The size of the first message in the buffer; `None` until it is complete.
 pub fn message_size(received: &[u8]) -> Result<Option<MessageSize>> {
     let end = received.windows(HEAD_END.len()).position(|window| window == HEAD_END);
     let Some(end) = end else { return Ok(None) };
@@ -84,7 +75,6 @@ pub fn message_size(received: &[u8]) -> Result<Option<MessageSize>> {
     Ok((received.len() >= head + body).then_some(MessageSize { head, body }))
 }
 
-/// A request with a JSON body.
 pub fn post_json(path: &str, host: SocketAddr, json: &str) -> String {
     format!(
         "POST {path} HTTP/1.1\r\nHost: {host}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{json}",
@@ -92,7 +82,7 @@ pub fn post_json(path: &str, host: SocketAddr, json: &str) -> String {
     )
 }
 
-/// A request without a body. `headers` are whole lines, each with its end.
+/// `headers` are whole lines, each ending in CRLF.
 pub fn get(path: &str, host: SocketAddr, headers: &str) -> String {
     format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n{headers}\r\n")
 }

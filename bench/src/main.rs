@@ -1,4 +1,4 @@
-//! `make bench`: what Deskbell does on this machine, and how that compares with another stack measured in turn with it.
+//! `make bench`: measures Deskbell on this machine, alternating with another stack for comparison.
 
 mod chat;
 mod drive;
@@ -23,7 +23,7 @@ use tokio::task::LocalSet;
 
 fn main() -> anyhow::Result<()> {
     let options = runner::Options::parse();
-    // One thread, whatever stack is driven, so that the driver takes the same from both.
+    // One thread for either stack, so that the driver takes the same CPU from both.
     let runtime = Builder::new_current_thread().enable_all().build()?;
     LocalSet::new().block_on(&runtime, runner::run(options))
 }

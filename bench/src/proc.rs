@@ -1,4 +1,4 @@
-//! What the kernel knows of processes: processor time and memory.
+//! CPU time and memory of processes, read from `/proc`.
 
 use std::collections::HashMap;
 use std::fs;
@@ -6,19 +6,17 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 
-/// `sysconf(_SC_CLK_TCK)`, which is 100 on every Linux of today.
+/// `sysconf(_SC_CLK_TCK)`, which is 100 on any current Linux.
 const TICKS_PER_SECOND: u64 = 100;
 
-/// A process's memory, in KiB.
+/// In KiB.
 #[derive(Debug, Clone, Copy)]
 pub struct Memory {
-    /// All its pages that are in memory.
     pub resident: u64,
-    /// The same, with each shared page divided by the number of its users.
+    /// Resident memory, with each shared page divided among the processes that map it.
     pub proportional: u64,
 }
 
-/// Reads the memory of a running process.
 pub fn memory(pid: u32) -> Result<Memory> {
     let text = fs::read_to_string(format!("/proc/{pid}/smaps_rollup"))?;
     let field = |name: &str| -> Option<u64> {
@@ -29,7 +27,7 @@ pub fn memory(pid: u32) -> Result<Memory> {
     Ok(Memory { resident, proportional })
 }
 
-/// The pages that a process has written to itself (`RssAnon`), in KiB: its data, without its program.
+/// `RssAnon` in KiB: the process's data, without its code.
 pub fn anonymous_memory(pid: u32) -> Result<u64> {
     let text = fs::read_to_string(format!("/proc/{pid}/status"))?;
     let field = text.lines().find_map(|line| line.strip_prefix("RssAnon:")?.split_whitespace().next());
@@ -42,7 +40,7 @@ pub fn cpu_time(root: u32) -> Duration {
     for entry in fs::read_dir("/proc").into_iter().flatten().flatten() {
         let pid = entry.file_name().to_str().and_then(|name| name.parse::<u32>().ok());
         let Some(pid) = pid else { continue };
-        // A process that ended in between is passed over.
+        // The process may have exited in the meantime.
         let Ok(stat) = fs::read_to_string(entry.path().join("stat")) else { continue };
         used.extend(parent_and_ticks(&stat).map(|known| (pid, known)));
     }
@@ -56,7 +54,7 @@ pub fn cpu_time(root: u32) -> Duration {
 
 /// From a line of `/proc/PID/stat` (proc(5)): fields 4, 14 and 15.
 fn parent_and_ticks(stat: &str) -> Option<(u32, u64)> {
-    // The name in parentheses may hold anything.
+    // The name in parentheses may contain any character.
     let (_, rest) = stat.rsplit_once(')')?;
     let fields: Vec<&str> = rest.split_whitespace().collect();
     let ticks = |index: usize| fields.get(index)?.parse::<u64>().ok();

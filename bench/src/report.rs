@@ -1,4 +1,4 @@
-//! What was measured, as a table in Markdown.
+//! The results as a Markdown table.
 
 use std::fmt;
 
@@ -7,7 +7,6 @@ use crate::scenario::Sample;
 use crate::stack::Stack;
 use crate::timing::median;
 
-/// All samples so far.
 #[derive(Debug, Default)]
 pub struct Report {
     lines: Vec<Line>,
@@ -21,7 +20,7 @@ struct Line {
 }
 
 impl Report {
-    /// Takes the samples of a run; tells them in one line.
+    /// Returns a one-line summary of the samples.
     pub fn add(&mut self, stack: &Stack, samples: &[Sample]) -> String {
         for (figure, value) in samples {
             let line = self.line(figure);
@@ -44,13 +43,13 @@ impl Report {
 }
 
 impl Line {
-    /// The median of the ratios of the runs that followed each other.
+    /// The median ratio over pairs of consecutive runs.
     fn ratio(&self) -> Option<f64> {
         let ratios: Vec<f64> = self.ours.iter().zip(&self.others).map(|(ours, other)| ours / other).collect();
         (!ratios.is_empty()).then(|| median(&ratios))
     }
 
-    /// The bar in words, and whether it was cleared; that is not known without the other stack.
+    /// The target as text, and whether it was met; `None` if a relative target has no other stack.
     fn verdict(&self) -> (String, Option<bool>) {
         let ratio = self.ratio();
         match self.figure.bar {
@@ -78,7 +77,7 @@ impl fmt::Display for Report {
     }
 }
 
-/// A number with about three figures.
+/// About three significant digits.
 fn short(value: f64) -> String {
     match value.abs() {
         size if size >= 100.0 => format!("{value:.0}"),

@@ -1,5 +1,3 @@
-//! The whole run: servers, stacks, then every scenario for every stack in turn, then the table.
-
 use std::io::Write as _;
 use std::path::PathBuf;
 
@@ -50,7 +48,6 @@ pub struct Options {
     pub hold_windows: bool,
 }
 
-/// Measures what was asked for and prints the table as Markdown.
 pub async fn run(options: Options) -> Result<()> {
     if options.hold_windows {
         return holder::hold().await;

@@ -1,5 +1,3 @@
-//! What is measured, one file each.
-
 mod acknowledge;
 mod across;
 mod broadcast;
@@ -20,15 +18,11 @@ use crate::runner::Options;
 use crate::servers::Servers;
 use crate::stack::Stack;
 
-/// One measured value.
 pub type Sample = (&'static Figure, f64);
 
-/// What every scenario works with.
 #[derive(Debug)]
 pub struct Bench {
-    /// PostgreSQL and RabbitMQ.
     pub servers: Servers,
-    /// What was asked for.
     pub options: Options,
 }
 
@@ -60,7 +54,7 @@ pub enum Scenario {
 }
 
 impl Scenario {
-    /// In the order of the table.
+    /// In report order.
     pub const ALL: [Self; 11] = [
         Self::Ingest,
         Self::Acknowledge,
@@ -75,21 +69,19 @@ impl Scenario {
         Self::Pages,
     ];
 
-    /// How often it is run for each stack.
+    /// Runs per stack.
     pub const fn turns(self, bench: &Bench) -> usize {
         match self {
-            // Takes turns between its two databases by itself.
+            // This scenario alternates between its two databases itself.
             Self::Pages => 1,
             _ => bench.options.runs,
         }
     }
 
-    /// Whether it makes sense for this stack.
     pub const fn applies_to(self, stack: &Stack) -> bool {
         stack.is_ours() || !matches!(self, Self::Sockets | Self::Pages)
     }
 
-    /// Runs it once.
     pub async fn run(self, bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         match self {
             Self::Ingest => ingest::run(bench, stack).await,

@@ -1,40 +1,37 @@
-//! The PostgreSQL and the RabbitMQ that all stacks share, and a site on them for each run.
+//! The PostgreSQL and RabbitMQ servers that all stacks share.
 
 use std::time::Duration;
 
 use anyhow::Result;
 use deskbell_testkit::{PostgresServer, RabbitServer, TestDatabase, TestVhost};
 
-/// PostgreSQL on a machine that is its own: memory for the data, and no checkpoint in the middle of a run.
+/// Tuned as on a dedicated machine: the data fits in memory, and no checkpoint falls within a run.
 const POSTGRES_SETTINGS: &[(&str, &str)] = &[
     ("shared_buffers", "1GB"),
     ("max_wal_size", "8GB"),
     ("checkpoint_timeout", "30min"),
-    // Plans follow growing tables within seconds, as they do within minutes where nobody is in a hurry.
+    // Lets query plans follow table growth within seconds instead of the usual minutes.
     ("autovacuum_naptime", "2s"),
 ];
 
-/// By then all of PostgreSQL's processes have read their settings.
+/// Long enough for all PostgreSQL processes to reload their settings.
 const RELOADED_AFTER: Duration = Duration::from_millis(500);
 
-/// Both servers.
 #[derive(Debug)]
 pub struct Servers {
     postgres: PostgresServer,
     rabbit: RabbitServer,
 }
 
-/// An empty database and an empty virtual host, gone when this is dropped.
+/// An empty database and virtual host, deleted on drop.
 #[derive(Debug)]
 pub struct Site {
-    /// The database.
     pub database: TestDatabase,
-    /// The virtual host.
     pub vhost: TestVhost,
 }
 
 impl Servers {
-    /// Starts them. What PostgreSQL commits is on disk.
+    /// PostgreSQL runs with `fsync` on.
     pub fn start() -> Result<Self> {
         let mut postgres = PostgresServer::start_durable()?;
         for (setting, value) in POSTGRES_SETTINGS {
@@ -45,7 +42,7 @@ impl Servers {
         Ok(Self { postgres, rabbit: RabbitServer::start()? })
     }
 
-    /// A site for one run, with nothing left to write from the last.
+    /// Checkpoints, so that the previous run leaves no pending writes.
     pub fn site(&self) -> Result<Site> {
         let site = Site {
             database: self.postgres.server().create_test_database()?,
@@ -55,7 +52,7 @@ impl Servers {
         Ok(site)
     }
 
-    /// Has PostgreSQL leave its writes to the system, or wait for the disk again.
+    /// Switches PostgreSQL's `fsync`.
     pub async fn set_flushing(&self, is_on: bool) -> Result<()> {
         let server = self.postgres.server();
         server.execute(&format!("ALTER SYSTEM SET fsync = {is_on}"))?;
@@ -64,7 +61,6 @@ impl Servers {
         Ok(())
     }
 
-    /// PostgreSQL's first process.
     pub fn postgres_pid(&self) -> Option<u32> {
         self.postgres.id()
     }

@@ -1,5 +1,5 @@
-//! The least that can stand in for Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`: it takes every message at
-//! once and tells when the one with which tag came.
+//! A minimal stand-in for Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. It accepts every message
+//! at once and records its tag and arrival time.
 
 use std::cell::Cell;
 use std::net::SocketAddr;
@@ -15,27 +15,23 @@ use tokio::task::{AbortHandle, spawn_local};
 use crate::http::message_size;
 use crate::tag;
 
-/// An SMS that came.
 #[derive(Debug, Clone, Copy)]
 pub struct Arrival {
-    /// The number of the message it tells of, when its text has a tag.
+    /// `None` if the text has no tag.
     pub number: Option<u64>,
-    /// When its request was there in whole.
+    /// When the whole request had been read.
     pub at: Instant,
 }
 
-/// A listening stand-in; it ends when this is dropped.
+/// Stops listening on drop.
 #[derive(Debug)]
 pub struct Sink {
-    /// Where it listens.
     pub address: SocketAddr,
-    /// The SMS in the order in which they came.
     pub arrivals: UnboundedReceiver<Arrival>,
     accepting: AbortHandle,
 }
 
 impl Sink {
-    /// Listens on a free port.
     pub async fn listen() -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let address = listener.local_addr()?;
@@ -56,7 +52,7 @@ async fn accept(listener: TcpListener, arrivals: UnboundedSender<Arrival>) {
     while let Ok((stream, _)) = listener.accept().await {
         let (arrivals, next_sid) = (arrivals.clone(), Rc::clone(&next_sid));
         spawn_local(async move {
-            // A sender that goes away has nothing more to send.
+            // An error only means that the client has disconnected.
             let _gone = serve(stream, &arrivals, &next_sid).await;
         });
     }

@@ -1,5 +1,5 @@
-//! The client's half of a WebSocket (RFC 6455), with as little work per frame as can be: text frames, each whole, and
-//! answers to pings. Frames are masked with zeros, which servers cannot tell from any other mask.
+//! A minimal WebSocket client (RFC 6455): unfragmented text frames and pongs. Frames are masked with zeros,
+//! which servers cannot tell from any other mask.
 
 use std::net::SocketAddr;
 
@@ -16,28 +16,24 @@ const CLOSE: u8 = 8;
 const PING: u8 = 9;
 const PONG: u8 = 10;
 
-/// Room for what is read at once: enough for a chat message, so that one read takes it.
+/// Large enough to get a chat message in one read.
 const READ_BYTES: usize = 1024;
 
-/// An open connection.
 #[derive(Debug)]
 pub struct Socket {
     stream: TcpStream,
     received: Vec<u8>,
 }
 
-/// A frame at the beginning of what was received.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Head {
     opcode: u8,
-    /// Where its payload begins.
+    /// Offset of the payload.
     start: usize,
-    /// Where it ends.
     end: usize,
 }
 
 impl Socket {
-    /// Connects and shakes hands.
     pub async fn open(address: SocketAddr, path: &str) -> Result<Self> {
         let stream = TcpStream::connect(address).await?;
         stream.set_nodelay(true)?;
@@ -55,12 +51,10 @@ impl Socket {
         Ok(socket)
     }
 
-    /// Sends a text.
     pub async fn say(&mut self, text: &str) -> Result<()> {
         self.send(TEXT, text.as_bytes()).await
     }
 
-    /// Waits for the next text.
     pub async fn receive(&mut self) -> Result<String> {
         loop {
             let Some(head) = head(&self.received)? else {
@@ -105,7 +99,7 @@ impl Socket {
     }
 }
 
-/// The first frame, once it is there in whole.
+/// The first frame in the buffer; `None` until it is complete.
 fn head(received: &[u8]) -> Result<Option<Head>> {
     let [first, second, rest @ ..] = received else { return Ok(None) };
     ensure!(first & 0xf0 == 0x80, "fragments and extensions are not understood here");

@@ -1,4 +1,4 @@
-//! The stacks that are measured: how each is started and spoken to.
+//! How to start and talk to each measured stack.
 
 mod deskbell;
 mod seed;
@@ -17,29 +17,24 @@ use crate::drive::Request;
 use crate::servers::Site;
 use crate::window::Opening;
 
-/// What the customers write, after its tag. Nothing in it is urgent.
+/// The message body, after its tag. Contains no urgent word.
 const TEXT: &str = "Hello, my kitchen tap wants to be replaced, can someone come on Thursday?";
 
-/// Whether a message raises an event, though its conversation has begun already.
+/// An urgent message raises an event even in an existing conversation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Urgency {
-    /// It is only stored and passed on.
     Ordinary,
-    /// An event is stored with it.
     Urgent,
 }
 
-/// A stack.
 #[derive(Debug)]
 pub enum Stack {
-    /// This repository's three services.
     Deskbell(Deskbell),
     /// The stack that Deskbell is compared with.
     Seed(SeedStack),
 }
 
 impl Stack {
-    /// For people.
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Deskbell(_) => "Deskbell",
@@ -47,21 +42,19 @@ impl Stack {
         }
     }
 
-    /// Whether it is this repository's.
     pub const fn is_ours(&self) -> bool {
         matches!(self, Self::Deskbell(_))
     }
 
-    /// Gives an empty site its schema, and one owner to be told of everything.
+    /// Creates the schema and one owner who gets every notice.
     pub async fn prepare_site(&self, site: &Site) -> Result<()> {
         match self {
             Self::Deskbell(_) => deskbell::prepare_site(site).await,
-            // It makes its tables itself when it starts, and has its recipients from the environment.
+            // It creates its tables at start-up and reads its recipients from the environment.
             Self::Seed(_) => Ok(()),
         }
     }
 
-    /// The server that takes the customers' messages.
     pub fn chat(&self, site: &Site) -> Launch {
         match self {
             Self::Deskbell(stack) => stack.chat(site),
@@ -69,7 +62,6 @@ impl Stack {
         }
     }
 
-    /// The process that sends SMS to the stand-in at `twilio`.
     pub fn notifier(&self, site: &Site, twilio: SocketAddr) -> Launch {
         match self {
             Self::Deskbell(stack) => stack.notifier(site, twilio),
@@ -77,7 +69,7 @@ impl Stack {
         }
     }
 
-    /// How a message gets to the server: stored, with an event each, before it is answered.
+    /// Builds requests whose message is stored, with an event, before the response.
     pub fn request(&self, server: SocketAddr) -> Request {
         match self {
             Self::Deskbell(_) => deskbell::request(server),
@@ -93,7 +85,7 @@ impl Stack {
         }
     }
 
-    /// The conversation, from the answer to [`beginning`](Self::beginning).
+    /// Parses the response to [`beginning`](Self::beginning).
     pub fn begun(&self, number: u64, answer: &[u8]) -> Result<Chat> {
         match self {
             Self::Deskbell(_) => deskbell::begun(answer),
@@ -101,7 +93,6 @@ impl Stack {
         }
     }
 
-    /// How a window on a conversation is opened.
     pub fn opening(&self, chat: &Chat) -> Opening {
         match self {
             Self::Deskbell(_) => deskbell::opening(chat),
@@ -109,7 +100,7 @@ impl Stack {
         }
     }
 
-    /// What the visitor's window says to send the message with this number.
+    /// The frame that sends the message with this number.
     pub fn said(&self, chat: &Chat, number: u64, urgency: Urgency) -> String {
         match self {
             Self::Deskbell(_) => deskbell::said(number, urgency),

@@ -1,14 +1,12 @@
-//! A tag that marks a message wherever its text turns up, whatever the encoding around it.
+//! Tags that identify a message wherever its text appears, in any encoding.
 
 const MARK: &[u8] = b"zq";
 const DIGITS: usize = 16;
 
-/// The tag of a message with this number; letters and digits only.
 pub fn write(number: u64) -> String {
     format!("zq{number:016x}")
 }
 
-/// The number of the first tag in a text.
 pub fn find(text: &[u8]) -> Option<u64> {
     text.windows(MARK.len() + DIGITS).filter(|window| window.starts_with(MARK)).find_map(|window| {
         let digits = std::str::from_utf8(&window[MARK.len()..]).ok()?;

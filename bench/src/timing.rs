@@ -1,25 +1,20 @@
-//! Durations and what is told about many of them.
-
 use std::time::Duration;
 
-/// Latencies of one run.
 #[derive(Debug, Default)]
 pub struct Latencies {
     micros: Vec<u32>,
 }
 
 impl Latencies {
-    /// Adds one.
     pub fn record(&mut self, latency: Duration) {
         self.micros.push(u32::try_from(latency.as_micros()).unwrap_or(u32::MAX));
     }
 
-    /// How many there are.
     pub fn count(&self) -> usize {
         self.micros.len()
     }
 
-    /// The latency that this share of them does not exceed, in milliseconds; NaN when there are none.
+    /// NaN if empty.
     pub fn quantile_ms(&self, share: f64) -> f64 {
         let mut sorted = self.micros.clone();
         sorted.sort_unstable();
@@ -27,7 +22,7 @@ impl Latencies {
     }
 }
 
-/// The middle one; the upper one of two. NaN when there are none.
+/// The upper middle value for an even count; NaN if empty.
 pub fn median(values: &[f64]) -> f64 {
     let mut sorted = values.to_vec();
     sorted.sort_unstable_by(f64::total_cmp);

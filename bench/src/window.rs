@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::socket::Socket;
 
-/// The beginning of the frame that tells a Deskbell client how things stand, the last of its welcome.
+/// Prefix of the last frame of Deskbell's welcome.
 const STATUS: &str = r#"{"type":"status""#;
 const ACK: &str = r#"{"type":"ack""#;
-/// Of Engine.IO 4 and Socket.IO 5, as they stand at the beginning of a text.
+/// Packet prefixes of Engine.IO 4 and Socket.IO 5.
 const OPEN_PACKET: &str = "0";
 const PING_PACKET: &str = "2";
 const PONG_PACKET: &str = "3";
@@ -18,34 +18,28 @@ const CONNECT_PACKET: &str = "40";
 const ACK_PACKET: &str = "43";
 const SOCKET_IO_PATH: &str = "/socket.io/?EIO=4&transport=websocket";
 
-/// What it takes to open a window.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum Opening {
-    /// Of chat-api: the client greets, and is told what it lacks and how things stand.
+    /// The client sends `hello` and receives missed messages and the status.
     Deskbell {
-        /// The conversation's address.
         path: String,
-        /// What is said first.
         hello: String,
     },
-    /// Of a server that says and wants nothing at the beginning.
+    /// No handshake after the upgrade.
     Bare {
-        /// Where it takes WebSockets.
         path: String,
     },
-    /// Of socket.io: the server opens, the client connects with what the server asks for, as JSON.
+    /// The server sends an open packet, and the client connects with `auth` as JSON.
     SocketIo {
-        /// Who it is.
         auth: String,
     },
 }
 
-/// An open window.
 #[derive(Debug)]
 pub struct Window(Socket);
 
 impl Window {
-    /// Opens one and waits until the server has let it in.
+    /// Waits until the server has accepted the window.
     pub async fn open(address: SocketAddr, opening: &Opening) -> Result<Self> {
         match opening {
             Opening::Deskbell { path, hello } => {
@@ -65,12 +59,11 @@ impl Window {
         }
     }
 
-    /// Sends a text.
     pub async fn say(&mut self, text: &str) -> Result<()> {
         self.0.say(text).await
     }
 
-    /// Waits for the next text; whether the client is still there is answered and passed over.
+    /// Answers and skips Engine.IO pings.
     pub async fn receive(&mut self) -> Result<String> {
         loop {
             let text = self.0.receive().await?;
@@ -81,7 +74,6 @@ impl Window {
         }
     }
 
-    /// Waits until what was said last is acknowledged.
     pub async fn acknowledged(&mut self) -> Result<()> {
         loop {
             let text = self.receive().await?;

@@ -1,4 +1,4 @@
-//! People who answer: the owner in the panel, and the owner on the phone who has followed the link in an SMS.
+//! Test clients for the panel and for the link in an SMS.
 
 use reqwest::header::{CONTENT_TYPE, COOKIE};
 use reqwest::{Client, Method};
@@ -9,7 +9,7 @@ use crate::http::{self, Answer};
 use crate::setup::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS};
 use crate::{Chat, EVENTUALLY, eventually};
 
-/// Somebody who is logged in to the panel.
+/// A user who is logged in to the panel.
 #[derive(Debug)]
 pub struct Admin {
     http: Client,
@@ -27,10 +27,7 @@ impl Admin {
         Self { http, url, cookie }
     }
 
-    /// Follows the link that the log of a first start shows, and makes the first account.
-    ///
-    /// # Errors
-    /// What is answered instead.
+    /// Creates the first account through the setup link in the log of a first start.
     pub async fn set_up(link: &str) -> Result<Self, Answer> {
         let http = http::client();
         let (url, code) = link.split_once("/setup#").expect("a link to the set-up");
@@ -49,17 +46,14 @@ impl Admin {
         }
     }
 
-    /// Reads something.
     pub async fn get(&self, path: &str) -> Value {
         self.send(Method::GET, path, None).await.succeeded().json()
     }
 
-    /// Does something.
     pub async fn post(&self, path: &str, body: &Value) -> Value {
         self.send(Method::POST, path, Some(body)).await.succeeded().json()
     }
 
-    /// Sends any request.
     pub async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> Answer {
         let mut request =
             self.http.request(method, format!("{}{path}", self.url)).header(COOKIE, &self.cookie);
@@ -69,21 +63,19 @@ impl Admin {
         Answer::of(request).await.expect("admin-api answers")
     }
 
-    /// Changes the notification settings.
     pub async fn change_settings(&self, change: impl FnOnce(&mut Value)) {
         let mut settings = self.get("/api/v1/notifications/settings").await;
         change(&mut settings);
         self.send(Method::PUT, "/api/v1/notifications/settings", Some(&settings)).await.succeeded();
     }
 
-    /// Answers in a chat, and has it texted without waiting for more.
+    /// Sends an answer and has it texted at once.
     pub async fn answer_now(&self, id: Uuid, words: &str) {
         let answer = json!({ "client_message_id": Uuid::new_v4(), "body": words });
         self.post(&format!("/api/v1/conversations/{id}/messages"), &answer).await;
         self.post(&format!("/api/v1/conversations/{id}/send-now"), &json!({})).await;
     }
 
-    /// The recipients.
     pub async fn recipients(&self) -> Vec<Value> {
         let page = self.get("/api/v1/notifications/recipients").await;
         page["recipients"].as_array().expect("a page holds recipients").clone()
@@ -96,31 +88,30 @@ impl Admin {
         self.send(Method::PATCH, &format!("/api/v1/notifications/recipients/{id}"), Some(change)).await
     }
 
-    /// Why the recipient with this number is not texted any more.
     pub async fn disabled_reason(&self, phone: &str) -> Option<String> {
         let recipients = self.recipients().await;
         let recipient = recipients.iter().find(|recipient| recipient["phone"] == phone);
         recipient.expect("there is such a recipient")["disabled_reason"].as_str().map(str::to_owned)
     }
 
-    /// The delivery log of a chat, newest first.
+    /// Newest first.
     pub async fn deliveries_of(&self, chat: &Chat) -> Vec<Value> {
         self.deliveries(chat.id).await
     }
 
-    /// The delivery log of a conversation, newest first.
+    /// Newest first.
     pub async fn deliveries(&self, conversation_id: Uuid) -> Vec<Value> {
         let path = format!("/api/v1/notifications/deliveries?conversation_id={conversation_id}");
         let page = self.get(&path).await;
         page["deliveries"].as_array().expect("a page holds deliveries").clone()
     }
 
-    /// Waits until a chat's one delivery stands somewhere, and returns it.
+    /// Waits until a chat's only delivery is in `state`.
     pub async fn delivery_in(&self, chat: &Chat, state: &str) -> Value {
         self.delivery_with(chat, "state", state).await
     }
 
-    /// The one notice about a chat, once it stands where it does for that reason.
+    /// Waits until a chat's only delivery has `reason`.
     pub async fn delivery_because(&self, chat: &Chat, reason: &str) -> Value {
         self.delivery_with(chat, "reason", reason).await
     }
@@ -135,43 +126,33 @@ impl Admin {
     }
 }
 
-/// The owner's browser after a tap on the link in an SMS.
+/// A recipient's browser after opening the link in an SMS.
 #[derive(Debug)]
 pub struct ChatLink {
     http: Client,
     url: String,
     cookie: String,
-    /// Where the chat is.
     path: String,
 }
 
 impl ChatLink {
-    /// Finds the link in an SMS.
-    ///
-    /// # Panics
-    /// When there is none.
+    /// Panics if the text has no link.
     pub fn find(text: &str) -> String {
         let link = text.split_whitespace().find(|word| word.contains("/r/"));
         link.unwrap_or_else(|| panic!("no link in {text:?}")).to_owned()
     }
 
-    /// What a robot or a person sees that only looks.
+    /// Fetches the link's page without opening the chat, as a preview bot would.
     pub async fn look(link: &str) -> Answer {
         Answer::of(http::client().get(link)).await.expect("admin-api answers")
     }
 
-    /// Taps on the button of the page.
-    ///
-    /// # Errors
-    /// What is answered instead of opening the chat.
+    /// Submits the button on the link's page.
     pub async fn open(link: &str) -> Result<Self, Answer> {
         Self::tap(link, "").await
     }
 
-    /// Taps on the button of another link, in the same browser.
-    ///
-    /// # Errors
-    /// What is answered instead of opening the chat.
+    /// Opens another link in the same browser.
     pub async fn open_another(&self, link: &str) -> Result<Self, Answer> {
         Self::tap(link, &self.cookie).await
     }
@@ -186,12 +167,11 @@ impl ChatLink {
         }
     }
 
-    /// The chat's page.
     pub async fn read(&self) -> Answer {
         self.send(Method::GET, &self.path, None).await
     }
 
-    /// Answers the visitor of a chat, as the page's form does.
+    /// Answers through the page's form.
     pub async fn reply(&self, conversation_id: Uuid, body: &str) -> Answer {
         let body = body.replace(' ', "+");
         let client_message_id = Uuid::new_v4();
@@ -199,7 +179,6 @@ impl ChatLink {
         self.send(Method::POST, &format!("/r/chat/{conversation_id}/reply"), Some(form)).await
     }
 
-    /// Sends any request with the link's cookie.
     pub async fn send(&self, method: Method, path: &str, form: Option<String>) -> Answer {
         let mut request =
             self.http.request(method, format!("{}{path}", self.url)).header(COOKIE, &self.cookie);

@@ -1,7 +1,7 @@
-//! The programs under test, built as they are needed.
+//! Builds the programs under test on demand.
 //!
-//! The notifier is built with its fault points, which no other build of the workspace has; so the programs are put
-//! into a folder of their own, where no other build replaces them.
+//! Only this build has the notifier's fault points, so the programs go into a separate folder where no other
+//! build replaces them.
 
 use std::fs::{self, File};
 use std::io::{Read as _, Seek as _, Write as _};
@@ -15,16 +15,14 @@ const PROGRAMS: [&str; 4] = ["deskbell", "chat-api", "admin-api", "sms-notifier"
 
 static FOLDER: LazyLock<PathBuf> = LazyLock::new(build);
 
-/// A program of this workspace.
 pub(crate) fn binary(name: &str) -> PathBuf {
     FOLDER.join(name)
 }
 
-/// Builds the programs, once for each run of the tests, whatever the number of its processes, and unless whoever
-/// started the run has built them.
+/// Builds once per test run, however many processes it has. `DESKBELL_TEST_PROGRAMS` means already built.
 fn build() -> PathBuf {
     let own = std::env::current_exe().expect("a process knows its program");
-    // Programs lie in `<target>/<profile>`, tests in its `deps`.
+    // Binaries are in `<target>/<profile>`, tests in its `deps`.
     let profile = own.ancestors().skip(1).find(|folder| !folder.ends_with("deps"));
     let profile = profile.expect("a program lies in a target folder").to_owned();
     let folder = profile.join("e2e");
@@ -37,7 +35,7 @@ fn build() -> PathBuf {
         .open(folder.join("built-for"))
         .expect("the target folder can be written to");
     stamp.lock().expect("a file can be locked");
-    // Names the run that this process belongs to, where the runner starts a process for each test.
+    // nextest starts a process per test; this identifies the run that they share.
     let (mut built_for, run) = (String::new(), variable("NEXTEST_RUN_ID"));
     stamp.read_to_string(&mut built_for).expect("the stamp is text");
     if run.as_ref().is_none_or(|run| *run != built_for) {
@@ -65,7 +63,7 @@ fn compile(profile: &Path) {
     assert!(status.success(), "the programs under test do not build");
 }
 
-/// What runs from the old file goes on with it.
+/// Unlinks first, so that running processes keep the old file.
 fn replace(from: &Path, to: &Path) {
     let _there_is_none = fs::remove_file(to);
     fs::hard_link(from, to).or_else(|_| fs::copy(from, to).map(drop)).expect("a program can be linked");

@@ -1,7 +1,7 @@
-//! The one judge of all tests: nothing lost, nothing doubled, nothing left without a word.
+//! Checks the invariants of every test: nothing is lost, duplicated or dropped without a reason.
 //!
-//! It compares three books that were kept apart: what visitors sent and were told ([`SentMessage`]), what is stored
-//! ([`Stored`]), and what Twilio was asked to send ([`Text`]). It is a pure function, so that it can be shown to object.
+//! It compares three independent records: what customers sent ([`SentMessage`]), what is stored ([`Stored`]),
+//! and what Twilio was asked to send ([`Text`]). It is a pure function, so that it can be tested itself.
 
 mod facts;
 mod messages;
@@ -11,7 +11,7 @@ mod violation;
 pub use facts::{Attempt, Delivery, Event, Facts, Message, RecordedEvent, Stored, Text, texts};
 pub use violation::Violation;
 
-/// Everything that is wrong, once nothing is under way any more.
+/// Only meaningful once the deployment has settled.
 pub fn violations(facts: &Facts) -> Vec<Violation> {
     let rules = [
         messages::stored_once,

@@ -1,4 +1,4 @@
-//! A look at the rows, past the product's own queries: what is checked must not depend on what is under test.
+//! Direct database access for checks, which must not depend on the queries under test.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
@@ -13,37 +13,31 @@ use crate::checker::Stored;
 const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
     WHERE conversation_id = reach.conversation_id AND author = 'agent' AND seq > seen_by_visitor)";
 
-/// A database of a deployment.
 #[derive(Debug, Clone)]
 pub enum Database {
-    /// PostgreSQL, by its URL.
+    /// A URL.
     Postgres(String),
-    /// SQLite, by its file.
+    /// A file path.
     Sqlite(String),
 }
 
-/// How much is under way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub struct Backlog {
-    /// Events that no broker has taken.
     pub unpublished: u64,
-    /// Events that no consumer has recorded.
     pub unrecorded: u64,
-    /// Notices that have not ended.
     pub unsettled: u64,
 }
 
-/// What a deployment will do by itself: publish, text, remind.
+/// Scheduled background work: publishing, texting, reminding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub struct Agenda {
-    /// How much there is to do now.
+    /// The number of items due now.
     pub due: u64,
-    /// When there is something to do next, in microseconds since 1970.
+    /// When the next item is due, in microseconds since 1970.
     pub next: Option<i64>,
 }
 
 impl Backlog {
-    /// All of it.
     pub const fn total(&self) -> u64 {
         self.unpublished + self.unrecorded + self.unsettled
     }
@@ -63,7 +57,7 @@ impl Database {
         }
     }
 
-    /// How much is under way; `None` while the database does not answer.
+    /// `None` while the database does not respond.
     pub async fn backlog(&self) -> Option<Backlog> {
         let columns = "'unpublished', (SELECT count(*) FROM outbox WHERE published_at IS NULL), \
              'unrecorded', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)), \
@@ -71,10 +65,7 @@ impl Database {
         self.select::<Backlog>(columns, "").await.ok()?.pop()
     }
 
-    /// What there is to do at an instant, in microseconds since 1970, and when next.
-    ///
-    /// # Panics
-    /// When the database does not answer.
+    /// `now` is in microseconds since 1970.
     pub async fn agenda(&self, now: i64) -> Agenda {
         let columns = format!(
             "'due', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)) \
@@ -99,7 +90,6 @@ impl Database {
         self.rows(&columns, "").await.remove(0)
     }
 
-    /// All rows that the checker looks at.
     pub(crate) async fn all(&self) -> Stored {
         let id = |column| self.text_of_id(column);
         let messages = format!(
@@ -126,10 +116,7 @@ impl Database {
         }
     }
 
-    /// How many rows there are `of` a table, with or without a condition.
-    ///
-    /// # Panics
-    /// When they cannot be counted.
+    /// `of` is a table name, optionally with a `WHERE` clause.
     pub async fn count(&self, of: &str) -> u64 {
         #[derive(Deserialize)]
         struct Count {
@@ -138,10 +125,7 @@ impl Database {
         self.rows::<Count>("'rows', count(*)", &format!("FROM {of}")).await.remove(0).rows
     }
 
-    /// How many transactions of the whole server have written something, counted by their ids. For PostgreSQL alone.
-    ///
-    /// # Panics
-    /// When it does not answer.
+    /// Counts the whole server's writing transactions by their ids. PostgreSQL only.
     pub async fn writes(&self) -> u64 {
         #[derive(Deserialize)]
         struct Writes {
@@ -151,10 +135,7 @@ impl Database {
         self.rows::<Writes>(columns, "").await.remove(0).writes
     }
 
-    /// The tables in which a text stands anywhere, in a column of whatever type.
-    ///
-    /// # Panics
-    /// When they cannot be read.
+    /// The tables that contain `text` in any column of any type.
     pub async fn tables_with(&self, text: &str) -> Vec<String> {
         #[derive(Deserialize)]
         struct Name {
@@ -189,10 +170,7 @@ impl Database {
         found
     }
 
-    /// Changes rows, to set a scene that would take too long to come about.
-    ///
-    /// # Panics
-    /// When the database refuses.
+    /// For setting up state that would take too long to reach otherwise.
     pub async fn execute(&self, sql: &str) {
         match self {
             Self::Postgres(url) => {
@@ -205,7 +183,7 @@ impl Database {
         }
     }
 
-    /// An instant of the past, as an expression.
+    /// An SQL expression.
     pub fn seconds_ago(&self, seconds: u32) -> String {
         match self {
             Self::Postgres(_) => format!("(now() - interval '{seconds} seconds')"),
@@ -219,7 +197,7 @@ impl Database {
             .unwrap_or_else(|error| panic!("the rows {from} cannot be read: {error}"))
     }
 
-    /// Rows as JSON objects: both databases can make them, and ids and truth values then look alike.
+    /// Selects rows as JSON objects, so that ids and booleans look alike on both databases.
     async fn select<T: DeserializeOwned>(
         &self,
         columns: &str,

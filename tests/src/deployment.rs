@@ -1,4 +1,4 @@
-//! Deskbell as it is deployed: its processes, what they stand on, and the stand-in for Twilio that they text through.
+//! A running Deskbell: its processes, database, broker and Twilio stand-in.
 
 mod addresses;
 mod ground;
@@ -23,19 +23,15 @@ use ground::Ground;
 
 /// Time between two statuses of an SMS.
 const STATUS_STEP_MS: u64 = 30;
-/// How long an orderly stop may take.
 const STOPPED_WITHIN: Duration = Duration::from_secs(30);
 /// Lines of each log that are shown when a test fails.
 const LOG_LINES_SHOWN: usize = 80;
 
-/// One of the three services; in one process they end and begin together.
+/// In embedded mode all three share a process, so they start and stop together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Service {
-    /// Visitors' side.
     ChatApi,
-    /// Agents' side.
     AdminApi,
-    /// SMS.
     SmsNotifier,
 }
 
@@ -51,14 +47,10 @@ impl Service {
     }
 }
 
-/// A running deployment.
 #[derive(Debug)]
 pub struct Deployment {
-    /// The stand-in for Twilio, with all phones.
     pub twilio: SimHandle,
-    /// The mail server, with all mailboxes.
     pub smtp: SmtpServer,
-    /// The way to chat-api.
     pub website: Website,
     mode: Mode,
     setup: Setup,
@@ -67,7 +59,7 @@ pub struct Deployment {
     ground: Ground,
     folder: TempDir,
     processes: BTreeMap<&'static str, Process>,
-    /// Ended processes, whose logs are still of interest.
+    /// Kept for their logs.
     ended: Vec<(&'static str, Process)>,
 }
 
@@ -79,9 +71,9 @@ impl Deployment {
         deployment
     }
 
-    /// Makes all ready to be started: a migrated database, a broker, a stand-in for Twilio.
+    /// Sets up the database (migrated in services mode), broker and Twilio stand-in, but starts no service.
     pub async fn prepare(mode: Mode, setup: Setup) -> Self {
-        // The client for callbacks needs the TLS provider that this one installs.
+        // Creating a client installs the TLS provider, which the callback client needs.
         let _installed = http::client();
         let folder = tempfile::tempdir().expect("a temporary folder can be made");
         let addresses = Addresses::choose();
@@ -106,20 +98,20 @@ impl Deployment {
         deployment
     }
 
-    /// Starts what does not run, and waits until it is ready.
+    /// Starts any service that is not running, and waits until all are ready.
     pub async fn start_all(&mut self) {
         for service in Service::ALL {
             self.start_service(service, &[]).await;
         }
     }
 
-    /// Starts a service unless it runs, and waits until it is ready.
+    /// Starts a service unless it is running, and waits until it is ready.
     pub async fn start_service(&mut self, service: Service, arguments: &[&str]) {
         self.spawn(service, arguments);
         self.ready(service).await;
     }
 
-    /// Starts a service unless it runs.
+    /// Starts a service unless it is running.
     pub fn spawn(&mut self, service: Service, arguments: &[&str]) {
         let program = self.program(service);
         if self.processes.contains_key(program) {
@@ -130,7 +122,6 @@ impl Deployment {
         self.processes.insert(program, process);
     }
 
-    /// Waits until a service answers that it is ready.
     pub async fn ready(&mut self, service: Service) {
         let (program, url) = (self.program(service), self.url(service));
         let process = self.processes.get_mut(program).expect("it was started");
@@ -143,33 +134,30 @@ impl Deployment {
         .await;
     }
 
-    /// A process of this deployment.
     pub fn process(&mut self, service: Service) -> &mut Process {
         let program = self.program(service);
         self.processes.get_mut(program).unwrap_or_else(|| panic!("{program} does not run"))
     }
 
-    /// Ends a service with `kill -9`.
     pub fn kill9(&mut self, service: Service) {
         self.process(service).kill9();
         self.put_away(service);
     }
 
-    /// Ends a service with `SIGTERM`.
     pub fn terminate(&mut self, service: Service) -> ExitStatus {
         let status = self.process(service).terminate(STOPPED_WITHIN);
         self.put_away(service);
         status
     }
 
-    /// Takes note that a service has ended, so that it can be started again.
+    /// Records that a service has exited, so that it can be started again.
     pub fn put_away(&mut self, service: Service) {
         let program = self.program(service);
         let process = self.processes.remove(program).expect("it was started");
         self.ended.push((program, process));
     }
 
-    /// Ends everything with `SIGTERM`, which must go well.
+    /// Sends `SIGTERM` to every service and asserts a clean exit.
     pub fn stop(&mut self) {
         for service in Service::ALL {
             if self.processes.contains_key(self.program(service)) {
@@ -179,12 +167,12 @@ impl Deployment {
         }
     }
 
-    /// Runs `deskbell` with these arguments to its end.
+    /// Runs `deskbell` to completion.
     pub fn deskbell(&self, arguments: &[&str]) -> Output {
         self.command("deskbell").args(arguments).output().expect("deskbell can be run")
     }
 
-    /// A program of Deskbell with this deployment's settings, not started yet.
+    /// A command with this deployment's settings.
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new(binary(program));
         command.env_clear().env("RUST_BACKTRACE", "1").current_dir(self.folder.path());
@@ -200,12 +188,10 @@ impl Deployment {
         command
     }
 
-    /// Where a service listens.
     pub fn url(&self, service: Service) -> String {
         self.addresses.url(service)
     }
 
-    /// The broker's URL.
     pub fn amqp_url(&self) -> &str {
         self.ground.amqp_url()
     }
@@ -215,12 +201,10 @@ impl Deployment {
         Admin::log_in(self.addresses.url(Service::AdminApi)).await
     }
 
-    /// What has been written and acknowledged.
     pub fn ledger(&self) -> &Arc<Ledger> {
         &self.ledger
     }
 
-    /// A look into the database.
     pub fn database(&self) -> Database {
         Database::at(self.ground.database_url())
     }
@@ -248,8 +232,8 @@ impl Deployment {
         self.phone(number)
     }
 
-    /// Waits until nothing is under way any more: every event is published and recorded, every notice has ended. A long
-    /// backlog may take long, as long as it becomes shorter.
+    /// Waits until every event is published and recorded and every notice has ended. The timeout restarts
+    /// whenever the backlog shrinks.
     pub async fn settled(&self) {
         let (database, mut shortest) = (self.database(), None::<Backlog>);
         while shortest.is_none_or(|shortest| shortest.total() > 0) {
@@ -262,7 +246,7 @@ impl Deployment {
         }
     }
 
-    /// Compares what visitors wrote with what is stored and with what Twilio was asked to send.
+    /// Compares what customers wrote with what is stored and with what Twilio was asked to send.
     pub async fn check(&self) {
         let facts = self.facts().await;
         let violations = checker::violations(&facts);
@@ -270,7 +254,6 @@ impl Deployment {
         assert!(lines.is_empty(), "{} things are wrong:\n{}", lines.len(), lines.join("\n"));
     }
 
-    /// All that the checker needs to know.
     pub async fn facts(&self) -> Facts {
         let (sent, mut texts, mails) =
             (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.mails());
@@ -306,13 +289,11 @@ impl Drop for Deployment {
     }
 }
 
-/// Whether a service answers there that it is ready.
 pub async fn is_ready(url: &str) -> bool {
     let answer = Answer::of(http::client().get(format!("{url}/readyz"))).await;
     answer.is_ok_and(|answer| answer.status.is_success())
 }
 
-/// Both streams of a program that has ended.
 pub(crate) fn text_of(output: &Output) -> String {
     [&output.stdout, &output.stderr].map(|stream| String::from_utf8_lossy(stream)).concat()
 }

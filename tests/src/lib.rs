@@ -1,9 +1,9 @@
-//! The whole product under test, as people and programs meet it: real processes, real servers, and a stand-in for
-//! Twilio. The stories and the kill tests are in `tests/`; here is what they are told with.
+//! The harness for the end-to-end stories and kill tests in `tests/`: real processes, real servers, and a
+//! Twilio stand-in.
 //!
-//! Nothing here links the services: what is tested are their programs, through HTTP, the broker and signals. Only the
-//! [`checker`] looks into the database, since what must never be lost or doubled is a statement about all rows. And only
-//! `tests/days` runs the services in its own process, since no program lets its clock be moved.
+//! It does not link the services; their programs are tested through HTTP, the broker and signals. The
+//! [`checker`] reads the database, since "nothing lost or duplicated" is a statement about all rows. Only
+//! `tests/days` runs the services in-process, because it has to move their clock.
 
 mod admin;
 mod binaries;
@@ -29,13 +29,13 @@ pub use wait::eventually;
 
 use std::time::Duration;
 
-/// How long something may take that happens at once.
+/// Timeout for something that should happen at once.
 pub const SOON: Duration = Duration::from_secs(15);
-/// How long something may take that begins with a pause of the product: a lease that runs out, a search for an SMS.
+/// Timeout for something that follows a delay in the product, such as a lease expiry or an SMS lookup.
 pub const EVENTUALLY: Duration = Duration::from_secs(60);
 
-/// Tells a story of a deployment, to its end: afterwards everything is settled, nothing is lost or doubled, and the
-/// processes end in good order.
+/// Runs a story, waits for the deployment to settle, checks that nothing is lost or duplicated, and asserts a
+/// clean shutdown.
 pub async fn tell(mode: Mode, setup: Setup, story: impl AsyncFnOnce(&mut Deployment)) {
     let mut deployment = Deployment::start(mode, setup).await;
     story(&mut deployment).await;
@@ -44,8 +44,8 @@ pub async fn tell(mode: Mode, setup: Setup, story: impl AsyncFnOnce(&mut Deploym
     deployment.stop();
 }
 
-/// Tells each story twice: as `name::embedded` and as `name::services`. A story is a function of a [`Deployment`], if
-/// need be `with` a [`Setup`] of its own.
+/// Runs each story twice: as `name::embedded` and as `name::services`. A story is a function of a
+/// [`Deployment`], optionally `with` its own [`Setup`].
 #[macro_export]
 macro_rules! stories {
     ($($story:ident $(with $setup:expr)?),+ $(,)?) => {$(
@@ -58,7 +58,7 @@ macro_rules! stories {
     )+};
 }
 
-/// Tells each story of three services alone: as `name::services`.
+/// Runs each story only as `name::services`.
 #[macro_export]
 macro_rules! stories_of_services {
     ($($story:ident $(with $setup:expr)?),+ $(,)?) => {$(
@@ -70,7 +70,6 @@ macro_rules! stories_of_services {
     )+};
 }
 
-/// One test.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! story {

@@ -1,4 +1,4 @@
-//! Visitors who keep writing, whatever happens to the servers, until each message is acknowledged.
+//! Customers who keep writing, and retry each message until it is acknowledged.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,14 +12,12 @@ use uuid::Uuid;
 use crate::ledger::Ledger;
 use crate::{Chat, Opening, Website};
 
-/// How long a visitor keeps trying to get one message through.
+/// How long one message is retried.
 const PATIENCE: Duration = Duration::from_secs(180);
-/// Pause between two tries, and between two messages of a visitor.
+/// Pause between retries, and between a customer's messages.
 const PACE: Duration = Duration::from_millis(120);
-/// Each chat has its first message and so many further ones.
 const FURTHER_MESSAGES: usize = 2;
 
-/// Visitors at work.
 #[derive(Debug)]
 pub struct Load {
     ledger: Arc<Ledger>,
@@ -28,7 +26,7 @@ pub struct Load {
 }
 
 impl Load {
-    /// Lets this many visitors write at a time, each one chat after the other.
+    /// Starts `visitors` concurrent customers, each writing one chat after another.
     pub fn start(website: &Website, ledger: &Arc<Ledger>, visitors: usize) -> Self {
         let stop = CancellationToken::new();
         let mut tasks = JoinSet::new();
@@ -38,21 +36,21 @@ impl Load {
         Self { ledger: Arc::clone(ledger), stop, visitors: tasks }
     }
 
-    /// Waits until so many more messages are acknowledged.
+    /// Waits until `messages` more messages are acknowledged.
     pub async fn goes_on(&self, messages: usize) {
         let goal = self.ledger.acknowledgements() + messages;
         let what = format!("{messages} more messages are acknowledged");
         wait_until(&what, PATIENCE, async || self.ledger.acknowledgements() >= goal).await;
     }
 
-    /// Waits for so long, in which messages are acknowledged all the same.
+    /// Waits for `duration` and asserts that messages were acknowledged meanwhile.
     pub async fn goes_on_for(&self, duration: Duration) {
         let (before, over) = (self.ledger.acknowledgements(), Instant::now() + duration);
         wait_until("the time is over", duration * 2, async || Instant::now() >= over).await;
         assert!(self.ledger.acknowledgements() > before, "no message was acknowledged within {duration:?}");
     }
 
-    /// Lets the visitors finish what they are writing.
+    /// Lets the customers finish their current chats.
     pub async fn stop(mut self) {
         self.stop.cancel();
         while let Some(visitor) = self.visitors.join_next().await {
@@ -96,7 +94,6 @@ async fn write(chat: &Chat, body: &str) {
     }
 }
 
-/// A visitor's patience with one message.
 struct Patience {
     pace: Interval,
     ends_at: Instant,

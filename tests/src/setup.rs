@@ -1,8 +1,7 @@
-//! What a deployment is set up with, in the names that anybody uses who runs Deskbell.
+//! A deployment's settings, by their environment variable names.
 
 use std::collections::BTreeMap;
 
-/// How Deskbell runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
     /// `deskbell`: everything in one process, on SQLite.
@@ -11,24 +10,18 @@ pub enum Mode {
     Services,
 }
 
-/// The owner's phone.
 pub const OWNER: &str = "+14155552671";
-/// A manager's phone.
 pub const MANAGER: &str = "+14155552672";
-/// The number that SMS come from.
 pub const SENDER: &str = "+15005550006";
-/// The business's name.
 pub const BUSINESS: &str = "Bright Homes";
-/// The mail address of the first admin.
 pub const ADMIN_EMAIL: &str = "owner@example.com";
-/// The password of the first admin.
 pub const ADMIN_PASSWORD: &str = "correct horse battery staple";
 
 pub(crate) const ACCOUNT_SID: &str = "AC00000000000000000000000000000001";
 pub(crate) const AUTH_TOKEN: &str = "e2e-auth-token";
 
-/// Settings that make pauses short, so that stories are told in seconds. Limits per address and per phone are out of the way:
-/// all visitors come from this machine, and write to one owner.
+/// Shortens delays so that stories run in seconds. Per-address and per-phone limits are lifted, because all
+/// customers come from this machine and write to one owner.
 const QUICK: &[(&str, &str)] = &[
     ("DESKBELL__PROCESS__WORKER_THREADS", "2"),
     ("DESKBELL__PROCESS__STARTUP_TIMEOUT_MS", "20000"),
@@ -53,13 +46,12 @@ const QUICK: &[(&str, &str)] = &[
     ("DESKBELL__NOTIFIER__CIRCUIT_OPEN_MS", "1000"),
 ];
 
-/// How a deployment is set up before it starts.
 #[derive(Debug, Clone)]
 pub struct Setup {
     settings: BTreeMap<String, String>,
-    /// The URL of a RabbitMQ that the test keeps for itself; otherwise the run's.
+    /// The test's own RabbitMQ; `None` uses the shared one.
     pub(crate) amqp_url: Option<String>,
-    /// The URL of a PostgreSQL database that the test keeps for itself; otherwise one on the run's.
+    /// The test's own PostgreSQL database; `None` creates one on the shared server.
     pub(crate) database_url: Option<String>,
 }
 
@@ -78,7 +70,6 @@ impl Setup {
             .with("ADMIN_PASSWORD", ADMIN_PASSWORD)
     }
 
-    /// Sets a setting by its name in the environment.
     pub fn with(mut self, name: &str, value: &str) -> Self {
         self.settings.insert(name.to_owned(), value.to_owned());
         self
@@ -89,13 +80,12 @@ impl Setup {
         self.with("MAIL_FROM", "chat@bright.example")
     }
 
-    /// Leaves a setting out.
     pub fn without(mut self, name: &str) -> Self {
         self.settings.remove(name);
         self
     }
 
-    /// Puts the deployment on servers of the test's own, which it can kill.
+    /// Uses the test's own servers, which it can kill.
     pub fn on(self, database_url: &str, amqp_url: &str) -> Self {
         Self { amqp_url: Some(amqp_url.to_owned()), database_url: Some(database_url.to_owned()), ..self }
     }

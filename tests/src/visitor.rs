@@ -1,4 +1,4 @@
-//! Visitors of the website, over chat-api's HTTP.
+//! A customer's client for chat-api.
 
 use std::sync::Arc;
 
@@ -10,17 +10,17 @@ use uuid::Uuid;
 use crate::http::{self, Answer};
 use crate::ledger::Ledger;
 
-/// The way from the website to chat-api. Cheap to clone.
+/// Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Website {
     http: Client,
     url: String,
     ledger: Arc<Ledger>,
-    /// The address that a proxy tells of its visitors.
+    /// Sent as `X-Forwarded-For`.
     address: Option<&'static str>,
 }
 
-/// How a chat begins.
+/// The first message of a chat.
 #[derive(Debug, Clone)]
 pub struct Opening {
     client_message_id: Uuid,
@@ -31,27 +31,20 @@ pub struct Opening {
     urgent: bool,
 }
 
-/// A visitor's chat.
 #[derive(Debug, Clone)]
 pub struct Chat {
     website: Website,
-    /// The conversation.
     pub id: Uuid,
-    /// The visitor's token.
     pub token: String,
 }
 
-/// Where a message was stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stored {
-    /// The message.
     pub id: Uuid,
-    /// Its number in the chat.
     pub seq: i64,
 }
 
 impl Opening {
-    /// A chat that begins with this text.
     pub fn saying(body: impl Into<String>) -> Self {
         Self {
             client_message_id: Uuid::new_v4(),
@@ -63,17 +56,14 @@ impl Opening {
         }
     }
 
-    /// The visitor gives a name.
     pub fn by(self, name: &str) -> Self {
         Self { name: Some(name.to_owned()), ..self }
     }
 
-    /// The visitor leaves a mail address.
     pub fn reached_at(self, email: &str) -> Self {
         Self { email: Some(email.to_owned()), ..self }
     }
 
-    /// The visitor ticks "urgent".
     pub fn urgent(self) -> Self {
         Self { urgent: true, ..self }
     }
@@ -84,24 +74,17 @@ impl Website {
         Self { http: http::client(), url, ledger, address: None }
     }
 
-    /// The same for visitors from another address; Deskbell has to trust proxies on this machine.
+    /// Customers from another address. Deskbell must trust proxies on this machine.
     #[must_use]
     pub fn seen_from(&self, address: &'static str) -> Self {
         Self { address: Some(address), ..self.clone() }
     }
 
-    /// Begins a chat.
-    ///
-    /// # Panics
-    /// When it is not acknowledged.
     pub async fn begin(&self, opening: Opening) -> Chat {
         self.try_begin(&opening).await.unwrap_or_else(|trouble| panic!("the chat was not begun: {trouble}"))
     }
 
-    /// Begins a chat; the same opening can be sent again.
-    ///
-    /// # Errors
-    /// When it was not acknowledged, with the reason.
+    /// Can be retried with the same opening.
     pub async fn try_begin(&self, opening: &Opening) -> Result<Chat, String> {
         let Opening { client_message_id, token, body, name, email, urgent } = opening;
         self.ledger.sending(*client_message_id, body);
@@ -115,17 +98,13 @@ impl Website {
         Ok(Chat { website: self.clone(), id, token: token.clone() })
     }
 
-    /// Taps on the link in a text to a customer.
-    ///
-    /// # Errors
-    /// When it opens nothing, with the reason.
+    /// Opens the link in a text to a customer.
     pub async fn open_link(&self, token: &str) -> Result<Chat, String> {
         let opened = self.post(&format!("/api/v1/links/{token}"), None, &Value::Null).await?;
         let token = opened["visitor_token"].as_str().ok_or("no visitor token")?.to_owned();
         Ok(Chat { website: self.clone(), id: uuid_of(&opened["conversation_id"]), token })
     }
 
-    /// Asks for anything else of chat-api.
     pub async fn get(&self, path: &str) -> reqwest::Result<Answer> {
         Answer::of(self.http.get(format!("{}{path}", self.url))).await
     }
@@ -147,19 +126,12 @@ impl Website {
 }
 
 impl Chat {
-    /// Writes a further message.
-    ///
-    /// # Panics
-    /// When it is not acknowledged.
     pub async fn write(&self, body: &str) -> Stored {
         let message = self.try_write(Uuid::new_v4(), body).await;
         message.unwrap_or_else(|trouble| panic!("the message was not stored: {trouble}"))
     }
 
-    /// Writes a further message; the same one can be sent again.
-    ///
-    /// # Errors
-    /// When it was not acknowledged, with the reason.
+    /// Can be retried with the same id.
     pub async fn try_write(&self, client_message_id: Uuid, body: &str) -> Result<Stored, String> {
         self.website.ledger.sending(client_message_id, body);
         let path = format!("/api/v1/conversations/{}/messages", self.id);
@@ -170,20 +142,16 @@ impl Chat {
         Ok(stored)
     }
 
-    /// Leaves a number; tells where answers are said to go.
-    ///
-    /// # Panics
-    /// When it is not taken.
+    /// Returns the number that answers will go to.
     pub async fn give_number(&self, phone: &str) -> Value {
         self.give(&json!({ "phone": phone })).await["answers_to"].take()
     }
 
-    /// The same for a mail address.
+    /// Returns the address that mails will go to.
     pub async fn give_address(&self, email: &str) -> Value {
         self.give(&json!({ "email": email })).await["mails_to"].take()
     }
 
-    /// Gives a name after the chat has begun.
     pub async fn give_name(&self, name: &str) {
         self.give(&json!({ "name": name })).await;
     }
@@ -194,10 +162,7 @@ impl Chat {
         Answer::of(request).await.expect("chat-api answers").succeeded().json()
     }
 
-    /// All that stands in the chat: who wrote it and what.
-    ///
-    /// # Panics
-    /// When it cannot be read.
+    /// The author and body of each message.
     pub async fn read(&self) -> Vec<(String, String)> {
         let url = format!("{}/api/v1/conversations/{}/messages?limit=200", self.website.url, self.id);
         let request = self.website.http.get(url).bearer_auth(&self.token);

@@ -1,15 +1,10 @@
-//! Waiting for something to come about.
-
 use std::time::Duration;
 
 use tokio::time::{Instant, interval};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// Looks until there is something to see, and returns it.
-///
-/// # Panics
-/// When nothing is seen `within` that time; the message names `what` was waited for.
+/// Polls `look` until it returns a value. Panics on timeout, naming `what`.
 pub async fn eventually<T>(what: &str, within: Duration, mut look: impl AsyncFnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + within;
     let mut polls = interval(POLL_INTERVAL);

@@ -1,8 +1,7 @@
-//! Sends every text back over WebSockets as the services keep them, or as `actix-ws` does; `make bench` compares the two.
-//! Suites that examine servers, such as Autobahn's `wstest --mode fuzzingclient`, can be pointed at it as well.
+//! A WebSocket echo server, on the services' own implementation or on `actix-ws`; `make bench` compares the two.
+//! Conformance suites such as Autobahn's `wstest --mode fuzzingclient` can be run against it.
 //!
-//! What the services refuse is refused here, too: binary messages, more than 64 KiB, more than 100 frames at once and 20
-//! in a second after that.
+//! It has the services' limits: no binary messages, at most 64 KiB, a burst of 100 frames and then 20 per second.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -16,7 +15,6 @@ use deskbell_runtime::CancellationToken;
 use deskbell_runtime::settings::Settings;
 use tokio::net::TcpStream;
 
-/// Answered as soon as the server listens.
 const ALIVE: &str = "/healthz";
 const NO_LIMITS: ConnectionLimits = ConnectionLimits { connections: 0, of_one_network: 0 };
 

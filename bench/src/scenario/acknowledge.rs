@@ -1,4 +1,4 @@
-//! One customer: how long a message takes until it is stored for good, when nothing else goes on.
+//! Latency until a message is durably stored, with one customer and no other load.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! From one window of a conversation to another: the message is stored with an event and then passed on.
+//! Latency between two windows of a conversation, including storing the message and its event.
 
 use std::time::{Duration, Instant};
 
@@ -13,14 +13,13 @@ use crate::tag;
 use crate::timing::Latencies;
 use crate::window::Window;
 
-/// They speak in turn, since one client may not send thousands of frames.
+/// The pairs take turns, because frames are rate-limited per client.
 const PAIRS: u64 = 128;
 const WARMUP: Duration = Duration::from_secs(2);
 const HEARD_WITHIN: Duration = Duration::from_secs(20);
-/// A seed stack's window is let in before it has a seat in its conversation's room.
+/// The seed stack accepts a window before it has joined its room.
 const SETTLE: Duration = Duration::from_secs(1);
 
-/// Two windows on one conversation.
 #[derive(Debug)]
 struct Pair {
     chat: Chat,
@@ -55,7 +54,6 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     ])
 }
 
-/// One message after the other, for so long.
 async fn speak(
     stack: &Stack,
     pairs: &mut [Pair],

@@ -1,4 +1,4 @@
-//! One conversation with many windows: how long a message takes from one of them to the last of the others.
+//! Latency from one window to the last of many others on the same conversation.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -18,15 +18,14 @@ use crate::tag;
 use crate::timing::Latencies;
 use crate::window::Window;
 
-/// How many messages of which kind are sent; the first are to warm up.
+/// Message count and urgency of each phase; the first is the warm-up.
 const PHASES: [(u32, Urgency); 3] = [(20, Urgency::Ordinary), (60, Urgency::Ordinary), (60, Urgency::Urgent)];
-/// Between two messages, so that none meets what is left of the one before; and few enough frames for one client.
+/// Pause between messages, so that they do not overlap and stay under the frame rate limit.
 const REST: Duration = Duration::from_millis(80);
 const HEARD_WITHIN: Duration = Duration::from_secs(20);
-/// A seed stack's window is let in before it has a seat in its conversation's room.
+/// The seed stack accepts a window before it has joined its room.
 const SETTLE: Duration = Duration::from_secs(2);
 
-/// The windows that listen, and how many of them have heard the message that is on its way.
 #[derive(Debug, Default)]
 struct Audience {
     size: usize,
@@ -70,7 +69,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 
 impl Audience {
     async fn listen(self: Rc<Self>, mut window: Window) {
-        // A window that is lost is missed by whoever waits for all.
+        // A lost window shows up as a timeout in `told`.
         while let Ok(text) = window.receive().await {
             let number = tag::find(text.as_bytes());
             if number.is_some() && number == self.number.get() {
@@ -82,7 +81,7 @@ impl Audience {
         }
     }
 
-    /// Has the author say something and waits until everybody has heard it.
+    /// Sends a message and returns the time until every window has received it.
     async fn told(&self, author: &mut Window, number: u64, text: &str) -> Result<Duration> {
         self.number.set(Some(number));
         self.heard.set(0);

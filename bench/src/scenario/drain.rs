@@ -1,4 +1,4 @@
-//! A queue full of events, and a notifier that begins with it.
+//! How fast a newly started notifier drains a full queue.
 
 use std::time::Duration;
 
@@ -23,7 +23,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let request = stack.request(server.address);
     closed_loop(server.address, bench.options.connections, request, Duration::ZERO, count, || {}).await?;
     if stack.is_ours() {
-        // The seed stack acknowledges a message after its event, Deskbell before.
+        // Deskbell acknowledges a message before publishing its event; the seed stack does so after.
         let published =
             "DO $$ BEGIN ASSERT NOT EXISTS (SELECT FROM outbox WHERE published_at IS NULL); END $$";
         let is_published = || async { site.database.execute(published).is_ok() };

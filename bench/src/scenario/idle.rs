@@ -1,4 +1,4 @@
-//! Memory of the two processes that an installation cannot do without, with nothing to do.
+//! Idle memory of the two essential processes.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::proc::memory;
 use crate::sink::Sink;
 use crate::stack::Stack;
 
-/// What a process does at its start is over by then.
+/// Long enough for start-up work to finish.
 const SETTLE: Duration = Duration::from_secs(3);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
@@ -28,7 +28,6 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     ])
 }
 
-/// From KiB.
 pub(super) fn megabytes(kib: u64) -> f64 {
     f64::from(u32::try_from(kib).unwrap_or(u32::MAX)) * 1024.0 / 1e6
 }

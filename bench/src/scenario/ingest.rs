@@ -1,4 +1,4 @@
-//! Many customers at once: how many messages a second are stored, each with an event, and what that costs the server.
+//! Throughput and server cost of storing messages, each with an event, from many customers at once.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     Ok(samples)
 }
 
-/// Loads a site's server, which is started for it and left running.
+/// Starts the site's server, loads it, and leaves it running.
 pub(super) async fn measure(bench: &Bench, stack: &Stack, site: &Site) -> Result<(Vec<Sample>, Service)> {
     let server = stack.chat(site).start().await?;
     let used = || [Some(server.pid()), bench.servers.postgres_pid()].map(|pid| pid.map(cpu_time));

@@ -1,4 +1,4 @@
-//! The same pages of a small and of a large database: reading must not become slower as years of chats pile up.
+//! Reads the same pages from a small and a large database: reads must not slow down as chats accumulate.
 
 mod fill;
 mod reader;
@@ -12,7 +12,7 @@ use crate::stack::{Deskbell, Stack};
 use crate::timing::median;
 use reader::{Page, Reader};
 
-/// Rounds, in each of which both databases are asked for every page [`READS`] times in turn.
+/// Each round reads a page [`READS`] times from each database in turn.
 const ROUNDS: usize = 5;
 const READS: usize = 40;
 
@@ -55,7 +55,7 @@ async fn pages(deskbell: &Deskbell, stack: &Stack, small: &Site, large: &Site) -
     Ok(samples)
 }
 
-/// The pages, the figure each gives, and another for those whose time is told by itself.
+/// Each page, the figure for its ratio, and optionally one for its absolute time.
 static TABLE: &[(Page, &Figure, Option<&'static Figure>)] = &[
     (Page::HistoryFirst, &figures::HISTORY_FIRST, None),
     (Page::HistoryLast, &figures::HISTORY_LAST, Some(&figures::HISTORY_MS)),
@@ -65,7 +65,7 @@ static TABLE: &[(Page, &Figure, Option<&'static Figure>)] = &[
     (Page::InboxDeep, &figures::INBOX_DEEP, None),
 ];
 
-/// Durable messages a second on top of what is there.
+/// Durable messages per second on the filled database.
 async fn rate(bench: &Bench, stack: &Stack, site: &Site) -> Result<f64> {
     let (samples, server) = super::ingest::measure(bench, stack, site).await?;
     server.stop();

@@ -1,4 +1,4 @@
-//! From a customer's POST to the SMS: every hop, with a stand-in for Twilio that takes no time of its own.
+//! Latency from a customer's POST to the SMS request, against a Twilio stand-in that responds at once.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -16,7 +16,7 @@ use crate::timing::Latencies;
 
 const WARMUP_MESSAGES: u64 = 60;
 const WARMUP_RATE: u64 = 20;
-/// How long is waited for an SMS after the last message.
+/// How long to wait for an SMS after the last message.
 const LATE: Duration = Duration::from_secs(20);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
@@ -42,7 +42,6 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     ])
 }
 
-/// Sends messages and times their SMS, until the last one has come.
 async fn time(
     sink: &mut Sink,
     server: &Service,

@@ -1,4 +1,4 @@
-//! What a WebSocket costs by itself, without a chat: as the services keep it, and as `actix-ws` does, in turn.
+//! The cost of a bare WebSocket: the services' implementation against `actix-ws`.
 
 use std::net::SocketAddr;
 use std::process::Command;
@@ -18,18 +18,16 @@ use crate::timing::Latencies;
 use crate::window::Opening;
 
 const PATH: &str = "/";
-/// What either server does once its sockets are open is over by then.
+/// Long enough for either server to finish setting up its sockets.
 const SETTLE: Duration = Duration::from_secs(3);
-/// They speak in turn; one client may send a hundred frames at once.
+/// They take turns, because one client is limited to a burst of 100 frames.
 const SPEAKERS: usize = 500;
 const TEXTS: usize = 90;
 
-/// What one server needs.
 #[derive(Debug)]
 struct Cost {
     /// Memory of an idle socket, in KiB.
     idle: f64,
-    /// From a text to its echo.
     echoes: Latencies,
 }
 

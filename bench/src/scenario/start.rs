@@ -1,4 +1,4 @@
-//! From the start of the server's process to its first answer, with its database and broker already there.
+//! Time from process start to first response, with database and broker already running.
 
 use anyhow::Result;
 
@@ -9,7 +9,7 @@ use crate::stack::Stack;
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let site = bench.servers.site()?;
     stack.prepare_site(&site).await?;
-    // The first start makes the seed stack's tables, and reads the program from the disk.
+    // Warm-up: the first start creates the seed stack's tables and reads the program from disk.
     stack.chat(&site).start().await?.stop();
     let took = stack.chat(&site).time_start().await?;
     Ok(vec![(&figures::START, took.as_secs_f64() * 1000.0)])

@@ -1,5 +1,4 @@
-//! Many chat windows that are open and idle, each on a conversation of its own: what each costs the server, and how fast
-//! they are let in.
+//! Memory per idle window, each on its own conversation, and how fast windows are accepted.
 
 use std::time::Duration;
 
@@ -13,9 +12,9 @@ use crate::holder::Holder;
 use crate::proc::anonymous_memory;
 use crate::stack::Stack;
 
-/// What a server does at its start is over by then.
+/// Long enough for start-up work to finish.
 const SETTLE: Duration = Duration::from_secs(3);
-/// By then each has been pinged, and all their conversations were looked at more than once.
+/// Long enough for every window to be pinged and every conversation to be polled more than once.
 const HOLD: Duration = Duration::from_secs(40);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
@@ -26,7 +25,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let chats = chat::begin(stack, server.address, count).await?;
     server.stop();
 
-    // A new process, which holds nothing of how the conversations began.
+    // Restart, so that memory used to create the conversations is not counted.
     let server = stack.chat(&site).start().await?;
     sleep(SETTLE).await;
     let before = anonymous_memory(server.pid())?;

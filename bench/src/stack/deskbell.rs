@@ -1,4 +1,4 @@
-//! This repository's services, with the settings a user begins with, except for limits that one client would meet.
+//! Deskbell with default settings, except for the limits that a single client would hit.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -24,28 +24,22 @@ use crate::tag;
 use crate::window::Opening;
 
 const OWNER_PHONE: &str = "+14155552671";
-/// Who logs in to the panel.
 pub const ADMIN_EMAIL: &str = "owner@example.com";
-/// With what.
 pub const ADMIN_PASSWORD: &str = "bench only, bench only";
-/// All requests come from one address here. High enough to be met by none, low enough for the limiters to count.
+/// All requests come from one address. Too high to be hit, but low enough for the limiters to count.
 const LIMIT: &str = "1000000000";
-/// As many windows as there can be; six times as many handshakes in a minute.
+/// The connection limit; it also allows six times as many handshakes per minute.
 const WINDOWS: &str = "20000";
-/// The stand-in takes messages as fast as they come.
+/// The stand-in has no rate limit.
 const SEGMENTS_PER_SECOND: &str = "1000000";
 
-/// The programs, as they were built.
 #[derive(Debug)]
 pub struct Deskbell {
     folder: PathBuf,
 }
 
 impl Deskbell {
-    /// Those beside the running program.
-    ///
-    /// # Panics
-    /// When they have not been built.
+    /// Uses the binaries next to the running program; panics if they have not been built.
     pub fn built() -> Self {
         let programs = ["chat-api", "sms-notifier", "admin-api"].map(workspace_binary);
         Self { folder: programs[0].parent().expect("a file lies in a folder").to_owned() }
@@ -68,7 +62,6 @@ impl Deskbell {
         launch
     }
 
-    /// The panel's API.
     pub fn admin(&self, site: &Site) -> Launch {
         let mut launch = self.launch(site, "admin-api", "ADMIN_API_BIND");
         launch.command.env("ADMIN_EMAIL", ADMIN_EMAIL).env("ADMIN_PASSWORD", ADMIN_PASSWORD);
@@ -123,7 +116,7 @@ pub(super) async fn prepare_site(site: &Site) -> Result<()> {
 
 /// A new conversation for each message.
 pub(super) fn request(server: SocketAddr) -> Request {
-    // Other than those of earlier runs on the same database.
+    // Keeps ids distinct from those of earlier runs on the same database.
     let run: u32 = rand::random();
     Rc::new(move |number| {
         let (high, low) = ((number >> 48) & 0xfff, number & 0xffff_ffff_ffff);
@@ -149,7 +142,7 @@ pub(super) fn begun(answer: &[u8]) -> Result<Chat> {
 pub(super) fn opening(chat: &Chat) -> Opening {
     Opening::Deskbell {
         path: format!("/api/v1/conversations/{}/live", chat.id),
-        // The first message is known to the window that sent it.
+        // The window already has the first message.
         hello: format!(r#"{{"type":"hello","token":"{}","after_seq":1,"epoch":null}}"#, chat.token),
     }
 }
@@ -160,7 +153,7 @@ pub(super) fn said(number: u64, urgency: Urgency) -> String {
     format!(r#"{{"type":"send","client_message_id":"{id}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
 }
 
-/// With the bits of a random one (RFC 9562 §5.4).
+/// Sets the version and variant bits of a random UUID (RFC 9562 §5.4).
 fn uuid(bits: u128) -> String {
     let digits = format!("{bits:032x}");
     format!("{}-{}-4{}-8{}-{}", &digits[..8], &digits[8..12], &digits[13..16], &digits[17..20], &digits[20..])

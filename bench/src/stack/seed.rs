@@ -1,4 +1,4 @@
-//! The stack that Deskbell is compared with: a server and a notifier of its own for node, in a folder made ready to run.
+//! The stack that Deskbell is compared with: a Node.js server and notifier.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -14,17 +14,16 @@ use crate::servers::Site;
 use crate::tag;
 use crate::window::Opening;
 
-/// Visitors who write in turn; each message of theirs is urgent, so that each raises an event.
+/// They write in turn. Every message is urgent, so that each raises an event.
 const VISITORS: u64 = 2_000;
 
-/// Where it is.
 #[derive(Debug)]
 pub struct SeedStack {
     folder: PathBuf,
 }
 
 impl SeedStack {
-    /// With its packages installed.
+    /// The folder must have its packages installed.
     pub const fn at(folder: PathBuf) -> Self {
         Self { folder }
     }
@@ -75,7 +74,7 @@ pub(super) fn opening(chat: &Chat) -> Opening {
     Opening::SocketIo { auth: format!(r#"{{"role":"visitor","visitorId":"{}"}}"#, chat.id) }
 }
 
-/// Packet 42 with number 0, so that it is acknowledged.
+/// Packet type 42 with acknowledgement id 0.
 pub(super) fn said(chat: &Chat, number: u64, urgency: Urgency) -> String {
     format!(r#"420["chat:message",{}]"#, message(chat, number, urgency))
 }

@@ -1,5 +1,3 @@
-//! A process of a stack: described, started, waited for.
-
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -11,43 +9,33 @@ use crate::http::{Connection, get};
 
 const READY_WITHIN: Duration = Duration::from_secs(60);
 const ENDED_WITHIN: Duration = Duration::from_secs(30);
-/// Between two looks at a process that starts.
 const LOOK_EVERY: Duration = Duration::from_micros(500);
 
-/// How to start a process.
 #[derive(Debug)]
 pub struct Launch {
-    /// The program with arguments and environment.
     pub command: Command,
-    /// For messages.
     pub name: &'static str,
-    /// Where it listens.
     pub address: SocketAddr,
-    /// How it shows that it runs at all.
+    /// The path of the liveness check.
     pub alive: &'static str,
-    /// How it shows that it can do its work.
     pub ready: Ready,
 }
 
-/// How a process shows that it can do its work.
 #[derive(Debug, Clone, Copy)]
 pub enum Ready {
-    /// A path is answered with success.
+    /// This path responds with 200.
     Answers(&'static str),
-    /// It writes this.
     Writes(&'static str),
 }
 
-/// A running process, killed when dropped.
+/// Killed on drop.
 #[derive(Debug)]
 pub struct Service {
     process: Process,
-    /// Where it listens.
     pub address: SocketAddr,
 }
 
 impl Launch {
-    /// Starts it and waits until it can do its work.
     pub async fn start(self) -> Result<Service> {
         let (address, ready, name) = (self.address, self.ready, self.name);
         let mut service = self.start_unready();
@@ -62,12 +50,11 @@ impl Launch {
         Ok(service)
     }
 
-    /// Starts it.
     pub fn start_unready(mut self) -> Service {
         Service { process: Process::spawn(self.name, &mut self.command), address: self.address }
     }
 
-    /// Starts it and tells how long it took to its first answer; then it is killed.
+    /// Measures the time from start to first response, then kills the process.
     pub async fn time_start(self) -> Result<Duration> {
         let (address, alive) = (self.address, self.alive);
         ensure!(!answers(address, alive).await, "something answers at {address} already");
@@ -86,23 +73,19 @@ impl Launch {
 }
 
 impl Service {
-    /// The process id.
     pub fn pid(&self) -> u32 {
         self.process.id()
     }
 
-    /// What it has written.
     pub fn log(&self) -> String {
         self.process.log()
     }
 
-    /// Asks it to end and waits until it has.
     pub fn stop(mut self) {
         self.process.terminate(ENDED_WITHIN);
     }
 }
 
-/// A loopback address on which nobody listens.
 pub fn free_address() -> SocketAddr {
     (Ipv4Addr::LOCALHOST, free_port()).into()
 }

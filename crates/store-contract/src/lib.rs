@@ -1,1 +1,1 @@
-//! What the store promises is written down as tests, in `tests/contract`, which run on each database.
+//! The store's contract tests, in `tests/contract`, which run on each database.

@@ -1,12 +1,11 @@
 //! Servers and processes for tests.
 //!
-//! Everything here starts what it needs itself, on free loopback ports and in temporary folders, and never touches a
-//! PostgreSQL or RabbitMQ that may be running on the machine. Whatever was started dies with the test process, however
-//! that ends. Starting and stopping block the calling thread, which is fine in a test; what a test waits for while its
-//! own tasks run is async.
+//! Servers run on free loopback ports and in temporary folders; a PostgreSQL or RabbitMQ already on the machine
+//! is never touched. They die with the test process, however it ends. Starting and stopping block the calling
+//! thread; waits during which a test's own tasks must run are async.
 //!
-//! [`shared`] is what most tests want: a database or a virtual host of their own on a server that the whole run
-//! shares. Tests that kill a server start one of their own.
+//! Most tests use [`shared`]: their own database or virtual host on a server that the whole run shares. Tests
+//! that kill a server start their own.
 
 mod children;
 mod management;

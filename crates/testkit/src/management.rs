@@ -1,6 +1,4 @@
-//! The few calls of RabbitMQ's management interface that tests need.
-//!
-//! `rabbitmqctl` could do the same, but takes a second or two for each.
+//! A minimal client for RabbitMQ's management API; `rabbitmqctl` takes a second or two per call.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -10,10 +8,9 @@ use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
 const TIMEOUT: Duration = Duration::from_secs(30);
-/// `guest:guest`, which RabbitMQ lets in over loopback.
+/// `guest:guest`, which RabbitMQ accepts over loopback.
 const AUTHORIZATION: &str = "Basic Z3Vlc3Q6Z3Vlc3Q=";
 
-/// Makes one call and returns the body of the answer.
 pub(crate) fn call(port: u16, method: &str, path: &str, body: Option<&Value>) -> Result<String> {
     let body = body.map(Value::to_string).unwrap_or_default();
     let mut stream = TcpStream::connect(("127.0.0.1", port)).context("cannot reach RabbitMQ's management")?;

@@ -1,16 +1,12 @@
-//! The OpenAPI documents that clients are generated from.
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use serde_json::Value;
 
-/// Holds the document against the file that clients are generated from. `UPDATE_OPENAPI=1` writes that file, to be looked
-/// at before it is committed.
+/// Compares the document with the file that clients are generated from. `UPDATE_OPENAPI=1` rewrites the file;
+/// review it before committing.
 ///
-/// # Panics
-///
-/// If the file is stale, if a reference leads nowhere, or if two operations have one name.
+/// Panics on a stale file, a dangling reference or a duplicate operation id.
 pub fn check_openapi(file: &Path, document: &str) {
     let parsed: Value = serde_json::from_str(document).expect("the document is JSON");
     let dangling = dangling_references(&parsed);

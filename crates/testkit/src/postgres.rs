@@ -1,5 +1,3 @@
-//! PostgreSQL: a server of one's own, and databases on any server.
-
 mod database;
 mod installation;
 
@@ -22,10 +20,10 @@ use installation::{programs, user_ids};
 
 const READY_WITHIN: Duration = Duration::from_secs(30);
 const STOPPED_WITHIN: Duration = Duration::from_secs(20);
-/// Whom PostgreSQL runs as when we are root, which it refuses to be.
+/// PostgreSQL refuses to run as root, so it runs as this user if we are root.
 const UNPRIVILEGED_USER: &str = "postgres";
 
-/// A PostgreSQL server of one's own, which can be killed and started again.
+/// A private PostgreSQL server, which can be killed and restarted.
 #[derive(Debug)]
 pub struct PostgresServer {
     programs: PathBuf,
@@ -38,24 +36,18 @@ pub struct PostgresServer {
 
 impl Drop for PostgresServer {
     fn drop(&mut self) {
-        // Before the folder goes: a server that still runs would write into it again.
+        // Kill it before the folder is removed, or it would write there again.
         self.kill9();
     }
 }
 
 impl PostgresServer {
-    /// Starts an empty server. What it commits survives its own death, but not that of the machine, for speed.
-    ///
-    /// # Errors
-    /// When PostgreSQL is not installed or does not start.
+    /// Starts an empty server without `fsync`: commits survive a killed server, but not a machine crash.
     pub fn start() -> Result<Self> {
         Self::start_with(false)
     }
 
-    /// The same, but with `fsync`, for measurements that are to mean something.
-    ///
-    /// # Errors
-    /// As [`start`](Self::start).
+    /// Starts an empty server with `fsync`, for benchmarks.
     pub fn start_durable() -> Result<Self> {
         Self::start_with(true)
     }
@@ -78,34 +70,24 @@ impl PostgresServer {
         self.group = None;
     }
 
-    /// Shuts the server down in good order, connections included.
-    ///
-    /// # Errors
-    /// When it does not end.
+    /// Shuts the server down cleanly, closing its connections.
     pub fn stop(&mut self) -> Result<()> {
         if let Some(mut group) = self.group.take() {
-            // For PostgreSQL an interrupt means: end all connections, then end.
+            // SIGINT is PostgreSQL's fast shutdown: close all connections, then exit.
             group.end_by(Signal::INT, STOPPED_WITHIN).context("PostgreSQL does not stop")?;
         }
         Ok(())
     }
 
-    /// Kills the server and starts it again.
-    ///
-    /// # Errors
-    /// When it does not start.
     pub fn restart(&mut self) -> Result<()> {
         self.kill9();
         self.start_again()
     }
 
     /// Starts the server after [`kill9`](Self::kill9) or [`stop`](Self::stop), on the same port and data.
-    ///
-    /// # Errors
-    /// When it does not start.
     pub fn start_again(&mut self) -> Result<()> {
         let ready = holds_within(READY_WITHIN, || {
-            // Connections of a killed server may need a moment to notice; until then a new one refuses to start.
+            // A new server refuses to start until the killed one's backends have exited.
             if self.group.as_mut().is_none_or(|group| group.status().is_some()) {
                 self.group = self.spawn().ok();
             }
@@ -115,21 +97,19 @@ impl PostgresServer {
         Ok(())
     }
 
-    /// Stops the server in its tracks, as if the machine had no time for it.
+    /// Suspends the server with `SIGSTOP`.
     pub fn freeze(&self) {
         if let Some(group) = &self.group {
             group.freeze();
         }
     }
 
-    /// Lets it go on after [`freeze`](Self::freeze).
     pub fn thaw(&self) {
         if let Some(group) = &self.group {
             group.thaw();
         }
     }
 
-    /// Where it is.
     pub fn server(&self) -> Postgres {
         Postgres::at(format!("postgres://postgres@127.0.0.1:{}/postgres", self.port))
     }
@@ -139,18 +119,11 @@ impl PostgresServer {
         self.server().url().to_owned()
     }
 
-    /// Creates a database of this name.
-    ///
-    /// # Errors
-    /// When there is one already.
     pub fn create_database(&self, name: &str) -> Result<TestDatabase> {
         self.server().create_database(name)
     }
 
-    /// Makes it offer TLS with this certificate and key, both PEM.
-    ///
-    /// # Errors
-    /// When the files cannot be written or PostgreSQL refuses them.
+    /// Enables TLS.
     pub fn encrypt(&self, certificate_pem: &str, key_pem: &str) -> Result<()> {
         for (name, content) in [("server.crt", certificate_pem), ("server.key", key_pem)] {
             let path = self.data().join(name);
@@ -164,12 +137,10 @@ impl PostgresServer {
         self.server().execute("SELECT pg_reload_conf()")
     }
 
-    /// All that it has written so far.
     pub fn log(&self) -> String {
         fs::read_to_string(self.log_path()).unwrap_or_default()
     }
 
-    /// The process id of the server, while it runs.
     pub fn id(&self) -> Option<u32> {
         self.group.as_ref().map(Group::id)
     }

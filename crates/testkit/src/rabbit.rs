@@ -1,5 +1,3 @@
-//! RabbitMQ: a broker of one's own, and virtual hosts on any broker.
-
 mod broker;
 
 use std::fs;
@@ -17,18 +15,18 @@ use crate::process::{free_port, log_to};
 use crate::wait::holds_within;
 pub use broker::{Broker, TestVhost};
 
-/// The server itself; the program in `/usr/sbin` would change the user.
+/// The server script itself; the wrapper in `/usr/sbin` would switch users.
 const SERVER: &str = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 const READY_WITHIN: Duration = Duration::from_secs(300);
 const STOPPED_WITHIN: Duration = Duration::from_secs(60);
 const READY_LINE: &str = "Server startup complete";
 
-/// A RabbitMQ broker of one's own, which can be killed, started again, and deprived of its data.
+/// A private RabbitMQ broker, which can be killed, restarted and wiped.
 #[derive(Debug)]
 pub struct RabbitServer {
     folder: TempDir,
     ports: Ports,
-    /// Erlang's port mapper, which must be there before the broker and end after it.
+    /// Erlang's port mapper, which must start before the broker and stop after it.
     port_mapper: Option<Group>,
     group: Option<Group>,
 }
@@ -43,24 +41,16 @@ struct Ports {
 
 impl Drop for RabbitServer {
     fn drop(&mut self) {
-        // Before the folder goes: a broker that still runs would write into it again.
+        // Kill it before the folder is removed, or it would write there again.
         self.kill9();
     }
 }
 
 impl RabbitServer {
-    /// Starts an empty broker.
-    ///
-    /// # Errors
-    /// When RabbitMQ is not installed or does not start.
     pub fn start() -> Result<Self> {
         Self::start_with("")
     }
 
-    /// Starts an empty broker with further lines of configuration.
-    ///
-    /// # Errors
-    /// As [`start`](Self::start).
     pub fn start_with(extra_configuration: &str) -> Result<Self> {
         ensure!(Path::new(SERVER).is_file(), "RabbitMQ is not installed: apt-get install rabbitmq-server");
         let folder = tempfile::Builder::new().prefix("deskbell-rabbit-").tempdir()?;
@@ -81,17 +71,13 @@ impl RabbitServer {
     pub fn kill9(&mut self) {
         self.group = None;
         self.port_mapper = None;
-        // The broker is a child of the script that was waited for; the system may still be clearing it away.
+        // Only the start script was waited for; the broker, its child, may still be exiting.
         let ports = [self.ports.amqp, self.ports.distribution, self.ports.management];
         holds_within(STOPPED_WITHIN, || {
             ports.iter().all(|port| TcpStream::connect(("127.0.0.1", *port)).is_err())
         });
     }
 
-    /// Shuts the broker down in good order.
-    ///
-    /// # Errors
-    /// When it does not end.
     pub fn stop(&mut self) -> Result<()> {
         if let Some(mut group) = self.group.take() {
             group.signal(Signal::TERM);
@@ -102,11 +88,8 @@ impl RabbitServer {
     }
 
     /// Starts the broker after [`kill9`](Self::kill9) or [`stop`](Self::stop), on the same ports and data.
-    ///
-    /// # Errors
-    /// When it does not start.
     pub fn start_again(&mut self) -> Result<()> {
-        // Only what this start writes counts.
+        // The ready line of an earlier start must not count.
         let _ = fs::remove_file(self.log_path());
         self.port_mapper = Some(self.spawn_port_mapper()?);
         self.group = Some(self.spawn()?);
@@ -119,30 +102,25 @@ impl RabbitServer {
         Ok(())
     }
 
-    /// Deletes all that a stopped or killed broker has stored.
-    ///
-    /// # Errors
-    /// When it is still running.
+    /// Fails if the broker is running.
     pub fn wipe_data(&mut self) -> Result<()> {
         ensure!(self.group.is_none(), "the broker is running");
         fs::remove_dir_all(self.data()).context("the broker has data")
     }
 
-    /// Stops the broker in its tracks, as if the machine had no time for it.
+    /// Suspends the broker with `SIGSTOP`.
     pub fn freeze(&self) {
         if let Some(group) = &self.group {
             group.freeze();
         }
     }
 
-    /// Lets it go on after [`freeze`](Self::freeze).
     pub fn thaw(&self) {
         if let Some(group) = &self.group {
             group.thaw();
         }
     }
 
-    /// Where it is.
     pub fn broker(&self) -> Broker {
         Broker::at(self.ports.amqp, self.ports.management)
     }
@@ -152,25 +130,19 @@ impl RabbitServer {
         self.broker().url("/")
     }
 
-    /// All that it has written since it was started last.
+    /// The log since the last start.
     pub fn log(&self) -> String {
         fs::read_to_string(self.log_path()).unwrap_or_default()
     }
 
-    /// Makes the broker write down the queues and bindings it was told of. By itself it takes some seconds to do so,
-    /// and what was declared shortly before a kill may be gone.
-    ///
-    /// # Errors
-    /// As [`control`](Self::control).
+    /// Flushes declared queues and bindings to disk. The broker takes a few seconds to do so by itself, so a
+    /// kill may lose recent declarations.
     pub fn flush_declarations(&self) -> Result<()> {
         let flush = "[ok = dets:sync(Table) || Table <- dets:all()], ok = mnesia:sync_log().";
         self.control(&["eval", flush]).map(drop)
     }
 
-    /// Runs `rabbitmqctl` with these arguments and returns its output. Takes a second or two.
-    ///
-    /// # Errors
-    /// When it fails; the message has its output.
+    /// Runs `rabbitmqctl` and returns its output. Takes a second or two.
     pub fn control(&self, arguments: &[&str]) -> Result<String> {
         let mut command = self.command(Path::new(SERVER).with_file_name("rabbitmqctl"));
         let output = command.args(arguments).output().context("cannot run rabbitmqctl")?;
@@ -215,7 +187,7 @@ impl RabbitServer {
             .env("RABBITMQ_CONF_ENV_FILE", folder.join("none"))
             .env("RABBITMQ_CONFIG_FILE", folder.join("rabbitmq.conf"))
             .env("RABBITMQ_ENABLED_PLUGINS_FILE", folder.join("enabled_plugins"))
-            // The scheduler's busy waiting would take the few cores from the test.
+            // The scheduler's busy waiting would starve the test on a machine with few cores.
             .env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "+sbwt none +sbwtdcpu none +sbwtdio none");
         command
     }

@@ -1,7 +1,6 @@
-//! A service in the test's own process: on a port and a database of its own, with a clock that stands still.
+//! Runs a service inside the test process, with its own port and database and a manual clock.
 //!
-//! It runs in a thread with its own runtime, as the process does. When it is dropped it is stopped like the process, and
-//! then nothing may be left in the outbox.
+//! It has its own thread and runtime. On drop it shuts down as in production, and the outbox must then be empty.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,44 +25,35 @@ use crate::{TestDatabase, shared};
 const START_MICROS: i64 = 1_780_000_000_000_000;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// A service that runs.
 pub struct TestService {
-    /// The database, through a pool of the test's own.
+    /// Uses the test's own pool.
     pub store: Store,
-    /// The bus that events are published on.
     pub bus: Bus,
-    /// The time, which stands still.
     pub clock: Arc<ManualClock>,
-    /// Where it listens, without a slash at the end.
+    /// Without a trailing slash.
     pub base_url: String,
     database: Arc<Database>,
     shutdown: CancellationToken,
     thread: Option<thread::JoinHandle<()>>,
-    /// Whether another one on the same database looks after the outbox.
+    /// Another service on the same database checks the outbox on drop.
     is_second: bool,
 }
 
-/// Where a service stores things; goes with the last service on it.
+/// Dropped with the last service that uses it.
 pub enum Database {
-    /// A file.
     Sqlite(TempDir),
     /// A database on the server that all tests share.
     Postgres(TestDatabase),
-    /// The URL of one that the test itself starts and kills.
+    /// The URL of a database that the test starts and kills itself.
     At(String),
 }
 
-/// What a service is built from.
 pub struct Parts {
-    /// All its settings.
     pub settings: Settings,
-    /// The database, through a pool on the service's own runtime.
+    /// Uses a pool on the service's own runtime.
     pub store: Store,
-    /// The bus, which it shares with the test.
     pub bus: Bus,
-    /// The clock, which it shares with the test.
     pub clock: Arc<ManualClock>,
-    /// Stops it.
     pub shutdown: CancellationToken,
 }
 
@@ -71,16 +61,12 @@ pub struct Parts {
 pub type Run = fn(Parts, oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()>;
 
 impl TestService {
-    /// Starts a service on a database, which is migrated first. Of two settings with the same name the last one counts;
-    /// empty ones are left out.
-    ///
-    /// # Panics
-    /// When it does not start.
+    /// Migrates the database and starts a service. Of duplicate settings the last wins; empty ones are omitted.
     pub async fn start(run: Run, database: Arc<Database>, bus: Bus, settings: &[(&str, &str)]) -> Self {
         deskbell_runtime::tls::install_provider();
         let store = Store::open(&StoreOptions::new(database.url())).expect("the URL is a database's");
         store.migrate().await.expect("the database can be migrated");
-        // What the first start writes is older than what tests do: ids sort by their milliseconds.
+        // Start a second early, so that start-up rows sort before the test's: ids sort by millisecond.
         let start = Timestamp::from_micros(START_MICROS);
         let clock = Arc::new(ManualClock::new(start.minus(Duration::from_secs(1))));
         let service = Self::run(run, database, store, bus, clock, settings, false).await;
@@ -88,10 +74,7 @@ impl TestService {
         service
     }
 
-    /// Another service on the same database, bus and clock.
-    ///
-    /// # Panics
-    /// When it does not start.
+    /// Starts another service on the same database, bus and clock.
     pub async fn beside(&self, run: Run, settings: &[(&str, &str)]) -> Self {
         let (database, clock) = (Arc::clone(&self.database), Arc::clone(&self.clock));
         Self::run(run, database, self.store.clone(), self.bus.clone(), clock, settings, true).await
@@ -124,28 +107,19 @@ impl TestService {
         Self { store, bus, clock, base_url, database, shutdown, thread: Some(thread), is_second }
     }
 
-    /// The database's URL.
     pub fn database_url(&self) -> String {
         self.database.url()
     }
 
-    /// Tells the service to stop, and does not wait for it.
     pub fn begin_to_stop(&self) {
         self.shutdown.cancel();
     }
 
-    /// The names of the events that are still to be published.
-    ///
-    /// # Panics
-    /// When the database does not answer.
     pub async fn unpublished(&self) -> Vec<String> {
         unpublished(&self.store, self.clock.now()).await
     }
 
-    /// Stops the service; returns every event that it has published.
-    ///
-    /// # Panics
-    /// When the service did.
+    /// Stops the service and returns every event that it published. Panics if the service did.
     pub async fn published_in_the_end(&mut self) -> Vec<Envelope> {
         let mut events = self.bus.events();
         self.shutdown.cancel();
@@ -155,7 +129,7 @@ impl TestService {
             .expect("it is waited for")
             .expect("the service ends well");
         let mut envelopes = Vec::new();
-        // What has been published is there at once, so a look without waiting sees all of it.
+        // Published events are available at once, so polling without waiting finds them all.
         while let Some(delivery) = unconstrained(events.next()).now_or_never().flatten() {
             envelopes.push(Envelope::decode(&delivery.body).expect("a service publishes envelopes"));
             delivery.ack().await.expect("this bus is always there");
@@ -189,23 +163,14 @@ impl Drop for TestService {
 }
 
 impl Database {
-    /// A file in a new folder.
-    ///
-    /// # Panics
-    /// When there can be none.
     pub fn sqlite() -> Arc<Self> {
         Arc::new(Self::Sqlite(tempfile::tempdir().expect("there can be a folder")))
     }
 
-    /// A new database on the server that all tests share.
-    ///
-    /// # Panics
-    /// When it cannot be made.
     pub async fn postgres() -> Arc<Self> {
         Arc::new(Self::Postgres(spawn_blocking(shared::database).await.expect("PostgreSQL makes a database")))
     }
 
-    /// One that the test itself starts and kills.
     pub fn at(url: impl Into<String>) -> Arc<Self> {
         Arc::new(Self::At(url.into()))
     }
@@ -219,23 +184,19 @@ impl Database {
     }
 }
 
-/// A bus for one process.
-///
-/// # Panics
-/// Never: there is nothing to reach.
 pub fn memory_bus() -> Bus {
     Bus::open(&BusSettings::new("memory:", "test")).expect("this bus needs nothing")
 }
 
 async fn unpublished(store: &Store, now: Timestamp) -> Vec<String> {
-    // A lease that ends at once: looking takes nothing away from the sweeper.
+    // An already expired lease leaves the events available to the sweeper.
     let left =
         store.take_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("the database answers");
     left.into_iter().map(|event| event.name).collect()
 }
 
 fn settings_for(url: &str, settings: &[(&str, &str)]) -> Settings {
-    // Nobody records events here, and the clock makes leaps.
+    // Prevents republishing: no consumer records events here, and the clock jumps.
     let common = [("DATABASE_URL", url), ("DESKBELL__OUTBOX__REPUBLISH_AFTER_MS", "1000000000")];
     let all = common.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
     let by_name: BTreeMap<String, String> = all.collect();

@@ -1,7 +1,7 @@
 //! Servers that all tests of a run share.
 //!
-//! Under `with-servers` they are started once and handed down through the environment. Without it, each test process
-//! starts its own when it first asks: slower, with the same result.
+//! `with-servers` starts them once and passes their URLs through the environment. Without it, each test process
+//! starts its own on first use, which is slower.
 
 use std::sync::LazyLock;
 
@@ -13,23 +13,14 @@ use crate::{Broker, Postgres, PostgresServer, RabbitServer, TestDatabase, TestVh
 pub const POSTGRES_VARIABLE: &str = "DESKBELL_TEST_POSTGRES_URL";
 /// Holds the URL of the default virtual host of the run's RabbitMQ.
 pub const AMQP_VARIABLE: &str = "DESKBELL_TEST_AMQP_URL";
-/// Holds the URL of that RabbitMQ's management interface.
 pub const MANAGEMENT_VARIABLE: &str = "DESKBELL_TEST_AMQP_MANAGEMENT_URL";
 
-/// The run's PostgreSQL.
-///
-/// # Panics
-/// When it does not start.
 pub fn postgres() -> Postgres {
     static OWN: LazyLock<PostgresServer> =
         LazyLock::new(|| PostgresServer::start().expect("PostgreSQL starts"));
     variable(POSTGRES_VARIABLE).map_or_else(|| OWN.server(), Postgres::at)
 }
 
-/// The run's RabbitMQ.
-///
-/// # Panics
-/// When it does not start.
 pub fn rabbit() -> Broker {
     static OWN: LazyLock<RabbitServer> = LazyLock::new(|| RabbitServer::start().expect("RabbitMQ starts"));
     match (variable(AMQP_VARIABLE), variable(MANAGEMENT_VARIABLE)) {
@@ -39,17 +30,11 @@ pub fn rabbit() -> Broker {
 }
 
 /// A new, empty database.
-///
-/// # Panics
-/// When it cannot be made.
 pub fn database() -> TestDatabase {
     postgres().create_test_database().expect("the run's PostgreSQL makes a database")
 }
 
 /// A new, empty virtual host.
-///
-/// # Panics
-/// When it cannot be made.
 pub fn vhost() -> TestVhost {
     rabbit().create_test_vhost().expect("the run's RabbitMQ makes a virtual host")
 }

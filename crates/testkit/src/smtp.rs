@@ -1,4 +1,4 @@
-//! An SMTP server that keeps what it is sent. Like real ones it wants a login, speaks TLS in either way, greylists, and breaks off.
+//! An SMTP server that records mails. It requires a login, supports TLS and STARTTLS, and can inject faults.
 
 use std::collections::VecDeque;
 use std::io;
@@ -15,42 +15,35 @@ use tokio_rustls::rustls::ServerConfig;
 const USER: &str = "chat@bright.example";
 const PASSWORD: &str = "s3cr/t#";
 
-/// How connections are encrypted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpSecurity {
-    /// Not at all.
     Plain,
-    /// From the first byte.
     Tls,
-    /// After `STARTTLS`. Of logins this one knows only `LOGIN`, as Microsoft's does.
+    /// Offers only the `LOGIN` mechanism, as Microsoft's server does.
     StartTls,
 }
 
-/// What goes wrong with one mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmtpFault {
-    /// This answers `RCPT`: 4xx greylists.
+    /// The reply to `RCPT`; 4xx simulates greylisting.
     Recipient(&'static str),
-    /// This answers the content, which is not kept.
+    /// The reply to the content, which is discarded.
     Content(&'static str),
-    /// The mail is kept, and the connection ends without a word.
+    /// The mail is kept, and the connection closes without a reply.
     HangUp,
-    /// The mail is kept, and nothing is said.
+    /// The mail is kept, and no reply is sent.
     Silence,
 }
 
-/// A mail as its reader's program shows it.
 #[derive(Clone, Debug)]
 pub struct ReceivedMail {
     /// From the envelope.
     pub to: String,
     /// The name in `From`.
     pub sender_name: String,
-    /// Decoded.
     pub subject: String,
     /// Decoded, with `\n` between lines.
     pub body: String,
-    /// As it came.
     pub raw: String,
 }
 
@@ -88,7 +81,6 @@ trait Stream: AsyncRead + AsyncWrite + Unpin {}
 impl<S: AsyncRead + AsyncWrite + Unpin> Stream for S {}
 
 impl SmtpServer {
-    /// Listens on a free loopback port.
     pub async fn start(security: SmtpSecurity) -> Self {
         let made =
             rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate can be made");
@@ -122,12 +114,12 @@ impl SmtpServer {
         }
     }
 
-    /// Each of the next mails meets one of these.
+    /// Queues faults, one for each following mail.
     pub fn script(&self, faults: impl IntoIterator<Item = SmtpFault>) {
         self.state().faults.extend(faults);
     }
 
-    /// All that it has kept, oldest first.
+    /// Oldest first.
     pub fn mails(&self) -> Vec<ReceivedMail> {
         self.state().mails.clone()
     }

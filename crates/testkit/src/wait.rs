@@ -1,13 +1,8 @@
-//! Waiting on a condition with a deadline.
-
 use std::time::{Duration, Instant};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// Waits until `condition` holds, while other tasks run.
-///
-/// # Panics
-/// When it does not hold `within` that time; the message names `what` was waited for.
+/// Polls `condition` until it holds. Panics on timeout, naming `what`.
 #[track_caller]
 pub fn wait_until<C, F>(what: &str, within: Duration, mut condition: C) -> impl Future<Output = ()>
 where
@@ -27,16 +22,12 @@ where
     }
 }
 
-/// Waits until `condition` holds, and blocks the thread.
-///
-/// # Panics
-/// When it does not hold `within` that time; the message names `what` was waited for.
+/// Blocks the thread until `condition` holds. Panics on timeout, naming `what`.
 #[track_caller]
 pub fn wait_until_blocking(what: &str, within: Duration, condition: impl FnMut() -> bool) {
     assert!(holds_within(within, condition), "waited {within:?} in vain: {what}");
 }
 
-/// Whether `condition` came to hold `within` that time.
 #[expect(
     clippy::disallowed_methods,
     reason = "the pause between two looks at the condition that is waited on"

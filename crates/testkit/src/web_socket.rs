@@ -1,4 +1,4 @@
-//! A WebSocket client that speaks JSON, and whatever else a test wants to say.
+//! A WebSocket client for JSON and raw frames.
 
 use std::time::Duration;
 
@@ -11,41 +11,28 @@ use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 use tokio_tungstenite::tungstenite::{Bytes, Error, Message};
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
-/// How long a test waits for what must come.
 const DEADLINE: Duration = Duration::from_secs(20);
 
-/// An open connection.
 #[derive(Debug)]
 pub struct WebSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
 
-/// What came over it.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Received {
-    /// A text frame with JSON in it.
     Json(Value),
-    /// The end, with its code; none when the connection was cut.
+    /// The close code; `None` if the connection was cut.
     Closed(Option<u16>),
 }
 
 /// A handshake that was refused.
 #[derive(Debug)]
 pub struct Refused {
-    /// The status of the answer.
     pub status: u16,
-    /// Its headers.
     pub headers: Vec<(String, String)>,
-    /// Its body.
     pub body: Vec<u8>,
 }
 
 impl WebSocket {
-    /// Connects to a `ws://` address.
-    ///
-    /// # Errors
-    /// The server's answer, when it does not agree to the handshake.
-    ///
-    /// # Panics
-    /// When there is no such server.
+    /// Connects to a `ws://` URL. Panics if there is no server.
     pub async fn connect(url: &str, headers: &[(&str, &str)]) -> Result<Self, Refused> {
         let mut request = url.into_client_request().expect("the URL is one");
         for (name, value) in headers {
@@ -70,45 +57,37 @@ impl WebSocket {
         }
     }
 
-    /// Says something in JSON; false when the connection is gone.
+    /// Returns `false` if the connection is gone, as do the other sending methods.
     pub async fn say(&mut self, frame: &Value) -> bool {
         self.send(Message::text(frame.to_string())).await
     }
 
-    /// Sends a text frame, whatever is in it.
     pub async fn say_text(&mut self, text: &str) -> bool {
         self.send(Message::text(text)).await
     }
 
-    /// Sends a binary frame.
     pub async fn say_bytes(&mut self, bytes: Vec<u8>) -> bool {
         self.send(Message::binary(bytes)).await
     }
 
-    /// Sends a ping.
     pub async fn ping(&mut self) -> bool {
         self.send(Message::Ping(Bytes::new())).await
     }
 
-    /// Says that this is the end.
     pub async fn close(&mut self, code: u16) -> bool {
         self.send(Message::Close(Some(CloseFrame { code: code.into(), reason: "".into() }))).await
     }
 
-    /// Puts a text frame where it waits to be sent, without waiting; [`Self::flush`] sends it.
+    /// Buffers a text frame until [`Self::flush`].
     pub async fn feed_text(&mut self, text: &str) -> bool {
         self.0.feed(Message::text(text)).await.is_ok()
     }
 
-    /// Sends what was fed.
     pub async fn flush(&mut self) -> bool {
         self.0.flush().await.is_ok()
     }
 
-    /// Waits for what comes next; pings are answered and passed over.
-    ///
-    /// # Panics
-    /// When nothing comes in time, or something that nobody speaks here.
+    /// Answers and skips pings. Panics on timeout or on a frame that is not JSON.
     pub async fn receive(&mut self) -> Received {
         let heard = async {
             loop {
@@ -128,10 +107,7 @@ impl WebSocket {
         tokio::time::timeout(DEADLINE, heard).await.expect("something comes in time")
     }
 
-    /// Waits for JSON.
-    ///
-    /// # Panics
-    /// When the connection ends instead.
+    /// Panics if the connection closes instead.
     pub async fn frame(&mut self) -> Value {
         match self.receive().await {
             Received::Json(frame) => frame,
@@ -139,10 +115,7 @@ impl WebSocket {
         }
     }
 
-    /// Waits for a frame of this type, and passes others over.
-    ///
-    /// # Panics
-    /// When the connection ends before.
+    /// Skips frames of other types. Panics if the connection closes first.
     pub async fn frame_of(&mut self, kind: &str) -> Value {
         loop {
             let frame = self.frame().await;
@@ -152,7 +125,7 @@ impl WebSocket {
         }
     }
 
-    /// Waits for the end, and passes over what comes before; tells its code.
+    /// Skips frames until the connection closes, and returns the close code.
     pub async fn end(&mut self) -> Option<u16> {
         loop {
             if let Received::Closed(code) = self.receive().await {

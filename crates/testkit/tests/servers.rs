@@ -86,7 +86,7 @@ fn what_was_started_dies_with_the_process_that_started_it() {
     let listens = || TcpStream::connect(("127.0.0.1", port)).is_ok();
     wait_until_blocking("the grandchild listens", SOON, listens);
 
-    // Only the parent: the grandchild is in a group of its own.
+    // Kills only the parent: the grandchild has its own process group.
     parent.kill9();
 
     wait_until_blocking("the grandchild is gone", SOON, || !listens());

@@ -1,13 +1,13 @@
-//! A stage for tests in other languages, such as those in a browser: starts Deskbell and the stand-in for Twilio, prints
-//! one line of JSON that says where everything is, and then does what each line of its input says:
+//! A harness for tests in other languages, such as browser tests. Starts Deskbell and the Twilio stand-in,
+//! prints their addresses as one line of JSON, and then reads commands from stdin:
 //!
 //! ```text
 //! kill chat-api          kill -9
 //! start chat-api         start it again, on the same port
 //! ```
 //!
-//! Each is answered by a line `done`. At the end of the input it stops everything in good order.
-//! `deskbell-stage services` runs three services on PostgreSQL and RabbitMQ, otherwise it is all one process.
+//! It prints `done` after each, and shuts down cleanly at the end of the input.
+//! `deskbell-stage services` runs three services on PostgreSQL and RabbitMQ; the default is one process.
 
 use std::io::{BufRead as _, Write as _};
 

@@ -1,4 +1,4 @@
-//! Messages: every acknowledged one is stored once, with its bytes, where the acknowledgement said.
+//! Every acknowledged message is stored once, unchanged, where its acknowledgement said.
 
 use std::collections::{BTreeMap, HashMap};
 

@@ -1,4 +1,4 @@
-//! Notices: every event is recorded, every notice ends in one state with its reason, and no notice rings twice unflagged.
+//! Every event is recorded, every notice reaches a final state with a reason, and none is sent twice unflagged.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -6,9 +6,9 @@ use uuid::Uuid;
 
 use super::{Delivery, Facts, Violation};
 
-/// The types of notice that announce a conversation by themselves.
+/// The kinds that announce a new conversation.
 const ANNOUNCEMENTS: [&str; 2] = ["new_chat", "offline_hours"];
-/// The type that does so when the first message is urgent.
+/// The kind that announces it if the first message is urgent.
 const URGENT: &str = "urgent_chat";
 
 pub(super) fn published(facts: &Facts) -> Vec<Violation> {

@@ -54,7 +54,7 @@ fn text(sid: &str, attempt_id: Option<Uuid>) -> Text {
     Text { sid: sid.to_owned(), attempt_id, to: "+14155552671".to_owned() }
 }
 
-/// What the checker says of a chat with which something was done.
+/// The violations after applying `change` to a sound chat.
 fn after(change: impl FnOnce(&mut Facts)) -> Vec<Violation> {
     let mut facts = sound();
     change(&mut facts);

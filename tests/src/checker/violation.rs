@@ -1,45 +1,25 @@
-//! What can be wrong.
-
 use std::fmt;
 
 use uuid::Uuid;
 
-/// Something that must never be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Violation {
-    /// A message was acknowledged and is not stored.
     Lost(Uuid),
-    /// A message is stored more than once.
     Doubled(Uuid),
-    /// A message is stored with other bytes than were sent.
     Altered(Uuid),
-    /// A message is stored elsewhere than its acknowledgement said.
     Misplaced(Uuid),
-    /// A message is stored that no visitor has sent.
     Invented(Uuid),
-    /// The numbers of a conversation do not run from 1 without a gap.
     Gap(Uuid),
-    /// No broker has taken an event.
     Unpublished(Uuid),
-    /// No consumer has recorded an event.
     Unrecorded(Uuid),
-    /// A conversation has begun and nobody was to be told.
     Unannounced(Uuid),
-    /// A conversation was announced by two events.
     AnnouncedTwice(Uuid),
-    /// An event has two notices for one number.
     PlannedTwice(Uuid),
-    /// A notice has not ended.
     Unsettled(Uuid, String),
-    /// A notice was not sent, and nobody says why.
     Unexplained(Uuid, String),
-    /// More than one SMS went out for a notice that does not say so.
     TextedTwice(Uuid, usize),
-    /// An SMS went out for a notice that says it did not.
     TextedInSilence(Uuid, String),
-    /// A notice says that it went out, and no SMS did.
     NeverTexted(Uuid, String),
-    /// An SMS went out that no notice knows.
     Unaccounted(String),
 }
 

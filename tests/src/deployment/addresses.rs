@@ -1,5 +1,5 @@
-//! Where the services of a deployment listen. Chosen before they start, because they tell each other's addresses to
-//! visitors, owners and Twilio.
+//! The services' addresses, chosen before they start because they pass each other's URLs to customers,
+//! recipients and Twilio.
 
 use deskbell_testkit::free_port;
 

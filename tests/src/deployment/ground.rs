@@ -1,4 +1,4 @@
-//! What a deployment stands on: a file and no broker, or a database and a virtual host of its own.
+//! A deployment's backing services: a SQLite file and no broker, or its own database and virtual host.
 
 use std::path::Path;
 
@@ -10,7 +10,6 @@ use crate::{Mode, Setup};
 pub(super) struct Ground {
     database_url: String,
     amqp_url: String,
-    /// Dropped with this.
     _database: Option<TestDatabase>,
     _vhost: Option<TestVhost>,
 }

@@ -7,7 +7,7 @@ use deskbell_testkit::{RabbitServer, shared};
 
 use crate::{MESSAGES_BETWEEN, impatient, is_long, judge, some_visitors, start};
 
-/// Visitors who write at a time: a broker takes long to start, and they go on meanwhile.
+/// Few, because they keep writing during the broker's slow start.
 const VISITORS: usize = 3;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,4 +1,4 @@
-//! PostgreSQL dies under everybody.
+//! PostgreSQL is killed under load.
 
 use deskbell_e2e::Mode;
 use deskbell_testkit::{PostgresServer, shared};

@@ -11,13 +11,12 @@ use crate::{MESSAGES_BETWEEN, impatient, judge, kills, start, visitors};
 
 /// The steps at which the notifier aborts itself when told to.
 const ABORTS_AT: [&str; 4] = ["received", "planned", "attempt_committed", "response_read"];
-/// The step at which it is killed from outside, because only the other side knows when it is reached.
+/// Killed from outside at this step, because only the server knows when it is reached.
 const KILLED_AT: &str = "mid_post";
-/// What an aborted process ends with.
 const SIGABRT: i32 = 6;
-/// How long the stand-in takes to answer, so that a request can be met on its way.
+/// The stand-in's response time, long enough to catch a request in flight.
 const LATENCY_MS: u64 = 300;
-/// Longer than an attempt's lease and the time for which it is looked for.
+/// Longer than an attempt's lease plus the reconcile window.
 const FROZEN_FOR: Duration = Duration::from_secs(7);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -46,7 +45,7 @@ async fn abort_at(point: &str) {
     load.goes_on(MESSAGES_BETWEEN).await;
     deskbell.kill9(Service::SmsNotifier);
     for kill in 1..=kills() {
-        // Not always the first time that the point is passed.
+        // Vary which pass through the fault point aborts.
         let passage = format!("{point}:{}", kill % 3 + 1);
         deskbell.spawn(Service::SmsNotifier, &["--kill-at", &passage]);
         let notifier = deskbell.process(Service::SmsNotifier);
@@ -62,7 +61,7 @@ async fn abort_at(point: &str) {
 async fn killed_while_a_request_is_on_its_way() {
     let mut deskbell = start(Mode::Services, impatient()).await;
     deskbell.twilio.update_behaviour(|behaviour| behaviour.latency_ms = LATENCY_MS);
-    // Some of the requests that are met on their way are not taken.
+    // Some of the requests caught in flight are not accepted.
     let untaken = FaultSpec { every: Some(3), delay_ms: Some(LATENCY_MS), ..FaultSpec::new(FaultKind::Hang) };
     deskbell.twilio.script_fault(untaken);
     let load = visitors(&deskbell);

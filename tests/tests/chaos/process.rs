@@ -1,4 +1,4 @@
-//! The process that visitors write to dies: as a service of its own, and as the one process of the embedded mode.
+//! Kills the process that customers write to: chat-api, or the single process in embedded mode.
 
 use deskbell_e2e::{Mode, Service};
 

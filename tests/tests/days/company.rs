@@ -1,5 +1,5 @@
-//! A company with an owner and two managers, open from 8 to 18 and quiet from 21 to 7. Deskbell runs in the test's own process:
-//! its clock stands still while there is something to do, and then leaps to the next thing.
+//! A company with an owner and two managers, open from 8 to 18 and quiet from 21 to 7. Deskbell runs in-process
+//! on a manual clock, which jumps to the next due time once all current work is done.
 
 mod actions;
 
@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-/// Who is told, in the order of the list.
+/// The recipients, in list order.
 const PEOPLE: [(&str, &str); 3] = [("Sam", OWNER), ("Mia", MANAGER), ("Leo", "+14155552673")];
 pub const CHAT_NUMBERS: [(&str, &str); 2] = [("A", "+14155550001"), ("B", "+14155550002")];
 const DAY: Duration = Duration::from_secs(86_400);
@@ -30,20 +30,20 @@ const DAY: Duration = Duration::from_secs(86_400);
 pub struct Company {
     deskbell: Deployment,
     clock: Arc<ManualClock>,
-    /// When the day begins that is told of.
+    /// Midnight of the first day.
     day: Timestamp,
     days: u32,
     chats: BTreeMap<String, Chat>,
     /// Customers who have left the website, with the numbers that they gave.
     gone: BTreeMap<String, String>,
     strangers: Vec<Uuid>,
-    /// What each of the people has opened on their phone.
+    /// Each recipient's browser.
     browsers: BTreeMap<String, ChatLink>,
-    /// How many text messages have been told of.
+    /// How many texts are already in the transcript.
     texts: usize,
     mails: usize,
     told: String,
-    /// Lines that belong to what somebody does next.
+    /// Transcript lines held back until the next action.
     caption: String,
     shutdown: CancellationToken,
     running: thread::JoinHandle<anyhow::Result<()>>,
@@ -83,7 +83,7 @@ impl Company {
     }
 
     async fn set_up(&self) {
-        // The last one to start.
+        // The notifier starts last.
         let url = self.deskbell.url(Service::SmsNotifier);
         wait_until("Deskbell is ready", EVENTUALLY, async || is_ready(&url).await).await;
         let admin = self.deskbell.admin().await;
@@ -104,7 +104,7 @@ impl Company {
         admin.send(Method::PUT, "/api/v1/site", Some(&site)).await.succeeded();
     }
 
-    /// Lives through what a line tells, if it does not come by itself, as text messages and what customers read do.
+    /// Performs a script line, unless it is expected output such as a text or what a customer reads.
     pub async fn live_through(&mut self, line: &str) {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
@@ -139,7 +139,7 @@ impl Company {
         }
     }
 
-    /// Lets a last day pass; gives all that has happened.
+    /// Lets one more day pass and returns the transcript.
     pub async fn close(mut self) -> String {
         self.pass_until(self.day.plus(DAY * (self.days + 1))).await;
         self.deskbell.check().await;
@@ -149,7 +149,7 @@ impl Company {
         self.told
     }
 
-    /// Leaves a number or an address, and then the website. Deskbell notices that by a timer which this clock does not move.
+    /// Gives a number or address and leaves. Presence expires on a timer that ignores this clock, so it is forced.
     async fn leave(&mut self, customer: &str, number: &str) {
         let (chat, database) = (&self.chats[customer], self.deskbell.database());
         if number.contains('@') {
@@ -183,7 +183,7 @@ impl Company {
         }
     }
 
-    /// An instant of the day: "10:05", or "10:05:04" where seconds matter.
+    /// Parses a time of the current day: "10:05" or "10:05:04".
     fn at(&self, time: &str) -> Timestamp {
         let number = |text: &str| text.parse::<u64>().expect("a number");
         let parts = time.split(':').map(number).chain([0]).take(3);
@@ -195,7 +195,7 @@ impl Company {
         self.told.extend([&*std::mem::take(&mut self.caption), line, "\n"]);
     }
 
-    /// Does whatever is due until then, each thing at its time.
+    /// Advances the clock to `until`, stopping at each due time.
     async fn pass_until(&mut self, until: Timestamp) {
         while let Some(next) = self.rest().await.filter(|next| *next <= until) {
             self.clock.set(next);
@@ -203,7 +203,7 @@ impl Company {
         self.clock.set(until.max(self.clock.now()));
     }
 
-    /// Waits until nothing more is due now, and tells which text messages have come; gives when something will be.
+    /// Waits until nothing is due, adds new texts to the transcript, and returns the next due time.
     async fn rest(&mut self) -> Option<Timestamp> {
         let (database, now) = (self.deskbell.database(), self.clock.now());
         let next = eventually("all that is due is done", EVENTUALLY, async || {

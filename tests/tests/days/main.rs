@@ -1,6 +1,6 @@
-//! Days of a company as its owner would tell them: who writes, who answers, and which text messages come, to the minute.
-//! The `.txt` files are written by hand; whoever changes a rule of who is told of what, or for whom an
-//! answer by SMS is, reads there what it comes to.
+//! Minute-by-minute scripts of a company's days: who writes, who answers, and which texts are sent.
+//! The `.txt` files are written by hand. They show the effect of changing who is notified or how answers by SMS
+//! are routed.
 
 mod company;
 

@@ -1,4 +1,4 @@
-//! What comes over the broker: anybody may publish, and nothing that comes stops the rest.
+//! Any client may publish to the broker, and no bad message blocks the others.
 
 use deskbell_e2e::{Deployment, OWNER, Opening, SOON, Service, eventually, stories_of_services};
 use deskbell_testkit::wait_until;

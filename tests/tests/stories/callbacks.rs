@@ -1,4 +1,4 @@
-//! What Twilio reports later: whatever happens to its callbacks on the way, the log ends up with the truth.
+//! The delivery log ends up correct however Twilio's status callbacks arrive.
 
 use deskbell_e2e::{Deployment, OWNER, Opening, SOON, Setup, stories};
 use deskbell_testkit::wait_until;
@@ -23,7 +23,7 @@ async fn callbacks_end_in_the_same_state_however_they_come(deskbell: &mut Deploy
     for chat in &chats {
         admin.delivery_in(chat, "delivered").await;
     }
-    // Those that come after the last word change nothing any more.
+    // Callbacks after the final status change nothing.
     wait_until("every callback is answered", SOON, async || {
         let counts = deskbell.twilio.counts();
         // Two for each chat, two of them twice, and two forged.

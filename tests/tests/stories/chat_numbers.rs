@@ -1,4 +1,4 @@
-//! A number for each chat, when things go wrong. `days/chat_numbers.txt` tells how it goes otherwise.
+//! Per-chat numbers under failures. `days/chat_numbers.txt` covers the normal case.
 
 use deskbell_e2e::{Deployment, OWNER, Opening, SENDER, SOON, Service, Setup, eventually, stories};
 use deskbell_twilio_sim::NewInbound;

@@ -151,10 +151,10 @@ async fn an_urgent_chat_rings_again_until_somebody_has_it(deskbell: &mut Deploym
     }
 }
 
-/// Chats of which people are to be reminded.
+/// Chats with a scheduled reminder.
 const DUE: &str = "conversations WHERE unassigned_due_at IS NOT NULL";
 
-/// Until the customer has been waiting for so long.
+/// Backdates the wait by `minutes` and makes its reminder due.
 async fn time_passes(deskbell: &Deployment, minutes: u32) {
     let database = deskbell.database();
     assert_eq!(database.count(DUE).await, 1);

@@ -1,4 +1,4 @@
-//! A crowd that only stands there takes nothing away from those who write.
+//! Idle connections do not starve customers who write.
 
 use std::process::Command;
 
@@ -6,7 +6,7 @@ use deskbell_e2e::{Deployment, Mode, OWNER, Opening, SOON, Service, Setup, event
 use deskbell_testkit::Process;
 use tokio::net::TcpStream;
 
-/// As many files as a small container may open.
+/// The open-file limit of a small container.
 const FILES: usize = 300;
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,11 +1,11 @@
-//! `deskbell demo`: a company to look around in, and never in a database that holds anything.
+//! `deskbell demo` creates a sample company, and only in an empty database.
 
 use std::time::Duration;
 
 use deskbell_e2e::{Deployment, Mode, OWNER, SOON, Service, Setup, eventually};
 use serde_json::Value;
 
-/// A day takes a quarter of a minute; a busy machine takes longer.
+/// The demo's day takes about 15 seconds, longer on a busy machine.
 const A_DAY: Duration = Duration::from_secs(150);
 
 #[tokio::test(flavor = "multi_thread")]

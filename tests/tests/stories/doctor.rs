@@ -1,5 +1,3 @@
-//! `deskbell doctor`: what is well, what is not, and how to mend it.
-
 use std::process::Output;
 
 use deskbell_e2e::{Deployment, Mode, Setup, stories};

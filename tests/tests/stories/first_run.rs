@@ -1,4 +1,4 @@
-//! The first account, made by whoever reads the log.
+//! The first account is created through a link in the log.
 
 use deskbell_e2e::{Admin, Deployment, Opening, SOON, Service, Setup, eventually, stories};
 
@@ -11,7 +11,6 @@ fn without_an_admin() -> Setup {
     Setup::ordinary().without("ADMIN_EMAIL").without("ADMIN_PASSWORD")
 }
 
-/// The link that the log of a running process shows, if it does.
 fn link_in(log: &str) -> Option<String> {
     log.split_whitespace().find(|word| word.contains("/setup#")).map(str::to_owned)
 }

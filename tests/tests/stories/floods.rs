@@ -1,4 +1,4 @@
-//! Clients that send as much as they can: what they cost the server stays small.
+//! Flooding clients cost the server little memory.
 
 use std::fs;
 
@@ -10,7 +10,7 @@ stories! {
     floods_of_frames_do_not_fill_the_memory,
 }
 
-/// Far less than any of the floods sends; it is about one MiB that they come to.
+/// Far less than any flood sends; actual growth is about 1 MiB.
 const GROWTH_MAX_KIB: u64 = 16 * 1_024;
 
 async fn floods_of_frames_do_not_fill_the_memory(deskbell: &mut Deployment) {
@@ -19,14 +19,14 @@ async fn floods_of_frames_do_not_fill_the_memory(deskbell: &mut Deployment) {
     open(deskbell, &chat).await;
     let before = peak_memory_kib(process);
 
-    // 40 times 10 MB that are never a message.
+    // 40 oversized frames of 10 MB.
     let huge = "a".repeat(10 << 20);
     for _ in 0..40 {
         let mut window = open(deskbell, &chat).await;
         window.say_text(&huge).await;
         assert_eq!(window.end().await, Some(1009));
     }
-    // Frames of 60 bytes, each of which is in order, from a client that reads no answer.
+    // Valid 60-byte frames from a client that never reads.
     let mut window = open(deskbell, &chat).await;
     let seen = json!({ "type": "seen", "seq": 0, "padding": "a".repeat(20) }).to_string();
     for _ in 0..1_000_000 {
@@ -53,7 +53,6 @@ pub(crate) async fn open(deskbell: &Deployment, chat: &Chat) -> WebSocket {
     window
 }
 
-/// The most that the process has ever had in memory.
 fn peak_memory_kib(process: u32) -> u64 {
     let status = fs::read_to_string(format!("/proc/{process}/status")).expect("the process runs");
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.split_whitespace().next());

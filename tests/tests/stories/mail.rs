@@ -1,4 +1,4 @@
-//! Mails: to the company's people, and to customers whom no text reaches.
+//! Mails to recipients, and to customers whom no text reaches.
 
 use deskbell_e2e::{ChatLink, Deployment, Opening, SOON, Setup, eventually, stories};
 use deskbell_testkit::{ReceivedMail, SmtpFault};

@@ -1,5 +1,4 @@
-//! What Deskbell does for visitors, owners and agents, told twice: in one process on SQLite, and as three services on
-//! PostgreSQL and RabbitMQ.
+//! End-to-end stories, run twice: in one process on SQLite, and as three services on PostgreSQL and RabbitMQ.
 
 mod broker;
 mod callbacks;

@@ -1,4 +1,4 @@
-//! Many write at once, customers and strangers: whom the phone rings for, and who shares a text.
+//! Many chats at once: which get their own text and which are bundled.
 
 use deskbell_e2e::{Chat, Deployment, OWNER, Opening, Setup, stories};
 use serde_json::json;
@@ -12,7 +12,7 @@ stories! {
 const STRANGER: &str = "192.0.2.1";
 const CUSTOMER: &str = "192.0.2.2";
 
-/// With the limits that everybody has, and visitors of many addresses.
+/// Default limits, and a trusted proxy so that customers can have different addresses.
 fn as_it_comes() -> Setup {
     Setup::ordinary()
         .with("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")
@@ -24,7 +24,7 @@ async fn write(deskbell: &Deployment, address: &'static str, body: &str) -> Chat
     deskbell.website.seen_from(address).begin(Opening::saying(body)).await
 }
 
-/// The last texts are long ago, and what waits is due.
+/// Backdates the last attempts by ten minutes and makes waiting deliveries due.
 async fn time_passes(deskbell: &Deployment) {
     let database = deskbell.database();
     database.execute(&format!("UPDATE attempts SET started_at = {}", database.seconds_ago(600))).await;
@@ -45,7 +45,7 @@ async fn a_monday_morning_rings_for_each_customer(deskbell: &mut Deployment) {
 
 async fn a_flood_of_chats_crowds_out_no_emergency(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    // The first rings at once, and the second in a moment.
+    // The first is texted at once, the second shortly after.
     for body in ["Cheap watches", "Cheap watches!"] {
         admin.delivery_in(&write(deskbell, STRANGER, body).await, "delivered").await;
     }
@@ -64,7 +64,7 @@ async fn a_flood_of_chats_crowds_out_no_emergency(deskbell: &mut Deployment) {
 
 async fn whoever_cries_wolf_takes_no_text_from_others(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    // Five ring at once, and the sixth in a moment.
+    // Five are texted at once, the sixth shortly after.
     for _ in 0..6 {
         let spam = write(deskbell, STRANGER, "emergency! cheap watches").await;
         admin.delivery_in(&spam, "delivered").await;
@@ -72,7 +72,7 @@ async fn whoever_cries_wolf_takes_no_text_from_others(deskbell: &mut Deployment)
     for body in ["emergency! cheap watches"; 3].into_iter().chain(["Gas leak in the kitchen!"]) {
         admin.delivery_because(&write(deskbell, STRANGER, body).await, "many_chats").await;
     }
-    // Of eight texts a day two are left for networks that have raised no emergency.
+    // Two of the eight daily texts are reserved for networks that have raised no emergency.
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(8)).await;
     admin.delivery_in(&write(deskbell, CUSTOMER, "We smell gas").await, "delivered").await;
     assert!(deskbell.texts(OWNER, 8).await[7].body.contains("Daily limit of texts"));

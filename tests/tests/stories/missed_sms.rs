@@ -1,4 +1,4 @@
-//! Twilio posts an SMS once. Whatever is away at that moment, it is not lost, and counts in its turn.
+//! Twilio posts an inbound SMS only once. One that arrives during an outage is still processed, in order.
 
 use deskbell_e2e::{
     BUSINESS, Deployment, EVENTUALLY, Mode, OWNER, Opening, Service, Setup, eventually, stories,

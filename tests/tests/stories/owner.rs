@@ -68,7 +68,7 @@ async fn a_test_notification_can_be_followed_to_the_phone(deskbell: &mut Deploym
 
 async fn the_daily_cap_holds_and_leaves_a_reserve_for_what_is_urgent(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    // Three of them are kept for emergencies, two of these for networks that have raised none that day.
+    // Three are reserved for emergencies, two of those for networks that have raised none that day.
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(6)).await;
 
     for body in ["One", "Two", "Three"] {
@@ -95,7 +95,7 @@ async fn the_daily_cap_holds_and_leaves_a_reserve_for_what_is_urgent(deskbell: &
     admin.delivery_in(&too_much, "delivered").await;
 }
 
-/// What is held back is looked at again.
+/// Makes held-back deliveries due.
 async fn ten_minutes_pass(deskbell: &Deployment) {
     let database = deskbell.database();
     let ago = |seconds| database.seconds_ago(seconds);

@@ -1,10 +1,10 @@
-//! What a customer may ask for: that nobody here knows them any more.
+//! Erasing a customer on request.
 
 use deskbell_e2e::{Deployment, Mode, OWNER, Opening, Setup};
 use reqwest::Method;
 use serde_json::{Value, json};
 
-/// What only she has said, and what says who she is.
+/// Strings that identify her or that only she wrote.
 const TRACES: [&str; 4] = ["Marisol", "marisol@example.com", "boiler", "geyser"];
 
 async fn a_customer_is_forgotten_wherever_she_stood(mode: Mode) {

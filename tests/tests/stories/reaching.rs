@@ -26,7 +26,7 @@ fn without_an_account() -> Setup {
         .with("PUBLIC_CHAT_URL", "https://chat.example")
 }
 
-/// Gives what American carriers ask for, and waits until the chat window knows.
+/// Sets the terms and privacy URLs that US carriers require, and waits until the widget has the settings.
 pub async fn with_terms(deskbell: &Deployment, answers_by: Value) -> Admin {
     let admin = deskbell.admin().await;
     let change = admin.change_settings(|settings| {
@@ -138,7 +138,7 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
 
 async fn forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called(deskbell: &mut Deployment) {
     let admin = with_terms(deskbell, json!(["text"])).await;
-    // Or else the story would last until everybody is told to call.
+    // Otherwise the story would have to wait for the notices that ask recipients to call.
     admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
     let unanswered = deskbell.website.begin(Opening::saying("Hello")).await;
     unanswered.give_number("415 555 0102").await;

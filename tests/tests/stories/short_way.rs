@@ -1,4 +1,4 @@
-//! How short the way is from a customer's message to the request for the SMS. It is counted: times say more of the machine.
+//! Counts round trips and writes from a customer's message to the SMS request; timings depend on the machine.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -9,13 +9,12 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 
-/// Times that somebody waits for PostgreSQL.
+/// Round trips to PostgreSQL.
 const ROUND_TRIPS_MAX: usize = 8;
-/// Transactions that write: the message with its event, the notice with its attempt, and the note that the event is published, for
-/// whose flush nobody waits. The third flush on the way is the broker's.
+/// Writing transactions: the message with its event, the notice with its attempt, and marking the event as
+/// published, whose flush nobody waits for. The third flush on the path is the broker's.
 const WRITES_MAX: u64 = 3;
-/// What the services do from time to time may fall into some of them, and an answer that comes in parts counts more than once: there
-/// is never too little in a count.
+/// Background work and split responses can inflate a count but never lower it, so one good chat is enough.
 const CHATS_MAX: usize = 40;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -51,7 +50,7 @@ async fn a_lone_notice_waits_for_few_round_trips_and_flushes() {
     panic!("round trips and writing transactions of each chat: {counted:?}");
 }
 
-/// Passes on what a database and its clients say, and counts how often a client has said something and waits.
+/// A TCP proxy to the database that counts round trips.
 struct Relay {
     url: String,
     round_trips: Arc<AtomicUsize>,
@@ -107,7 +106,7 @@ async fn pass_on(mut client: TcpStream, mut server: TcpStream, round_trips: Arc<
     }
 }
 
-/// A stand-in for Twilio that answers when it is told to, so that nothing goes on meanwhile.
+/// A Twilio stand-in that responds only on demand, so that nothing else happens meanwhile.
 struct Twilio {
     url: String,
     listener: TcpListener,
@@ -120,13 +119,13 @@ impl Twilio {
         Self { url, listener }
     }
 
-    /// Waits for the next request that sends something.
+    /// Waits for the next POST.
     async fn request(&mut self) -> TcpStream {
         let next = async {
             loop {
                 let (mut stream, _) = self.listener.accept().await.expect("it listens");
                 let mut request = Vec::new();
-                // Its form ends with the text, which ends with a link.
+                // The form ends with the text, which ends with a link.
                 while !String::from_utf8_lossy(&request).contains("%2Fr%2F")
                     && stream.read_buf(&mut request).await.is_ok_and(|length| length > 0)
                 {}

@@ -1,4 +1,4 @@
-//! Processes beside each other: where one is to be alone, the other is refused, and where one lacks something, others do its work.
+//! Several processes at once: a second embedded one is refused, and notifiers cover for one without an account.
 
 use deskbell_e2e::{Deployment, Mode, OWNER, Opening, SOON, Service, Setup, eventually, is_ready};
 use deskbell_testkit::{Process, free_port};

@@ -1,4 +1,4 @@
-//! The owner answers the SMS itself, as people do.
+//! The owner answers by replying to the SMS.
 
 use deskbell_e2e::{Chat, Deployment, MANAGER, OWNER, Opening, SENDER, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::NewInbound;

@@ -1,4 +1,4 @@
-//! Starts that cannot succeed say why, in words and by the exit code; starts that can, do.
+//! Start-up, and the messages and exit codes when it fails.
 
 use std::process::{Command, ExitStatus};
 use std::time::Duration;
@@ -13,7 +13,7 @@ const UNAVAILABLE: i32 = 69;
 const CONFIG: i32 = 78;
 const PROGRAMS: [&str; 3] = ["chat-api", "admin-api", "sms-notifier"];
 
-/// Runs a program that is expected to end by itself: how it ended, and what it said.
+/// Runs a program that should exit by itself; returns its status and output.
 fn outcome(name: &str, command: &mut Command, within: Duration) -> (ExitStatus, String) {
     let mut process = Process::spawn(name, command);
     let status = process.wait(within);
@@ -140,7 +140,6 @@ async fn one_program_is_every_service_and_tells_whether_it_is_alive() {
     }
 }
 
-/// Status and text of an answer.
 async fn asked(url: &str) -> (u16, String) {
     let response = reqwest::get(url).await.expect("somebody listens there");
     (response.status().as_u16(), response.text().await.expect("the answer is a text"))

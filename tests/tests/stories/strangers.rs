@@ -1,10 +1,10 @@
-//! Strangers with an AMQP client and the `.proto` files: nothing here knows Deskbell's own code.
+//! A third-party publisher that uses only an AMQP client and the `.proto` files, none of Deskbell's code.
 
 use lapin::options::{BasicPublishOptions, ConfirmSelectOptions};
 use lapin::{BasicProperties, Connection, ConnectionProperties};
 use prost::Message as _;
 
-/// `deskbell.events.v1.Envelope`, as far as this stranger needs it.
+/// The needed subset of `deskbell.events.v1.Envelope`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(crate) struct Envelope {
     #[prost(string, tag = "1")]
@@ -32,7 +32,6 @@ pub(crate) struct ChatEvent {
 }
 
 impl Envelope {
-    /// A new chat of somebody's.
     pub(crate) fn new_chat(customer_name: &str, preview: &str) -> Self {
         let id = || uuid::Uuid::new_v4().to_string();
         let new_chat = ChatEvent {
@@ -45,13 +44,12 @@ impl Envelope {
         Self { event_id: id(), new_chat: Some(new_chat), event_of_tomorrow: None }
     }
 
-    /// Its bytes.
     pub(crate) fn bytes(&self) -> Vec<u8> {
         self.encode_to_vec()
     }
 }
 
-/// Publishes bytes to an exchange under the name of a new chat; returns when the broker has them.
+/// Publishes with the routing key `new_chat` and waits for the broker's confirmation.
 pub(crate) async fn publish(amqp_url: &str, exchange: &str, bytes: &[u8]) {
     let connection = Connection::connect(amqp_url, ConnectionProperties::default()).await;
     let connection = connection.expect("the broker is there");

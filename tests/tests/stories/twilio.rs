@@ -1,4 +1,4 @@
-//! Twilio refuses: what may be tried again is tried again, once, and what may not is not.
+//! Twilio's errors: retryable ones are retried once, and permanent ones are not.
 
 use std::future::ready;
 
@@ -88,7 +88,7 @@ async fn a_message_that_twilio_refuses_for_good_is_not_tried_again(deskbell: &mu
     assert_eq!(deskbell.asked_to_send().len(), 1);
 }
 
-/// More notices than these are claimed ahead, so that the next one is at hand when a request is answered.
+/// More than two notices are claimed ahead, so that the next is ready when a request completes.
 fn two_in_flight() -> Setup {
     Setup::ordinary()
         .with("DESKBELL__NOTIFIER__IN_FLIGHT", "2")

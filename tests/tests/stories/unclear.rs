@@ -1,4 +1,4 @@
-//! Twilio gives no clear answer: a message that may have been taken is looked for, and never blindly repeated.
+//! Ambiguous responses: a message that Twilio may have accepted is looked up, never blindly resent.
 
 use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, stories};
 use deskbell_testkit::wait_until;
@@ -12,7 +12,7 @@ stories! {
     a_list_that_lags_and_fails_is_asked_again,
 }
 
-/// Begins a chat whose first request meets the fault.
+/// Begins a chat whose first request hits the fault.
 async fn begin_with(deskbell: &Deployment, fault: FaultSpec) -> Chat {
     let struck = deskbell.twilio.counts().faults;
     let what = format!("{:?} strikes", fault.kind);

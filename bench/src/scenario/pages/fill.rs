@@ -1,4 +1,4 @@
-//! Years of chats, straight into the tables: a tenth of all messages in one conversation, the others evenly spread.
+//! Inserts test data directly: a tenth of all messages in one conversation, the rest spread evenly.
 
 use anyhow::Result;
 use deskbell_domain::token::VisitorToken;
@@ -7,12 +7,10 @@ use deskbell_testkit::TestDatabase;
 /// Messages in an ordinary conversation.
 const MESSAGES_EACH: u64 = 18;
 
-/// Opens every conversation that is written here.
+/// Valid for every conversation inserted here.
 pub(super) const VISITOR_TOKEN: &str = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
-/// The conversation with a tenth of all messages.
 pub(super) const LONG_CONVERSATION: &str = "01900000-0000-7000-8000-000000000001";
 
-/// Writes so many messages.
 pub(super) fn fill(database: &TestDatabase, messages: u64) -> Result<()> {
     let conversations = (messages / MESSAGES_EACH).max(2);
     let token = VisitorToken::parse(VISITOR_TOKEN)?.hash();
@@ -45,7 +43,7 @@ pub(super) fn fill(database: &TestDatabase, messages: u64) -> Result<()> {
     database.execute("CHECKPOINT")
 }
 
-/// The id of the conversation with this number, in SQL.
+/// An SQL expression for the id of the conversation with this number.
 fn id(number: &str) -> String {
     format!("('01900000-0000-7000-8000-' || lpad(to_hex({number}), 12, '0'))::uuid")
 }

@@ -1,4 +1,4 @@
-//! Reads pages as a visitor's window and the panel do.
+//! Reads pages the way the chat window and the panel do.
 
 use std::time::{Duration, Instant};
 
@@ -13,24 +13,16 @@ use crate::timing::Latencies;
 
 const PAGE: u64 = 50;
 
-/// A page.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Page {
-    /// The beginning of a long conversation.
     HistoryFirst,
-    /// Its end.
     HistoryLast,
-    /// The conversations with the latest messages.
     InboxFirst,
-    /// Those that wait for an answer.
     InboxWaiting,
-    /// How many there are of each kind.
     InboxCounts,
-    /// The middle of all conversations.
     InboxDeep,
 }
 
-/// The services of one site, and what is needed to ask them.
 #[derive(Debug)]
 pub(super) struct Reader {
     chat: (Service, Connection),
@@ -52,7 +44,7 @@ impl Reader {
         Ok(reader)
     }
 
-    /// The median of so many reads of a page, after one that is not counted.
+    /// Excludes one warm-up read.
     pub(super) async fn median_ms(&mut self, page: Page, reads: usize) -> Result<f64> {
         let request = self.request(page);
         self.read(page, &request).await?;
@@ -100,7 +92,7 @@ impl Reader {
         )
     }
 
-    /// Goes through the whole inbox, to find its middle, and asks how long the long conversation is.
+    /// Finds the cursor half-way down the inbox and the long conversation's last sequence number.
     async fn find_places(&mut self) -> Result<()> {
         let mut cursors: Vec<String> = Vec::new();
         let mut query = "?limit=20".to_owned();
@@ -120,7 +112,7 @@ impl Reader {
     }
 }
 
-/// The panel's cookie.
+/// Returns the session cookie.
 async fn log_in(admin: &mut (Service, Connection)) -> Result<String> {
     let json = format!(r#"{{"email":"{ADMIN_EMAIL}","password":"{ADMIN_PASSWORD}"}}"#);
     let request = post_json("/api/v1/session", admin.0.address, &json);

@@ -69,7 +69,7 @@ async fn what_a_newer_release_has_saved_costs_only_what_cannot_be_read(db: Db) {
     };
     assert_eq!(read, expected);
 
-    // What nobody has changed here is there when all services are of the newer release.
+    // Unknown values survive a save, for when all services run the newer release.
     let renamed = NotificationSettings { business_name: "Acme & Sons".to_owned(), ..read };
     assert_eq!(db.save_settings(&renamed, 1).await, Some(2));
     document["business_name"] = json!("Acme & Sons");
@@ -78,7 +78,7 @@ async fn what_a_newer_release_has_saved_costs_only_what_cannot_be_read(db: Db) {
     assert_eq!(serde_json::from_str::<Value>(&db.words(&select).await[0]).unwrap(), document);
 }
 
-/// The migration that came with better words is run again, on what an earlier release has stored.
+/// Reruns the `urgent_words` migration on data stored by an earlier release.
 async fn urgent_words_that_nobody_has_changed_are_todays(db: Db) {
     let sql = if db.is_postgres() {
         include_str!("../../../store/migrations/postgres/2026-12-20-000001_urgent_words/up.sql")

@@ -1,4 +1,4 @@
-//! Changes by people: with their line of the audit log or not at all, in whatever order they come.
+//! Users' changes are atomic with their audit entry, in any order.
 
 use std::time::Duration;
 
@@ -83,7 +83,6 @@ async fn renumbered(db: &Db, person: &Recipient, number: u32) {
     assert!(matches!(edit, RecipientEditOutcome::Done(_)), "{edit:?}");
 }
 
-/// The tokens of links that were sent to someone.
 async fn links_to(db: &Db, person: &Recipient, count: usize) -> Vec<TokenHash> {
     planned_many(db, person, NEW_CHAT, count).await;
     let attempts = claimed(db).await;

@@ -47,7 +47,7 @@ async fn of_a_hundred_claimers_one_gets_the_last_segment(db: Db) {
 
     let other = db.opened_again();
     let store = |number: usize| if number.is_multiple_of(2) { &db.store } else { &other };
-    // Every connection is open before, so that they all begin at once.
+    // Open all connections first, so that the claims start together.
     join_all((0..100).map(|number| store(number).ping())).await;
     let claim = async |number: usize| Ask { limit: 1, ..Ask::default() }.of(&db, store(number)).await;
     let claims: Vec<Claim> = join_all((0..100).map(claim)).await;
@@ -93,7 +93,6 @@ async fn what_the_cap_held_back_is_one_text_the_next_day(db: Db) {
     planned_many(&db, &recipient(&db, Owner, 1), NEW_CHAT, 4).await;
     let claim = Ask::default().of(&db, &db.store).await;
     assert_eq!((claim.attempts.len(), claim.held_back), (1, 3));
-    // A little before midnight, and a little after.
     let midnight = Timestamp::of_utc_day(db.now().utc_day() + 1);
     db.clock.set(midnight.minus(Duration::from_secs(1)));
     assert_eq!(claimed(&db).await, []);

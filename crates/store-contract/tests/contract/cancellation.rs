@@ -1,4 +1,4 @@
-//! Requests that are dropped half-way, as when a client hangs up: nothing half-written, and everybody else goes on.
+//! Requests dropped half-way, as when a client disconnects, leave no partial writes and block nobody.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ on_both_databases![
     a_request_that_is_dropped_while_it_waits_harms_nobody,
 ];
 
-/// Longer than any transaction here takes.
+/// More than any transaction here needs.
 const MOST_POLLS: usize = 200;
 
 async fn a_reply_that_is_dropped_is_stored_whole_or_not_at_all(db: Db) {
@@ -30,7 +30,7 @@ async fn a_reply_that_is_dropped_is_stored_whole_or_not_at_all(db: Db) {
     for polls in 1..MOST_POLLS {
         let answer = reply(&db, &chat, None, &format!("dropped after {polls} polls"));
         finished = cut_after(polls, db.store.reply(&answer)).await.is_some();
-        // The same again, as the agent's client would: it goes on at once, and finds all of the first one or nothing.
+        // Retry as a client would: it must not block, and finds the first try stored completely or not at all.
         let replied = db.store.reply(&answer).await.unwrap();
         assert!(matches!(replied, Replied::Created(_) | Replied::Repeated(_)), "{replied:?}");
         created(db.store.append_message(append(&db, &chat, "question")).await);
@@ -65,7 +65,7 @@ async fn a_claim_that_is_dropped_is_made_whole_or_not_at_all(db: Db) {
     let mut finished = false;
     for polls in 1..MOST_POLLS {
         planned_many(&db, &owner, NEW_CHAT, 1).await;
-        // Few at a time: what was cut off is claimed again, and would take ever longer.
+        // A small limit: cancelled claims are claimed again, so each round would take longer.
         finished = cut_after(polls, Ask { limit: 2, ..Ask::default() }.of(&db, &db.store)).await.is_some();
         if finished {
             break;
@@ -94,7 +94,7 @@ async fn a_request_that_is_dropped_while_it_waits_harms_nobody(db: Db) {
     let answer = reply(&db, &chat, None, "dropped");
     let waiting = tokio::time::timeout(Duration::from_millis(200), db.store.reply(&answer));
     assert!(waiting.await.is_err(), "it waits for the lock");
-    // Reading goes on, and so does writing as soon as it can.
+    // Reads still work, and writes resume once the lock is released.
     assert_eq!(db.store.messages(chat.conversation_id, 0, 10).await.unwrap().messages.len(), 1);
     let next = reply(&db, &chat, None, "next");
     let mut next = Box::pin(db.store.reply(&next));

@@ -90,7 +90,7 @@ async fn an_answer_with_a_used_id_is_a_conflict(db: Db) {
     assert_eq!(db.store.reply(&rewritten).await.unwrap(), Replied::Conflict);
     let of_another = NewReply { author_id: Some(UserId::mint(&db.clock)), ..answer.clone() };
     assert_eq!(db.store.reply(&of_another).await.unwrap(), Replied::Conflict);
-    // Nor is a visitor's message taken for an answer written through a link, which has no author either.
+    // A customer's message is not mistaken for an answer sent through a link, which has no author either.
     let of_the_visitor =
         NewReply { client_message_id: chat.client_message_id, ..reply(&db, &chat, None, "Hello") };
     assert_eq!(db.store.reply(&of_the_visitor).await.unwrap(), Replied::Conflict);
@@ -194,7 +194,7 @@ async fn of_those_who_were_texted_one_has_the_conversation(db: Db) {
         "an answer takes nothing away"
     );
 
-    // A customer who comes back is anybody's.
+    // A returning customer's conversation is unassigned.
     done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
     created(db.store.append_message(append(&db, &chat, "It leaks again")).await);
     assert_eq!(conversation(&db, &chat).await.assignee(), None);
@@ -214,7 +214,7 @@ async fn what_is_closed_by_mistake_waits_as_before(db: Db) {
     assert_eq!(again, before);
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1, "somebody is told");
 
-    // Whatever comes after an end that was meant begins anew.
+    // A message after an intended close starts a new wait.
     done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
     db.advance_s(5);
     created(db.store.append_message(append(&db, &chat, "Thank you")).await);

@@ -1,4 +1,4 @@
-//! Claiming: what is due, in the order of its importance, with the attempt committed before any request.
+//! Due deliveries are claimed by priority, and the attempt is committed before any request.
 
 use std::time::Duration;
 
@@ -29,10 +29,9 @@ on_both_databases![
 ];
 
 pub const SENDER: &str = "+15005550006";
-/// The providers that whoever claims can reach.
 pub const TWILIO: &[&str] = &["twilio"];
 
-/// A claim, with what most tests do not care about filled in.
+/// A claim request with defaults.
 pub struct Ask {
     pub providers: &'static [&'static str],
     pub limit: usize,
@@ -41,9 +40,9 @@ pub struct Ask {
     pub segments: u32,
     pub segment_time: Duration,
     pub expire_after: Duration,
-    /// Texts that a phone gets in ten minutes; 0: any number.
+    /// Texts per phone in ten minutes; 0 is unlimited.
     pub texts_max: usize,
-    /// Whether everybody is texted about the daily cap.
+    /// Whether recipients are texted about the daily cap.
     pub tells_of_cap: bool,
 }
 
@@ -117,7 +116,6 @@ fn link_of(id: DeliveryId, attempt: i32) -> [u8; 32] {
     hash
 }
 
-/// Claims all that is due.
 pub async fn claimed(db: &Db) -> Vec<ClaimedAttempt> {
     Ask::default().of(db, &db.store).await.attempts
 }
@@ -129,7 +127,6 @@ pub async fn in_flight(db: &Db) -> ClaimedAttempt {
     attempt
 }
 
-/// A delivery as it stands.
 pub async fn stored(db: &Db, attempt: &ClaimedAttempt) -> Delivery {
     db.store.attempt(attempt.attempt_id).await.unwrap().expect("the attempt is there").1
 }

@@ -1,4 +1,4 @@
-//! A clock that was ahead and has been set back: nothing that it has written holds anything back.
+//! Timestamps written by a clock that was ahead delay nothing after it is set back.
 
 use std::time::Duration;
 
@@ -19,7 +19,6 @@ on_both_databases![
 
 const HOUR_S: u64 = 3_600;
 
-/// How far ahead the clock was, one time after the other.
 const AHEAD_S: [u64; 3] = [20, 5 * HOUR_S, 72 * HOUR_S];
 
 async fn no_text_waits_for_a_clock_that_was_ahead(db: Db) {

@@ -1,4 +1,4 @@
-//! Which chats are of one customer, however much they have written and however they typed what tells.
+//! Matching conversations to one customer, however the address or number was typed.
 
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
@@ -21,7 +21,7 @@ async fn written(db: &Db, email: Option<&str>, phone: Option<&str>) -> StartConv
     chat
 }
 
-/// Small letters and digits alone, as far as this test needs.
+/// Normalises pending contacts, just enough for these tests, and returns how many there were.
 pub(crate) async fn noted(store: &Store) -> usize {
     let unknown = store.unknown_customers(100).await.unwrap();
     let small = |text: String| text.to_lowercase().replace([' ', '-'], "");

@@ -1,4 +1,4 @@
-//! A database for one test, with a clock that stands still until it is moved.
+//! A database for one test, with a manual clock.
 
 use std::time::Duration;
 
@@ -14,10 +14,8 @@ use tempfile::TempDir;
 
 use crate::drafts::event;
 
-/// What the clock of every test shows at first.
 pub const START: Timestamp = Timestamp::from_micros(1_780_000_000_123_456);
 
-/// A database, and the store on it.
 pub struct Db {
     pub store: Store,
     pub clock: ManualClock,
@@ -29,7 +27,7 @@ enum Home {
     Server(TestDatabase),
 }
 
-/// An open transaction, rolled back with its connection.
+/// An open transaction, rolled back on drop.
 pub enum Lock {
     Sqlite(diesel::SqliteConnection),
     Postgres(Box<AsyncPgConnection>),
@@ -62,22 +60,18 @@ struct Word {
 }
 
 impl Db {
-    /// A migrated SQLite file.
     pub async fn sqlite() -> Self {
         Self::empty_sqlite().migrated().await
     }
 
-    /// A migrated PostgreSQL database.
     pub async fn postgres() -> Self {
         Self::empty_postgres().migrated().await
     }
 
-    /// A SQLite file that is not there yet.
     pub fn empty_sqlite() -> Self {
         Self::at(Home::File(TempDir::new().unwrap()))
     }
 
-    /// A PostgreSQL database with nothing in it.
     pub fn empty_postgres() -> Self {
         Self::at(Home::Server(shared::database()))
     }
@@ -100,7 +94,7 @@ impl Db {
         matches!(self.home, Home::Server(_))
     }
 
-    /// The same database as another process would open it.
+    /// A second store on the same database, like that of another process.
     pub fn opened_again(&self) -> Store {
         Store::open(&StoreOptions::new(self.url())).unwrap()
     }
@@ -109,7 +103,6 @@ impl Db {
         self.clock.now()
     }
 
-    /// `seconds` from now.
     pub fn in_s(&self, seconds: u64) -> Timestamp {
         self.now().plus(Duration::from_secs(seconds))
     }
@@ -118,13 +111,12 @@ impl Db {
         self.clock.advance(Duration::from_secs(seconds));
     }
 
-    /// A line of the audit log, for a change that needs one.
     pub fn entry(&self, action: &str) -> AuditEntry {
         let target = "everything".to_owned();
         AuditEntry { target, ..AuditEntry::new(&self.clock, "ann@example.com", action) }
     }
 
-    /// Saves settings as an admin does; tells the new version unless somebody was faster.
+    /// Returns the new version, or `None` on a version conflict.
     pub async fn save_settings(&self, settings: &NotificationSettings, version: i64) -> Option<i64> {
         let (entry, event) = (&self.entry("settings.update"), &event(self, "settings_changed"));
         let (now, lease_until) = (self.now(), self.in_s(30));
@@ -132,7 +124,7 @@ impl Db {
         self.store.change_settings(&change).await.unwrap()
     }
 
-    /// What a query says whose one column is called `value`.
+    /// The query must return one column named `value`.
     pub async fn number(&self, sql: &str) -> i64 {
         match &self.home {
             Home::Server(database) => number_on_postgres(database.url(), sql).await,
@@ -143,12 +135,11 @@ impl Db {
         }
     }
 
-    /// How many rows a table has.
     pub async fn count(&self, table_and_filter: &str) -> i64 {
         self.number(&format!("SELECT count(*) AS value FROM {table_and_filter}")).await
     }
 
-    /// What a query says whose one column is called `value`, line by line.
+    /// The query must return one column named `value`.
     pub async fn words(&self, sql: &str) -> Vec<String> {
         let words = match &self.home {
             Home::Server(database) => {
@@ -164,7 +155,6 @@ impl Db {
         words.into_iter().map(|word| word.value).collect()
     }
 
-    /// Runs statements that no method of the store has.
     pub async fn execute(&self, sql: &str) {
         match &self.home {
             Home::Server(database) => {
@@ -178,7 +168,7 @@ impl Db {
         }
     }
 
-    /// Keeps everybody else from writing to conversations until the answer is dropped.
+    /// Blocks all other writes to conversations until the lock is dropped.
     pub async fn lock_for_writing(&self) -> Lock {
         match &self.home {
             Home::Server(database) => {
@@ -195,7 +185,7 @@ impl Db {
         }
     }
 
-    /// Holds a row of PostgreSQL until the answer is dropped.
+    /// Holds a row lock until dropped. PostgreSQL only.
     pub async fn lock_conversation(&self, id: ConversationId) -> Lock {
         let mut connection = AsyncPgConnection::establish(&self.url()).await.unwrap();
         let lock = format!("BEGIN; SELECT FROM conversations WHERE id = '{id}' FOR UPDATE");

@@ -1,5 +1,3 @@
-//! Messages that could not be handled: kept whole, out of the way, and sent through once more on request.
-
 use deskbell_domain::{DeadLetterId, EventId};
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use futures_util::future::join_all;
@@ -45,7 +43,7 @@ async fn its_event_counts_as_recorded(db: Db) {
     let event_id = EventId::mint(&db.clock);
     db.store.add_dead_letter("notifier", &broken(&db, Some(event_id))).await.unwrap();
     assert!(recorded(&db, event_id).await, "so the outbox does not publish it for ever");
-    // The broker may deliver it once more before it hears that it was taken.
+    // The broker may redeliver it before it gets the acknowledgement.
     db.store.add_dead_letter("notifier", &broken(&db, Some(event_id))).await.unwrap();
     assert_eq!(db.count("inbox").await, 1);
 }

@@ -1,4 +1,4 @@
-//! Things to write into a store: plausible, each different from all others, to be changed by the test that needs to.
+//! Test fixtures: plausible, unique values for tests to adjust.
 
 use std::sync::Arc;
 
@@ -19,14 +19,13 @@ use uuid::Uuid;
 
 use crate::db::Db;
 
-/// A hash that nothing else has.
 pub fn any_hash() -> TokenHash {
     let (one, other) = (Uuid::new_v4(), Uuid::new_v4());
     let bytes: Vec<u8> = one.as_bytes().iter().chain(other.as_bytes()).copied().collect();
     TokenHash::from_bytes(bytes.try_into().expect("twice sixteen bytes"))
 }
 
-/// An event whose bytes tell its message's number.
+/// An event whose payload contains its message's sequence number.
 pub fn raise(clock: &dyn Clock, name: &'static str) -> PendingEvent {
     PendingEvent {
         event_id: EventId::mint(clock),
@@ -73,7 +72,7 @@ pub fn urgent_append(db: &Db, to: &StartConversation, body: &str) -> AppendMessa
     AppendMessage { raise_urgent: Some(raise(&db.clock, "urgent_chat")), ..append(db, to, body) }
 }
 
-/// The same request again, as a client sends it that has seen no answer: the server gives it new ids.
+/// A client's retry of the same request, to which the server gives new ids.
 pub fn start_again(clock: &dyn Clock, first: &StartConversation) -> StartConversation {
     StartConversation {
         conversation_id: ConversationId::mint(clock),
@@ -99,7 +98,6 @@ pub fn reply(db: &Db, to: &StartConversation, author_id: Option<UserId>, body: &
     }
 }
 
-/// Stores a conversation with one message.
 pub async fn started(db: &Db, body: &str) -> StartConversation {
     let command = start(db, body);
     created(db.store.start_conversation(command.clone()).await);
@@ -126,7 +124,7 @@ pub fn event(db: &Db, name: &str) -> OutboxEvent {
     OutboxEvent { id: EventId::mint(&db.clock), name: name.to_owned(), payload: vec![0, 1, 255] }
 }
 
-/// Someone with a number that ends in `number`.
+/// The phone number ends in `number`.
 pub fn recipient(db: &Db, role: RecipientRole, number: u32) -> Recipient {
     Recipient {
         id: RecipientId::mint(&db.clock),
@@ -174,7 +172,7 @@ pub fn delivery(db: &Db, event_id: EventId, to: &Recipient, kind: NoticeKind) ->
     }
 }
 
-/// Plans one event with the given deliveries and records it. Their recipients are on the list.
+/// Records one event with these deliveries, adding any missing recipients.
 pub async fn planned(db: &Db, rows: Vec<NewDelivery>) {
     let listed = db.store.recipients().await.unwrap();
     let is_new = |person: &&DeliveryRecipient| listed.iter().all(|known| known.id != person.id);
@@ -189,7 +187,7 @@ pub async fn planned(db: &Db, rows: Vec<NewDelivery>) {
     assert_eq!(recorded.len(), 1);
 }
 
-/// Plans `count` notices of one kind, each of an event of its own, to one person.
+/// Each notice has its own event.
 pub async fn planned_many(db: &Db, to: &Recipient, kind: NoticeKind, count: usize) {
     for _ in 0..count {
         let event_id = EventId::mint(&db.clock);

@@ -1,4 +1,4 @@
-//! Erasing customers: nothing tells of them any more, and nobody else loses anything by it.
+//! Erasing a customer leaves no trace of them and affects nobody else.
 
 use deskbell_domain::delivery::SendOutcome;
 use deskbell_domain::notice::NoticeKind;
@@ -30,7 +30,7 @@ async fn erase(db: &Db, chats: &[&StartConversation]) -> usize {
     db.store.erase_conversations(&ids, db.now(), &db.entry("customer.delete")).await.unwrap()
 }
 
-/// An event about a chat, as any publisher writes it.
+/// An event whose payload contains the conversation's id.
 fn about(db: &Db, chat: &StartConversation) -> OutboxEvent {
     let payload =
         [b"\xff\x0a$".as_slice(), chat.conversation_id.to_string().as_bytes(), b"\0 Hello"].concat();
@@ -47,7 +47,7 @@ async fn events_on_their_way_go_and_count_as_recorded(db: Db) {
     let [of_ada, of_ben] = events.map(|event| event.id);
     assert_eq!(db.store.event_name(of_ada).await.unwrap(), None);
     assert!(db.store.event_name(of_ben).await.unwrap().is_some());
-    // The broker delivers what it had taken before.
+    // The broker still delivers events that it had already accepted.
     let recorded =
         db.store.record_events(NOTIFIER, &[of_ada, of_ben], db.now(), &|_, _, _| Vec::new()).await.unwrap();
     assert_eq!(recorded.iter().map(|event| event.event_id).collect::<Vec<_>>(), [of_ben]);
@@ -96,7 +96,7 @@ async fn two_at_night(db: &Db, owner: &Recipient) -> [StartConversation; 2] {
     chats
 }
 
-/// The text that tells of both, and who is told of first and second.
+/// A bundle about two conversations, then the one whose delivery carries it, then the other.
 async fn shared_text(db: &Db, owner: &Recipient) -> (ClaimedAttempt, StartConversation, StartConversation) {
     let [ada, ben] = two_at_night(db, owner).await;
     let [text] = <[_; 1]>::try_from(claimed(db).await).unwrap();

@@ -1,4 +1,4 @@
-//! Whether the database takes what is written is known, and not only whether it answers.
+//! Heartbeats detect a database that responds but rejects writes.
 
 use std::time::Duration;
 
@@ -28,7 +28,7 @@ async fn a_database_that_takes_nothing_is_found_out(db: Db) {
     assert_eq!(db.store.heartbeats().await.unwrap(), [("chat-api".to_owned(), db.now())]);
 }
 
-/// The server before may come back as a copy of the new one, with the old connections still open.
+/// The old primary may come back as a replica, with the old connections still open.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_failover_the_server_that_takes_writes_is_found() {
     let servers = [PostgresServer::start().unwrap(), PostgresServer::start().unwrap()];
@@ -57,7 +57,7 @@ async fn after_a_failover_the_server_that_takes_writes_is_found() {
     assert_eq!(store.heartbeats().await.unwrap(), [("after".to_owned(), START)]);
     store.check_writes().unwrap();
 
-    // Where nothing is written any more, what there is can still be read.
+    // Reads still work when no server accepts writes.
     becomes_a_copy(&servers[1]);
     wait_until("nothing is written anywhere", SOON, async || store.beat("later", START).await.is_err()).await;
     let refusal = store.check_writes().unwrap_err().to_string();

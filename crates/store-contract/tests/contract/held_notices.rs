@@ -1,4 +1,4 @@
-//! Notices that had to wait: what has changed meanwhile counts, not what was planned.
+//! Delayed notices follow the state at sending time, not at planning time.
 
 use std::time::Duration;
 
@@ -56,7 +56,7 @@ async fn held(db: &Db, owner: &Recipient, chat: &StartConversation, kinds: &[Not
     }
 }
 
-/// Why notices about a chat were not sent, the oldest first.
+/// Why a conversation's notices were suppressed, oldest first.
 async fn reasons(db: &Db, chat: ConversationId) -> Vec<Option<DeliveryReason>> {
     let filter = DeliveryFilter {
         conversation_id: Some(chat),
@@ -138,7 +138,6 @@ async fn the_latest_about_a_chat_stands_for_the_others(db: Db) {
     assert_eq!(reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Overtaken)]);
 }
 
-/// Quiet at any time.
 fn always_quiet() -> Option<QuietHours> {
     let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
     let all_day = days.map(|day| (day.to_owned(), json!([{ "from": "00:00", "to": "23:59" }])));
@@ -170,7 +169,7 @@ async fn quiet_hours_that_are_over_hold_nothing_back(db: Db) {
     assert_eq!(sent_after_a_look().await, 1);
 }
 
-/// Three customers who wrote at night, of whom the owner is told in the morning.
+/// Three customers whose notices were held back overnight and are now due.
 async fn three_at_night(db: &Db, owner: &Recipient) -> [StartConversation; 3] {
     let chats = [started(db, "One").await, started(db, "Two").await, started(db, "Three").await];
     for chat in &chats {
@@ -203,7 +202,7 @@ async fn what_was_sent_meanwhile_stands_for_what_had_to_wait(db: Db) {
 async fn what_was_held_back_for_somebody_is_one_text(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let chats = three_at_night(&db, &owner).await;
-    // One at a time, as a claim may be cut off anywhere.
+    // One at a time, since a claim's limit may fall anywhere.
     let claim = Ask { limit: 1, ..Ask::default() }.of(&db, &db.store).await;
     let [attempt] = <[_; 1]>::try_from(claim.attempts).unwrap();
     assert_eq!(attempt.body, "To Person 1 of 3");
@@ -245,7 +244,7 @@ async fn who_shared_a_text_that_failed_is_told_of_even_if_there_is_no_time_at_fi
     for attempt in failed {
         let not_sent = answer(&db, attempt.attempt_id, SendOutcome::NotSent);
         db.store.apply(SENDER, &[not_sent]).await.unwrap();
-        // The notice that carried the text is not to be sent any more.
+        // Closing makes the notice that carried the bundle obsolete.
         let close = ConversationChange::Close { seen: None };
         let chat = attempt.delivery.conversation_id.unwrap();
         db.store.change_conversation(chat, close, &db.entry("conversation.close")).await.unwrap();
@@ -274,7 +273,7 @@ async fn an_emergency_has_a_text_of_its_own(db: Db) {
     assert_eq!(bodies, ["To Person 1", "To Person 1 of 3"]);
 }
 
-/// What the texts say that are due now, of three that a phone gets at once.
+/// Claims what is due, with a flood limit of three texts per phone.
 async fn bodies(db: &Db) -> Vec<String> {
     let claim = Ask { texts_max: 3, ..Ask::default() }.of(db, &db.store).await;
     claim.attempts.into_iter().map(|attempt| attempt.body).collect()
@@ -327,7 +326,7 @@ async fn more_chats_of_one_moment_than_there_is_room_for_are_one_text(db: Db) {
 }
 
 async fn what_a_flood_held_back_wakes_nobody(db: Db) {
-    // It is 20:26 on a Thursday, and the night begins two minutes later.
+    // It is Thursday, 20:26; quiet hours begin two minutes later.
     let night = json!({
         "time_zone": "UTC",
         "weekly": {

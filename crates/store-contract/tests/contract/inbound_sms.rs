@@ -1,4 +1,4 @@
-//! SMS that come in: each counts once, in the order in which they were sent.
+//! Each inbound SMS counts once, in the order sent.
 
 use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_domain::recipient::{DisabledReason, Recipient};
@@ -18,7 +18,6 @@ on_both_databases![
     what_came_in_is_known_until_it_is_forgotten,
 ];
 
-/// Takes in an SMS that asks for something; its time is now.
 pub async fn heed(db: &Db, store: &Store, from: &Recipient, sid: &str, wish: SmsWish) -> TakenIn {
     let from = from.phone.as_e164();
     let sms = InboundSms { sid, from, to: None, body: "Yes", has_picture: false, received_at: db.now() };

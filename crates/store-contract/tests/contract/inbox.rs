@@ -1,4 +1,4 @@
-//! The inbox: what is listed, found and counted, and what agents write for each other.
+//! The inbox: lists, search, counts and notes.
 
 use std::collections::HashMap;
 
@@ -34,7 +34,7 @@ async fn found(db: &Db, filter: ConversationFilter) -> Vec<ConversationId> {
     list.into_iter().map(|conversation| conversation.id).collect()
 }
 
-/// All of a list, in pages of two.
+/// Reads the whole list in pages of two.
 async fn leafed_through(db: &Db, mut filter: ConversationFilter) -> Vec<ConversationId> {
     let mut seen = Vec::new();
     loop {
@@ -83,7 +83,7 @@ async fn who_has_been_waiting_longest_comes_first(db: Db) {
     for number in 0..7 {
         chats.push(begun(&db, "A", &number.to_string()).await);
     }
-    // Those who write again wait since they first wrote; who is answered does not wait.
+    // A further message does not restart the wait; an answer ends it.
     created(db.store.append_message(append(&db, &chats[0], "Are you there?")).await);
     db.store.reply(&reply(&db, &chats[3], None, "Yes")).await.unwrap();
     let mut expected: Vec<_> = chats.iter().map(|chat| chat.conversation_id).collect();
@@ -169,7 +169,7 @@ async fn what_was_written_is_found(db: Db) {
 async fn a_search_is_paged_and_finds_each_once(db: Db) {
     let mut expected = Vec::new();
     for number in 0..9 {
-        // By name, by what was written, or by both.
+        // Matches by name, by message, or by both.
         let name = if number % 3 == 0 { "Bob" } else { "Pipe" };
         let body = if number % 3 == 1 { "Hello" } else { "The pipe" };
         expected.insert(0, begun(&db, name, body).await.conversation_id);

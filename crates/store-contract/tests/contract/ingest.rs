@@ -1,4 +1,4 @@
-//! Visitors' messages: stored once, numbered without gaps, with exactly the events they raise.
+//! Customers' messages: stored once, numbered without gaps, with exactly the events they raise.
 
 use deskbell_domain::conversation::{Author, ConversationStatus};
 use deskbell_domain::{ClientMessageId, ConversationId};
@@ -87,7 +87,7 @@ async fn a_repeated_message_is_the_same_message(db: Db) {
     assert_eq!(first.seq, 2);
     db.advance_s(5);
     assert_eq!(repeated(db.store.append_message(append_again(&db, &command)).await), first);
-    // The first message, sent once more as if it were a further one, is itself too.
+    // The first message is also recognised when it is resent as an append.
     let as_further =
         AppendMessage { client_message_id: chat.client_message_id, ..append(&db, &chat, "Hello") };
     assert_eq!(repeated(db.store.append_message(as_further).await).seq, 1);
@@ -117,7 +117,7 @@ async fn a_client_id_is_used_for_one_text_only(db: Db) {
     let rewritten = AppendMessage { body: "help".to_owned(), ..append_again(&db, &command) };
     assert_eq!(db.store.append_message(rewritten).await, Err(IngestError::Conflict));
 
-    // Nor does a visitor take an id that an agent has used, or the other way around.
+    // A customer cannot reuse an answer's id, or vice versa.
     let answer = reply(&db, &chat, None, "Help");
     db.store.reply(&answer).await.unwrap();
     let taken = AppendMessage { client_message_id: answer.client_message_id, ..append(&db, &chat, "Help") };

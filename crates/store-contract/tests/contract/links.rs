@@ -1,4 +1,4 @@
-//! Links in text messages: each opens its chat once, for a while, unless it was withdrawn.
+//! A link opens its conversation once, until it expires or is revoked.
 
 use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_domain::token::TokenHash;
@@ -18,7 +18,6 @@ on_both_databases![
     a_browser_keeps_every_chat_that_it_has_opened,
 ];
 
-/// Texts with links, to somebody who is on the list.
 async fn sent(db: &Db, count: usize) -> Vec<ClaimedAttempt> {
     let person = recipient(db, Owner, 1);
     db.store.add_recipient(&person, &db.entry("recipient.add")).await.unwrap();

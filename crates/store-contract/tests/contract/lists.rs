@@ -1,4 +1,4 @@
-//! The list of conversations: pages without gap or repetition, and a search that takes text as text.
+//! The conversation list: paging without gaps or duplicates, and literal search.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversation::ConversationStatus;
@@ -26,7 +26,7 @@ async fn pages_have_neither_gap_nor_repetition(db: Db) {
     for number in 0..17 {
         all.push(started(&db, "Hello").await.conversation_id);
         if number % 5 == 0 {
-            // The others have the same time.
+            // Conversations in between share a timestamp.
             db.advance_s(1);
         }
     }

@@ -1,11 +1,11 @@
-//! What the store promises, on SQLite and on PostgreSQL alike.
+//! The store's contract, on SQLite and on PostgreSQL.
 //!
 //! Every check is written once, against [`db::Db`], and runs twice: as `name::sqlite` on a file of its own and as
 //! `name::postgres` in a database of its own.
 
 #![expect(clippy::unwrap_used, reason = "the checks are tests, though clippy sees functions")]
 
-/// Runs the named checks on both databases; `in one thread` as in the workers of the HTTP servers.
+/// Runs the named checks on both databases. `in one thread` uses a single-threaded runtime, like HTTP workers.
 macro_rules! on_both_databases {
     (in one thread: $($check:ident),+ $(,)?) => {
         $(on_both_databases!(@ $check, tokio::test(flavor = "current_thread"));)+

@@ -1,4 +1,4 @@
-//! The secret of a day, and the emergencies of networks.
+//! Daily secrets and per-network emergency counts.
 
 use std::time::Duration;
 

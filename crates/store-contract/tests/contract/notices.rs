@@ -1,4 +1,4 @@
-//! Events become deliveries: once, under the settings and for the recipients in force.
+//! Events become deliveries exactly once, using the current settings and recipients.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -86,7 +86,7 @@ async fn one_recipient_gets_one_delivery_of_an_event(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let event_id = EventId::mint(&db.clock);
     planned(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
-    // As after a replay, which forgets that the event was recorded.
+    // A replay deletes the event's inbox row in the same way.
     db.execute("DELETE FROM inbox").await;
     planned(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
     assert_eq!(db.count("deliveries").await, 1);

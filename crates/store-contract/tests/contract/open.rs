@@ -127,7 +127,7 @@ async fn a_database_in_memory_outlives_a_request_that_is_dropped() {
     created(store.start_conversation(chat.clone()).await);
     for polls in 1..6 {
         cut_after(polls, store.append_message(append(&db, &chat, "dropped"))).await;
-        // In memory SQLite does not wait for locks, but says at once that there are some.
+        // In-memory SQLite fails at once on a lock instead of waiting.
         let found =
             async || store.conversation(chat.conversation_id).await.is_ok_and(|found| found.is_some());
         wait_until("the conversation is there", Duration::from_secs(20), found).await;
@@ -164,7 +164,7 @@ async fn one_of_many_migrates_a_postgresql_database() {
     one_of_many_migrates(&Db::empty_postgres()).await;
 }
 
-/// Each with a store of its own, as so many processes that start at once.
+/// Uses separate stores, like processes that start at the same time.
 async fn one_of_many_migrates(db: &Db) {
     let migrate = async |_| db.opened_again().migrate().await.unwrap();
     let mut applied = join_all((0..8).map(migrate)).await;

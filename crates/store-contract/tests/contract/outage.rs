@@ -25,7 +25,7 @@ async fn a_database_that_is_not_there_is_worth_another_try() {
     assert!(matches!(store.check_schema().await, Err(StoreError::Unavailable(_))));
 }
 
-/// Web workers ask for connections and end before the tasks beside them do.
+/// HTTP workers open connections, and shut down before the background tasks that share them.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_connection_outlives_whoever_asked_for_it_first() {
     let server = PostgresServer::start().unwrap();
@@ -43,7 +43,7 @@ async fn a_connection_outlives_whoever_asked_for_it_first() {
     ping.await.unwrap();
 }
 
-/// Clients send, repeat what was not acknowledged, and count what was, while the server is killed under them.
+/// Clients keep sending, and retry unacknowledged messages, while the server is killed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
     const CLIENTS: usize = 16;
@@ -104,7 +104,7 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
         let page = store.messages(message.conversation_id, 0, 10).await.unwrap();
         assert_eq!(page.messages, std::slice::from_ref(message));
     }
-    // Whatever else is there was written whole: a conversation never without its message and its event.
+    // Unacknowledged writes are atomic too: every conversation has its message and its event.
     let count = async |table: &str| {
         number_on_postgres(database.url(), &format!("SELECT count(*) AS value FROM {table}")).await
     };

@@ -1,4 +1,4 @@
-//! The outbox: nothing written is lost, and nobody publishes what somebody else is publishing.
+//! The outbox: no event is lost, and no two publishers hold the same event.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -42,7 +42,7 @@ async fn two_takers_never_take_the_same(db: Db) {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
         store.take_outbox(db.now(), db.in_s(30), 7).await.unwrap()
     };
-    // On PostgreSQL one that comes while others hold their locks may find less than its share; so twice.
+    // On PostgreSQL a caller may get fewer rows while others hold row locks, so take twice.
     let mut taken = Vec::new();
     for _ in 0..2 {
         taken.extend(join_all((0..12).map(take)).await.into_iter().flatten());
@@ -106,7 +106,7 @@ async fn what_nobody_has_recorded_is_published_again(db: Db) {
     assert_eq!(again().await, 0, "it is due already");
     assert_eq!(taken(&db).await, HashSet::from([lost]));
 
-    // Published 11 seconds after it was written, it waits for as long; a queue that is only slow is not flooded.
+    // Published 11 seconds after it was written, it waits as long again, so a slow queue is not flooded.
     db.store.mark_published(&[lost], db.now()).await.unwrap();
     db.advance_s(10);
     assert_eq!(again().await, 0);
@@ -126,7 +126,7 @@ async fn only_what_was_recorded_is_forgotten(db: Db) {
     let long_ago = db.now().minus(Duration::from_secs(60));
     assert_eq!(db.store.forget_events(long_ago, long_ago).await.unwrap(), 0);
 
-    // The record of an event stays as long as the event may be published once more.
+    // An inbox row is kept as long as its event may be republished.
     assert_eq!(db.store.forget_events(db.now(), db.now()).await.unwrap(), 2);
     assert_eq!(db.count("outbox").await, 2);
     assert_eq!(db.count("inbox").await, 1);

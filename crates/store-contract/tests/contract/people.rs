@@ -1,4 +1,4 @@
-//! How users come, change and prove who they are.
+//! Setup, invitations, user changes and authentication.
 
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::settings::NotificationSettings;
@@ -38,12 +38,10 @@ async fn added(db: &Db, email: &str, role: UserRole) -> User {
     user
 }
 
-/// Settings as the first start leaves them.
 pub async fn seeded(db: &Db) {
     assert!(db.store.seed(&NotificationSettings::default(), &[], db.now()).await.unwrap());
 }
 
-/// Somebody sets up with a code.
 pub async fn set_up(db: &Db, code: TokenHash, email: &str) -> SetupOutcome {
     let user = User { role: UserRole::Admin, ..user(db, email) };
     let settings = NotificationSettings { business_name: email.to_owned(), ..Default::default() };

@@ -1,4 +1,4 @@
-//! Attempts whose fate is not known: found again, looked up by one at a time.
+//! Attempts with an unknown outcome are found and looked up by one process at a time.
 
 use std::time::Duration;
 
@@ -89,7 +89,7 @@ async fn the_latest_attempt_is_looked_up(db: Db) {
     assert_eq!(stored(&db, &second).await.resend, Some(Resend::PossibleDuplicate));
 }
 
-/// The provider does not have an ambiguous attempt, and was asked for long enough.
+/// A lookup that finds nothing after the reconcile window has passed.
 pub fn not_found(db: &Db, attempt_id: AttemptId) -> DeliveryChange {
     let now = db.now();
     let policy = DeliveryPolicy { reconcile_window: Duration::ZERO, ..Default::default() };

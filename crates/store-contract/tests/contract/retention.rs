@@ -1,4 +1,4 @@
-//! Forgetting: what is old goes with all that belongs to it, and nothing that is in use.
+//! Retention deletes old rows with their dependents, and nothing that is in use.
 
 use std::time::Duration;
 
@@ -36,7 +36,7 @@ async fn an_old_conversation_goes_with_all_that_belongs_to_it(db: Db) {
     }
 }
 
-/// A message is on its way in while the conversation is about to be forgotten: it was acknowledged, so it stays.
+/// A new message races with the deletion. It was acknowledged, so the conversation stays.
 async fn a_conversation_that_goes_on_meanwhile_stays(db: Db) {
     let chat = started(&db, "Hello").await;
     db.advance_s(10);

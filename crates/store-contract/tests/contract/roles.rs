@@ -1,4 +1,4 @@
-//! The database's users: each service can do what it does, and is refused what it need not do.
+//! Database roles: each service has the privileges it needs and no others.
 
 use std::process::Command;
 
@@ -13,15 +13,13 @@ mod services;
 const DEPLOY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/postgres");
 const ROLES: [&str; 3] = ["chat_api", "admin_api", "sms_notifier"];
 
-/// A migrated database with its users.
 async fn database() -> Db {
     let db = Db::postgres().await;
     apply_roles(&db);
     db
 }
 
-/// As the deployment does it. Roles belong to the server that other tests use at the same time; what they run into is
-/// tried again.
+/// Runs the deployment's scripts. Roles are server-wide, so conflicts with parallel tests are retried.
 fn apply_roles(db: &Db) {
     let mut refusals = Vec::new();
     while refusals.len() < 20 {
@@ -68,7 +66,7 @@ async fn roles_can_be_applied_as_often_as_one_likes() {
     refused(&db, "chat_api", &["SELECT email FROM users", "SELECT phone FROM recipients"]).await;
 }
 
-/// Every table that a role sees anything of; a table that is new stands in this list, or nobody sees it.
+/// Lists every table on which a role has any privilege; a new table must be added here to be used.
 #[tokio::test]
 async fn each_role_sees_its_own_tables_only() {
     let db = database().await;

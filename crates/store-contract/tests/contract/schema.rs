@@ -1,4 +1,4 @@
-//! The tables that the queries are compiled against, and those that the migrations make: the same in three places.
+//! The Diesel schema matches what the migrations create on both databases.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::db::Db;
 
-/// Table and column, with its type as `schema.rs` calls it; nullable ones say so.
+/// Maps `table.column` to its type in `schema.rs`, prefixed with `nullable` if it is.
 type Columns = BTreeMap<String, String>;
 
 const SCHEMA: &str = concat!(
@@ -41,7 +41,7 @@ async fn postgresql_has_the_tables_of_the_queries() {
 #[tokio::test]
 async fn sqlite_has_the_tables_of_the_queries() {
     let db = Db::sqlite().await;
-    // Columns of a primary key are never null in a STRICT table, whatever the pragma says of them.
+    // Primary key columns are never null in a STRICT table, whatever the pragma reports.
     let sql = format!(
         "SELECT t.name || '.' || c.name || ' ' || CASE WHEN c.\"notnull\" OR c.pk THEN 'NO' ELSE 'YES' END || ' ' \
          || lower(c.type) AS value FROM sqlite_schema t JOIN pragma_table_info(t.name) c \
@@ -82,7 +82,7 @@ async fn both_databases_have_the_same_indexes() {
              AND indexdef NOT LIKE '%USING gin%' ORDER BY 1"
         ))
         .await;
-    // SQLite has no index of words.
+    // SQLite has no full-text index, so GIN indexes are excluded above.
     let in_sqlite =
         "SELECT name AS value FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL ORDER BY 1";
     assert_eq!(named, sqlite.words(in_sqlite).await);
@@ -109,7 +109,7 @@ fn both_databases_have_the_same_migrations() {
     assert_eq!(names("postgres"), names("sqlite"));
 }
 
-/// What was read as `table.column YES|NO type`.
+/// Parses lines of the form `table.column YES|NO type`.
 fn columns(lines: &[String], name: impl Fn(&str) -> &'static str) -> Columns {
     lines
         .iter()

@@ -1,4 +1,4 @@
-//! The company's websites, where the chat was seen, and what notices have cost.
+//! Site settings, widget installations, and notice costs.
 
 use std::collections::BTreeMap;
 
@@ -128,7 +128,7 @@ async fn what_was_sent_or_may_have_been_is_counted_by_day(db: Db) {
     planned_many(&db, &owner, NEW_CHAT, 3).await;
     let today = ask.of(&db, &db.store).await.attempts;
     assert_eq!(today.len(), 3);
-    // One may have been taken, one certainly was not, and one is under way.
+    // One is ambiguous, one was not sent, and one is in flight.
     let unclear = answer(&db, today[0].attempt_id, SendOutcome::Ambiguous);
     let mut not_sent = answer(&db, today[1].attempt_id, SendOutcome::NotSent);
     not_sent.end.outcome = Some(AttemptOutcome::NotSent);

@@ -1,4 +1,4 @@
-//! Answers by SMS: each is settled once, and only for a chat that its sender still knows.
+//! Answers by SMS: each is settled once, and only to a conversation that its sender was told about.
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ on_both_databases![
     a_machine_that_answers_every_text_is_answered_no_more,
 ];
 
-/// Somebody whose phone was told of a chat.
+/// A recipient who was texted about a conversation.
 pub async fn told(db: &Db) -> (Recipient, StartConversation) {
     let (person, chat) = (recipient(db, Owner, 1), started(db, "Hello").await);
     text(db, &person, &chat, NEW_CHAT).await;
@@ -47,11 +47,10 @@ async fn text(db: &Db, to: &Recipient, chat: &StartConversation, kind: NoticeKin
     let notice = delivery(db, EventId::mint(&db.clock), to, kind);
     planned(db, vec![NewDelivery { conversation_id: Some(chat.conversation_id), ..notice }]).await;
     assert_eq!(claimed(db).await.len(), 1);
-    // Whoever answers at once is taken for a machine.
+    // An immediate reply would be treated as an auto-reply.
     db.advance_s(60);
 }
 
-/// Whether it was kept.
 pub async fn keep(db: &Db, store: &Store, from: &Recipient, sid: &str, body: &str) -> bool {
     let from = from.phone.as_e164();
     let sms = InboundSms { sid, from, to: None, body, has_picture: false, received_at: db.now() };
@@ -90,8 +89,8 @@ async fn of_many_who_settle_an_answer_one_does(db: Db) {
     assert_eq!(messages[1].recipient_id, Some(person.id));
 }
 
-/// Two customers wait, and a third one after the first words: the answers that each of them reads once `number` is sent, and how
-/// many of the words nobody does.
+/// Two customers wait, and a third arrives after the recipient's first text. The recipient then sends `number`.
+/// Returns the answers that each customer got, and how many texts reached nobody.
 async fn chosen_of_three(db: &Db, number: &str) -> ([Vec<String>; 3], usize) {
     let (person, first) = told(db).await;
     let mut chats = vec![first, told_of_another(db, &person).await];
@@ -131,7 +130,7 @@ async fn what_waits_for_too_long_is_not_sent_and_its_sender_knows(db: Db) {
     keep(&db, &db.store, &person, "SM1", "On my way").await;
     settle(&db, &db.store, "SM1").await;
     db.advance_s(2 * 3_600);
-    // The links of the first texts have ended.
+    // The first texts' links have expired.
     text(&db, &person, &first, NEW_CHAT).await;
     keep(&db, &db.store, &person, "SM2", "1").await;
     let taken = settled(&db, &db.store, "SM2").await.unwrap();

@@ -1,4 +1,4 @@
-//! PostgreSQL behind TLS, and the bounds of its sessions.
+//! TLS connections to PostgreSQL.
 
 use std::path::Path;
 use std::time::Duration;
@@ -59,7 +59,7 @@ fn authority() -> CertifiedIssuer<'static, KeyPair> {
     CertifiedIssuer::self_signed(authority, KeyPair::generate().unwrap()).unwrap()
 }
 
-/// A certificate for `localhost` and its key; its authority's certificate is in `folder`.
+/// Returns a certificate for `localhost` and its key, and writes the CA certificate to `folder`.
 fn certificates(folder: &Path) -> (String, String) {
     let authority = authority();
     std::fs::write(folder.join("authority.pem"), authority.pem()).unwrap();

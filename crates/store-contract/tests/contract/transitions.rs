@@ -1,4 +1,4 @@
-//! Moves of a delivery: decided under its lock, written once, with all that follows from them.
+//! Delivery state transitions: decided under the row lock and written once, with all their side effects.
 
 use std::time::Duration;
 
@@ -36,10 +36,9 @@ on_both_databases![
     batches_that_disable_the_same_people_do_not_block_each_other,
 ];
 
-/// The pause after a failure that passes.
+/// The retry delay after a transient failure.
 const PASSING: Option<Duration> = Some(Duration::ZERO);
 
-/// What the end of a request means.
 pub fn answer(db: &Db, attempt: AttemptId, outcome: SendOutcome) -> DeliveryChange {
     let now = db.now();
     let (sid, code) = match &outcome {
@@ -68,7 +67,6 @@ pub fn rejected(db: &Db, attempt: AttemptId, code: u32, rejection: Rejection) ->
     answer(db, attempt, SendOutcome::Rejected { code: Some(code), rejection })
 }
 
-/// What a status callback means.
 pub fn callback(
     db: &Db,
     attempt: AttemptId,
@@ -92,7 +90,6 @@ fn delivered(db: &Db, attempt: AttemptId) -> DeliveryChange {
     callback(db, attempt, "delivered", ProviderStatus::Delivered, None)
 }
 
-/// Applies one change and tells the state that follows.
 pub async fn applied(db: &Db, change: DeliveryChange) -> DeliveryState {
     let [applied] = <[_; 1]>::try_from(db.store.apply(SENDER, &[change]).await.unwrap()).unwrap();
     applied.expect("the attempt is known").progress.state
@@ -232,7 +229,7 @@ async fn an_error_of_the_configuration_opens_the_circuit(db: Db) {
 
 async fn a_status_only_rises(db: Db) {
     let attempt = in_flight(&db).await.attempt_id;
-    // The callback comes before the answer to the request.
+    // The callback arrives before the response.
     assert_eq!(applied(&db, delivered(&db, attempt)).await, DeliveryState::Delivered);
     let late = callback(&db, attempt, "sent", ProviderStatus::Sent, None);
     assert_eq!(applied(&db, late).await, DeliveryState::Delivered);
@@ -334,7 +331,7 @@ async fn eight_people(db: &Db) -> Vec<Recipient> {
     people
 }
 
-/// Batches that touch the same deliveries, recipients and budget in opposite orders, among claims.
+/// Batches touch the same deliveries, recipients and budget in opposite orders, concurrently with claims.
 async fn claims_and_changes_never_wait_for_each_other_for_ever(db: Db) {
     let people = eight_people(&db).await;
     for _ in 0..8 {
@@ -369,7 +366,7 @@ async fn claims_and_changes_never_wait_for_each_other_for_ever(db: Db) {
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 0, "everything was given back");
 }
 
-/// One notice to all of them in each batch: the batches have no delivery in common, but all recipients.
+/// The batches share no delivery, but all recipients.
 async fn batches_that_disable_the_same_people_do_not_block_each_other(db: Db) {
     let people = eight_people(&db).await;
     for _ in 0..4 {

@@ -1,4 +1,4 @@
-//! Customers who wait for an answer: looked at once each time that is due.
+//! Waits: each is checked exactly once whenever it is due.
 
 use deskbell_domain::conversation::{Author, ConversationStatus};
 use deskbell_domain::notice::NoticeType;
@@ -34,7 +34,7 @@ async fn waiting(db: &Db) -> StartConversation {
     command
 }
 
-/// Raises what is due, to be looked at again in ten minutes; tells the events and how often each was raised before.
+/// Raises due waits and reschedules them in ten minutes. Returns the events and each wait's repeat count.
 async fn raised(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<i32>) {
     let repeats = std::sync::Mutex::new(Vec::new());
     let plan = |waiting: &WaitingCustomer| {
@@ -54,7 +54,7 @@ async fn a_conversation_is_raised_when_it_is_due(db: Db) {
     db.advance_s(60);
     let (events, repeats) = look().await;
     assert_eq!((events.len(), repeats), (1, vec![0]));
-    // It goes straight to whoever raised it, and to the sweeper only later.
+    // The event is leased to the caller; the sweeper gets it only after the lease.
     let free = db.store.take_outbox(db.now(), db.in_s(30), 10).await.unwrap();
     assert!(!free.contains(&events[0]));
     let in_the_outbox = db.store.take_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
@@ -96,7 +96,7 @@ async fn nobody_need_be_told(db: Db) {
     assert_eq!(raised(&db, &db.store).await.0, []);
 }
 
-/// What customers have added that nobody was told, and whether they are to be reminded of; it is told now.
+/// Takes the added messages that nobody was told about, each with whether a reminder is due.
 async fn added(db: &Db, remind_at: Option<Timestamp>) -> Vec<(String, bool)> {
     let seen = std::sync::Mutex::new(Vec::new());
     let plan = |added: &AddedMessages| {
@@ -235,7 +235,7 @@ async fn a_conversation_that_was_closed_begins_anew(db: Db) {
     assert_eq!(raised(&db, &db.store).await.1, [0], "as if nobody had been told of it before");
 }
 
-/// The migration that came with `customer_reply` is run again, on what an earlier release has stored.
+/// Reruns the `customer_reply` migration on data stored by an earlier release.
 async fn whoever_hears_of_new_chats_hears_of_replies(db: Db) {
     let settings = NotificationSettings {
         types: [NoticeType::NewChat, NoticeType::UrgentChat].into(),

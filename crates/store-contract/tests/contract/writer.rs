@@ -1,4 +1,4 @@
-//! The writer: batches, limits, and its end.
+//! The ingest writer: batching, limits and shutdown.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, mpsc as threads};
@@ -43,7 +43,7 @@ fn writer(db: &Db, limits: IngestLimits) -> Writer {
     Writer { handle, task, committed }
 }
 
-/// A start that holds the writer up, in the middle of its batch, until it is released.
+/// A command that blocks the writer in the middle of a batch until it is released.
 struct Obstacle {
     command: StartConversation,
     reached: threads::Receiver<()>,
@@ -64,7 +64,7 @@ fn obstacle(db: &Db) -> Obstacle {
 }
 
 impl Obstacle {
-    /// Puts it in the writer's way.
+    /// Returns once the writer is blocked.
     fn place(&self, writer: &Writer) -> JoinHandle<Result<Ingested, IngestError>> {
         let (handle, command) = (writer.handle.clone(), self.command.clone());
         let task = tokio::spawn(async move { handle.start(command).await });
@@ -80,7 +80,7 @@ async fn numbers_have_no_gaps_however_many_write_at_once(db: Db) {
     for _ in 0..5 {
         chats.push(started(&db, "Hello").await);
     }
-    // Two writers, as of two processes.
+    // Two writers simulate two processes.
     let writers = [writer(&db, IngestLimits::default()), writer(&db, IngestLimits::default())];
     let send = async |sender: usize| {
         let mut sent = Vec::new();
@@ -146,7 +146,7 @@ async fn starts_and_further_messages_share_a_batch(db: Db) {
     let writer = writer(&db, IngestLimits::default());
     let obstacle = obstacle(&db);
     let placed = obstacle.place(&writer);
-    // The conversation that the second message goes to is made in the same batch.
+    // The second message's conversation is created in the same batch.
     let chat = start(&db, "one");
     let mut start = Box::pin(writer.handle.start(chat.clone()));
     let mut more = Box::pin(writer.handle.append(append(&db, &chat, "two")));
@@ -180,7 +180,7 @@ async fn events_are_handed_on_exactly_for_what_is_new(db: Db) {
         handed_on.iter().map(|event| (event.id, event.name.as_str(), event.payload.clone())).collect();
     assert_eq!(found, expected);
 
-    // They are in the outbox too, leased to whoever publishes them first.
+    // They are also in the outbox, leased to the first publisher.
     assert_eq!(db.store.take_outbox(db.in_s(29), db.in_s(60), 10).await.unwrap(), []);
     let mut left = db.store.take_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
     left.sort_by_key(|event| event.id != handed_on[0].id);
@@ -217,7 +217,7 @@ async fn more_than_the_queue_holds_is_refused_at_once(db: Db) {
 async fn the_writer_finishes_what_it_has_taken_before_it_ends(db: Db) {
     let writer = writer(&db, IngestLimits { batch_max: 7, ..IngestLimits::default() });
     for _ in 0..100 {
-        // A client that sends and goes away.
+        // The client sends and disconnects.
         let mut sending = Box::pin(writer.handle.start(start(&db, "Hello")));
         let _ = poll!(&mut sending);
     }
@@ -231,7 +231,7 @@ async fn a_message_that_the_database_refuses_takes_no_other_down(db: Db) {
     let chat = started(&db, "Hello").await;
     let obstacle = obstacle(&db);
     let placed = obstacle.place(&writer);
-    // No two events have one id; this can only be a mistake of ours, and nobody else should suffer from it.
+    // A duplicate event id can only be our own bug, and must not fail the rest of the batch.
     let broken = StartConversation { raise: chat.raise.clone(), ..start(&db, "broken") };
     let mut starts = Box::pin(join_all(
         [start(&db, "one"), broken, start(&db, "two")].map(|command| writer.handle.start(command)),

@@ -1,4 +1,4 @@
-//! Databases, and SQL for setting a scene; a test's own queries go through the code under test.
+//! Test databases, and SQL for setting them up. A test's own queries go through the code under test.
 
 use std::net::TcpStream;
 use std::process::Command;
@@ -9,7 +9,6 @@ use url::Url;
 
 use super::installation::programs;
 
-/// Where a PostgreSQL server is.
 #[derive(Debug, Clone)]
 pub struct Postgres {
     url: String,
@@ -33,20 +32,13 @@ impl Postgres {
         &self.url
     }
 
-    /// Creates a database whose name nobody else has.
-    ///
-    /// # Errors
-    /// When the server cannot be reached.
+    /// Creates a database with a unique name.
     pub fn create_test_database(&self) -> Result<TestDatabase> {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let count = COUNT.fetch_add(1, Ordering::Relaxed);
         self.create_database(&format!("test_{}_{count}", std::process::id()))
     }
 
-    /// Creates a database of this name.
-    ///
-    /// # Errors
-    /// When the server cannot be reached, or there is one already.
     pub fn create_database(&self, name: &str) -> Result<TestDatabase> {
         self.execute(&format!("CREATE DATABASE \"{name}\""))?;
         let mut url = Url::parse(&self.url)?;
@@ -55,9 +47,6 @@ impl Postgres {
     }
 
     /// Runs SQL in the maintenance database.
-    ///
-    /// # Errors
-    /// What PostgreSQL says.
     pub fn execute(&self, sql: &str) -> Result<()> {
         execute(&self.url, sql)
     }
@@ -70,20 +59,14 @@ impl Postgres {
 }
 
 impl TestDatabase {
-    /// Its URL.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// Its name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Runs SQL in it.
-    ///
-    /// # Errors
-    /// What PostgreSQL says.
     pub fn execute(&self, sql: &str) -> Result<()> {
         execute(&self.url, sql)
     }
@@ -91,7 +74,7 @@ impl TestDatabase {
 
 impl Drop for TestDatabase {
     fn drop(&mut self) {
-        // Fails when the server is down, and then the database goes with the server's folder.
+        // Fails if the server is down; the database is then removed with the server's folder.
         let _ = self.server.execute(&format!("DROP DATABASE IF EXISTS \"{}\" WITH (FORCE)", self.name));
     }
 }

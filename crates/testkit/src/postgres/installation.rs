@@ -1,12 +1,10 @@
-//! What is installed on this machine.
-
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-/// Where the programs of the newest installed PostgreSQL are.
+/// The `bin` folder of the newest installed PostgreSQL.
 pub(super) fn programs() -> Result<PathBuf> {
     const INSTALLATIONS: &str = "/usr/lib/postgresql";
     let versions = match fs::read_dir(INSTALLATIONS) {
@@ -25,7 +23,7 @@ pub(super) fn programs() -> Result<PathBuf> {
         .with_context(|| format!("no PostgreSQL server below {INSTALLATIONS}: apt-get install postgresql"))
 }
 
-/// User and group of a system user.
+/// The uid and gid of a system user.
 pub(super) fn user_ids(name: &str) -> Result<(u32, u32)> {
     let users = fs::read_to_string("/etc/passwd")?;
     let fields = users.lines().map(|line| line.split(':').collect::<Vec<_>>());

@@ -1,4 +1,4 @@
-//! What people can do in a line of a day.
+//! The actions that a script line can contain.
 
 use std::time::Duration;
 
@@ -49,7 +49,7 @@ impl Company {
         if let Some(chat) = self.chats.get(customer) {
             chat.write(words).await;
         } else {
-            // Two of a name are told apart by a number here, and by nothing else.
+            // A numeric suffix tells namesakes apart in the script; Deskbell does not see it.
             let name = customer.trim_end_matches(char::is_numeric);
             let opening = Opening::saying(words);
             let opening = if name == "Somebody" { opening } else { opening.by(name) };
@@ -90,7 +90,7 @@ impl Company {
         }
     }
 
-    /// Answers behind the link in the last text message that names the customer.
+    /// Answers through the link in the last text that names the customer.
     async fn answer(&mut self, person: &str, customer: &str, words: &str) {
         let chat = &self.chats[customer];
         let told = self.deskbell.phone(phone(person));
@@ -121,7 +121,7 @@ impl Company {
         self.deskbell.twilio.receive(text).await.expect("the stand-in takes it");
     }
 
-    /// The customer's chat on the website, or else their number.
+    /// Blocks or unblocks the customer's website chat, or their number if they have none.
     async fn block(&self, customer: &str, blocks: bool) {
         let (method, path) = match self.chats.get(customer) {
             Some(chat) => (

@@ -1,4 +1,4 @@
-//! What admin-api asks of the store about its users, as the database's user that it is.
+//! admin-api's user management, run under its database role.
 
 use deskbell_domain::{ChallengeId, UserId};
 use deskbell_store::model::credential::PasskeyAdded;

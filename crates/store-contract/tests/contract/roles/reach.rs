@@ -1,4 +1,4 @@
-//! Answers that follow customers. Three services work on them in turn, on PostgreSQL each as its own user.
+//! Answers to customers who have left. Three services take part, on PostgreSQL each under its own role.
 
 mod hand_over;
 mod texters;
@@ -74,7 +74,7 @@ impl Services {
         self.chat.change_own_contact(id, &number(phone), author).await.unwrap()
     }
 
-    /// A customer writes and leaves, and is answered half a minute before now.
+    /// A customer who wrote, left, and was answered 30 seconds ago.
     async fn answered(&self, phone: &str) -> StartConversation {
         let chat = started(&self.db, "My tap drips").await;
         self.give(chat.conversation_id, phone).await;
@@ -88,7 +88,7 @@ impl Services {
         self.look().await;
     }
 
-    /// As two processes do at once.
+    /// Runs each step twice concurrently, like two processes.
     async fn look(&self) {
         for id in self.admin.unseen_answers_due(self.db.now(), 100).await.unwrap() {
             let look = || self.admin.look_at_unseen_answers(id, &self.db.clock, Country::US, None);

@@ -1,4 +1,4 @@
-//! What each service asks of the store, as the database's user that it is.
+//! Each service's store calls, run under its database role.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -37,7 +37,7 @@ use crate::networks::emergency;
 use crate::sms_answers;
 use crate::transitions::{accepted, answer};
 
-/// The database as a service sees it; what others do in the meantime, `owner` does.
+/// The database under a service's role, and a store with the owner's privileges.
 pub(super) async fn seen_by(role: &str) -> (Db, Store) {
     let mut db = database().await;
     let service = as_seen_by(role, &db);
@@ -51,7 +51,6 @@ pub(super) fn as_seen_by(role: &str, db: &Db) -> Store {
     Store::open(&StoreOptions::new(url_of(db, role))).unwrap()
 }
 
-/// What all of them do.
 async fn beats(db: &Db) {
     for _ in 0..2 {
         db.store.beat("test", db.now()).await.unwrap();
@@ -60,7 +59,6 @@ async fn beats(db: &Db) {
     db.store.time().await.unwrap();
 }
 
-/// What chat-api and admin-api do with the outbox.
 async fn relays(db: &Db) {
     let store = &db.store;
     for event in store.take_outbox(db.in_s(60), db.in_s(90), 100).await.unwrap() {
@@ -173,7 +171,7 @@ async fn admin_api_brings_answers_by_sms_to_customers() {
     }
     as_admin.forget_sms_answers(db.in_s(1)).await.unwrap();
     as_admin.forget_inbound_sms(db.in_s(1)).await.unwrap();
-    // What a second customer brings with it: a question, and its answer.
+    // A second customer adds a question to the recipient, and the reply to it.
     sms_answers::told_of_another(&db, &person).await;
     for (sid, body) in [("SM3", "On my way"), ("SM4", "1")] {
         sms_answers::keep(&db, &db.store, &person, sid, body).await;

@@ -1,4 +1,4 @@
-//! Whoever texts the company: their receipt, and blocking them.
+//! Customers who text the company: receipts and blocking.
 
 use deskbell_store::AppendMessage;
 
@@ -26,7 +26,7 @@ impl Services {
         chat
     }
 
-    /// Tells for which chat the text was taken before it was put into this one.
+    /// Puts a text into `into`, and returns the conversation that the store had matched it to.
     async fn text(&self, phone: &str, words: &str, into: ConversationId) -> Option<ConversationId> {
         assert!(self.notifier.keep_sms_answer(&self.sms(phone, words)).await.unwrap());
         let text = self.chat.inbound_texts(1).await.unwrap().remove(0);
@@ -51,7 +51,7 @@ impl Services {
         self.admin.change_conversation(id, change, &self.db.entry("conversation.block")).await.unwrap();
     }
 
-    /// Of the chat, and of Boris's number.
+    /// Whether the conversation is blocked, and whether Boris's number is.
     async fn blocked(&self, id: ConversationId) -> (bool, bool) {
         (
             self.admin.conversation(id).await.unwrap().unwrap().is_blocked,
