@@ -1,5 +1,3 @@
-//! Growing delays with a cap.
-
 use std::time::Duration;
 
 /// Delays that double from `min` to `max`.
@@ -10,13 +8,12 @@ pub(crate) struct Backoff {
 }
 
 impl Backoff {
-    /// The delay after `failures` earlier failures.
     pub(crate) fn delay(self, failures: u32) -> Duration {
         let factor = 2_u32.saturating_pow(failures);
         self.min.saturating_mul(factor).min(self.max)
     }
 
-    /// As [`Self::delay`], shortened at random by up to a half, so that many processes do not come at once.
+    /// [`Self::delay`], shortened at random by up to half so that processes do not all retry at once.
     pub(crate) fn jittered_delay(self, failures: u32) -> Duration {
         self.delay(failures).mul_f64(rand::random_range(0.5..=1.0))
     }

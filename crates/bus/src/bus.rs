@@ -1,5 +1,3 @@
-//! The closed set of buses.
-
 use tokio::sync::broadcast;
 use tokio::time::Instant;
 
@@ -11,21 +9,17 @@ use crate::{
     BusSettings, Event, EventConsumer, Health, Hint, MAX_EVENT_BODY_BYTES, PublishError, SettingsError, hint,
 };
 
-/// A handle to the bus; clones share one connection, which ends with the last of them.
+/// Clones share one connection, which closes when the last is dropped.
 #[derive(Debug, Clone)]
 pub enum Bus {
-    /// Within the process; what it holds is gone when the process ends.
+    /// In-process; its contents are lost when the process exits.
     Memory(MemoryBus),
-    /// RabbitMQ.
     Rabbit(RabbitBus),
 }
 
 impl Bus {
-    /// Opens the bus that the URL means. A broker is connected to in the background and for ever, so this succeeds
-    /// without one: see [`wait_connected`](Self::wait_connected) and [`health`](Self::health).
-    ///
-    /// # Errors
-    /// [`SettingsError`] when the settings describe no bus.
+    /// Connects in the background and retries forever, so this succeeds while the broker is down. See
+    /// [`wait_connected`](Self::wait_connected) and [`health`](Self::health).
     ///
     /// # Panics
     /// Outside of a Tokio runtime.
@@ -36,10 +30,7 @@ impl Bus {
         })
     }
 
-    /// Publishes an event. Returns `Ok` only once it is durably in a queue.
-    ///
-    /// # Errors
-    /// [`PublishError`] when that is not known to be so; never later than the publish timeout.
+    /// Returns `Ok` only once the event is durably queued. Takes no longer than the publish timeout.
     pub async fn publish(&self, event: &Event) -> Result<(), PublishError> {
         let started = Instant::now();
         let result = if event.body.len() > MAX_EVENT_BODY_BYTES {
@@ -55,7 +46,6 @@ impl Bus {
         result
     }
 
-    /// Consumes the events of the notifier's queue.
     pub fn events(&self) -> EventConsumer {
         EventConsumer(match self {
             Self::Memory(bus) => Source::Memory(bus.events()),
@@ -63,7 +53,7 @@ impl Bus {
         })
     }
 
-    /// Consumes the dead letters. A letter that is retried stays among them.
+    /// A retried dead letter stays in the dead-letter queue.
     pub fn dead_letters(&self) -> EventConsumer {
         EventConsumer(match self {
             Self::Memory(bus) => Source::Memory(bus.dead_letters()),
@@ -71,7 +61,7 @@ impl Bus {
         })
     }
 
-    /// Sends a hint to every process, this one included. Never waits; what cannot be sent at once is dropped.
+    /// Broadcasts to every process, including this one. Never blocks; drops a hint that cannot be sent at once.
     pub fn send_hint(&self, hint: Hint) {
         if !hint.is_sendable() {
             hint::count_dropped();
@@ -83,7 +73,7 @@ impl Bus {
         }
     }
 
-    /// Receives hints from now on. A receiver that lags has missed some, and reads again what it follows.
+    /// A receiver that lags has missed hints and must reload whatever it follows.
     pub fn hints(&self) -> broadcast::Receiver<Hint> {
         match self {
             Self::Memory(bus) => bus.hints(),
@@ -91,7 +81,6 @@ impl Bus {
         }
     }
 
-    /// The state of the connection.
     pub fn health(&self) -> Health {
         match self {
             Self::Memory(bus) => bus.health(),
@@ -99,7 +88,7 @@ impl Bus {
         }
     }
 
-    /// Waits until there is a session; for ever, if there never is one.
+    /// Has no timeout.
     pub async fn wait_connected(&self) {
         match self {
             Self::Memory(_) => {}
@@ -107,7 +96,7 @@ impl Bus {
         }
     }
 
-    /// Ends the session in good order. Afterwards nothing can be published, and consumers end.
+    /// Closes the session gracefully. Later publishes fail and consumers end.
     pub async fn close(&self) {
         match self {
             Self::Memory(bus) => bus.close(),

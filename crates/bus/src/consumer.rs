@@ -1,8 +1,6 @@
-//! The receiving end of a queue.
-
 use crate::{Delivery, memory, rabbit};
 
-/// Takes deliveries from a queue; several consumers of one queue share its events among them.
+/// Consumers of the same queue compete for its events.
 #[derive(Debug)]
 pub struct EventConsumer(pub(crate) Source);
 
@@ -13,9 +11,7 @@ pub(crate) enum Source {
 }
 
 impl EventConsumer {
-    /// The next delivery; survives lost connections, and waits for as long as it takes. `None` once the bus is closed.
-    ///
-    /// May be dropped while waiting without losing anything.
+    /// Waits for the next delivery, across reconnects. `None` once the bus is closed. Cancel safe.
     pub async fn next(&mut self) -> Option<Delivery> {
         match &mut self.0 {
             Source::Memory(consumer) => consumer.next().await,

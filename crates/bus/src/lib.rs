@@ -1,10 +1,8 @@
 //! The bus: events that must arrive, and hints that may get lost.
 //!
-//! [`Bus`] is a closed set of two: RabbitMQ for many processes, and an in-process queue with the same semantics for
-//! one. An event counts as published only when the broker has confirmed that it lies in a durable queue; a delivery is
-//! settled by its consumer, or comes back. Hints go to every process, at once or never: the database is the truth.
-//!
-//! What an event says is of no concern here: bodies are opaque bytes, names are strings.
+//! [`Bus`] is either RabbitMQ or, for a single process, an in-memory queue with the same semantics. An event counts
+//! as published only once the broker confirms it is in a durable queue, and is redelivered until a consumer settles
+//! it. Hints are broadcast best-effort; the database is the source of truth. Event bodies are opaque bytes here.
 
 mod backoff;
 mod bus;

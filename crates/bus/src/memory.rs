@@ -1,4 +1,4 @@
-//! The bus within one process: the semantics of the broker's queues without their durability.
+//! The in-process bus: the broker's queue semantics without durability.
 
 mod queue;
 
@@ -14,7 +14,6 @@ use crate::topology::DELIVERY_LIMIT;
 use crate::{BusSettings, Delivery, Event, Health, Hint, PublishError};
 use queue::{MemoryQueue, Slot};
 
-/// The bus within the process.
 #[derive(Debug, Clone)]
 pub struct MemoryBus(Arc<Inner>);
 
@@ -28,7 +27,6 @@ struct Inner {
     closed: CancellationToken,
 }
 
-/// What a queue holds: the message with its history.
 #[derive(Debug)]
 struct Message {
     body: Bytes,
@@ -75,7 +73,7 @@ impl MemoryBus {
     }
 
     pub(crate) fn send_hint(&self, hint: Hint) {
-        // The only failure is that nobody listens, and then nobody needs it.
+        // Fails only when there are no receivers.
         let _ = self.0.hints.send(hint);
     }
 
@@ -92,7 +90,6 @@ impl MemoryBus {
     }
 }
 
-/// Takes from one of the queues.
 #[derive(Debug)]
 pub(crate) struct MemoryConsumer {
     bus: Arc<Inner>,
@@ -129,13 +126,13 @@ impl MemoryConsumer {
     }
 }
 
-/// A message outside of its queue, whose slot it keeps until it is settled; dropped, it goes back.
+/// An unsettled message. It keeps its queue slot and is requeued on drop.
 #[derive(Debug)]
 pub(crate) struct MemoryDelivery {
     bus: Arc<Inner>,
     queue: Arc<MemoryQueue>,
     held: Option<(Message, Slot)>,
-    /// The place that it takes of the consumer's prefetch.
+    /// Its prefetch slot.
     turn: Option<OwnedSemaphorePermit>,
 }
 
@@ -176,7 +173,7 @@ impl Drop for MemoryDelivery {
     }
 }
 
-/// Moves a message to the dead letters. It keeps its old slot until there is room, so nothing is lost for want of it.
+/// The message keeps its old slot until the dead-letter queue has room, so it is never lost.
 fn dead_letter(bus: &Inner, mut message: Message, slot: Slot, reason: &'static str) {
     message.death_reason = Some(reason);
     message.delivery_count = 0;

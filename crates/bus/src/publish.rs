@@ -1,45 +1,41 @@
-//! When an event counts as published.
-
-/// The largest body that is published, in bytes. `deploy/rabbitmq` sets the broker's limit to the same number.
+/// `deploy/rabbitmq` sets the broker's limit to the same number.
 pub const MAX_EVENT_BODY_BYTES: usize = 1024 * 1024;
 
-/// What the broker said about one published event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ConfirmOutcome {
-    /// It was confirmed by `basic.ack`, not refused by `basic.nack`.
+    /// `basic.ack` rather than `basic.nack`.
     pub acked: bool,
-    /// It came back by `basic.return`: no queue was bound for it.
+    /// `basic.return`: no queue was bound for it.
     pub returned: bool,
 }
 
-/// Why an event is not known to be in a queue. Whoever has stored it may publish it again with the same id.
+/// The event is not known to be queued. It is safe to publish it again with the same id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum PublishError {
-    /// There is no session with the broker; nothing was sent.
+    /// Nothing was sent.
     #[error("not connected to the broker")]
     NotConnected,
-    /// The broker takes no messages for want of memory or disk; nothing was sent.
+    /// The broker is low on memory or disk; nothing was sent.
     #[error("the broker is blocking publishers")]
     Blocked,
     /// No queue is bound for an event of this name.
     #[error("no queue takes an event of this name")]
     Unroutable,
-    /// The broker said no: a queue is full, or could not store it.
+    /// Nacked: a queue is full or could not store the event.
     #[error("the broker refused the event")]
     Refused,
-    /// No confirm arrived in time; the event may be in a queue all the same.
+    /// No confirm arrived in time; the event may still have been queued.
     #[error("the broker did not confirm the event in time")]
     Timeout,
-    /// The session broke before the confirm; the event may be in a queue all the same.
+    /// The session broke before the confirm; the event may still have been queued.
     #[error("the connection was lost before the broker confirmed the event")]
     ConnectionLost,
-    /// The body is longer than [`MAX_EVENT_BODY_BYTES`]; nothing was sent, and a repetition will not help.
+    /// The body exceeds [`MAX_EVENT_BODY_BYTES`]; nothing was sent, and a retry will not help.
     #[error("the event is larger than {MAX_EVENT_BODY_BYTES} bytes")]
     TooLarge,
 }
 
 impl PublishError {
-    /// The label of this error in metrics.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::NotConnected => "not_connected",
@@ -53,12 +49,7 @@ impl PublishError {
     }
 }
 
-/// Decides whether an event is safely in a queue.
-///
-/// A confirm alone does not say so: an unroutable event is returned, *and then confirmed too*.
-///
-/// # Errors
-/// [`PublishError::Unroutable`] for a returned event, [`PublishError::Refused`] for one that was not confirmed.
+/// Whether the event is safely queued. An ack is not enough: the broker returns an unroutable event *and* acks it.
 pub const fn verdict(outcome: ConfirmOutcome) -> Result<(), PublishError> {
     match outcome {
         ConfirmOutcome { returned: true, .. } => Err(PublishError::Unroutable),

@@ -1,9 +1,8 @@
-//! RabbitMQ.
+//! The RabbitMQ bus.
 //!
-//! A supervisor keeps one session at a time: connect, find or declare the topology, run until anything at all goes
-//! wrong, wait a little, start again. lapin's own recovery stays off, because confirms that were pending when the
-//! connection broke would hang in it. Publishers and consumers never repair anything: they report a broken session
-//! ([`link::Link::fail`]) and go on with the next one.
+//! A supervisor runs one session at a time: connect, declare or verify the topology, run until any error, back off,
+//! start again. lapin's own recovery is off because it leaves pending confirms hanging after a disconnect. Publishers
+//! and consumers never repair a session: they report it broken ([`link::Link::fail`]) and use the next one.
 
 mod consumer;
 mod declare;
@@ -37,7 +36,7 @@ const OUTGOING_HINTS: usize = 256;
 #[derive(Debug, Clone)]
 pub struct RabbitBus(Arc<Shared>);
 
-/// What every handle and every consumer holds; the supervisor ends when the last of them is gone.
+/// Held by every handle and consumer; the supervisor stops when the last one is dropped.
 #[derive(Debug)]
 struct Shared {
     links: watch::Receiver<Option<Arc<Link>>>,
@@ -117,13 +116,13 @@ impl RabbitBus {
     }
 
     pub(crate) async fn wait_connected(&self) {
-        // The only error is that the bus was closed; then there is nothing left to wait for.
+        // Fails only when the bus is closed.
         let _ = self.0.links.clone().wait_for(Option::is_some).await;
     }
 
     pub(crate) async fn close(&self) {
         self.0.closed.cancel();
-        // Ends with an error when the supervisor has dropped its end, which is what this waits for.
+        // Returns an error once the supervisor drops its sender, which is what this waits for.
         let _ = self.0.links.clone().wait_for(|_| false).await;
     }
 }

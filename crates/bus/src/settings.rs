@@ -1,44 +1,37 @@
-//! How the bus is reached and bounded.
-
 use std::fmt;
 use std::time::Duration;
 
 use lapin::uri::AMQPUri;
 use url::{Host, Position, Url};
 
-/// Settings of the bus; [`BusSettings::new`] has sensible values for all but the first two.
 #[derive(Clone)]
 pub struct BusSettings {
-    /// `amqp://user:password@host:port/vhost`, the same with `amqps`, or `memory:` for a bus within the process.
+    /// `amqp://user:password@host:port/vhost`, the same with `amqps`, or `memory:` for the in-process bus.
     pub url: String,
-    /// How this process is called in the broker's list of connections.
+    /// Shown in the broker's list of connections.
     pub connection_name: String,
-    /// What this process needs to find on the broker.
     pub role: Role,
     /// How many deliveries a consumer may hold unsettled.
     pub prefetch: u16,
     /// How long a publish waits for its confirm.
     pub publish_timeout: Duration,
-    /// How many publishes may be under way at once; more wait for their turn.
+    /// Maximum publishes in flight; further ones wait.
     pub publish_concurrency: u16,
     /// How long opening a session may take.
     pub connect_timeout: Duration,
-    /// How long a delivery is held back at its first retry; doubles with each further one.
+    /// The delay of the first retry; doubles with each further one.
     pub retry_delay_min: Duration,
-    /// How long a delivery is held back at most.
     pub retry_delay_max: Duration,
     /// How many hints a slow receiver may lag behind before it misses some.
     pub hint_capacity: usize,
-    /// How many events the bus within the process holds, settled ones excepted; beyond it publishes are refused.
+    /// Unsettled events that the in-process bus holds before it refuses publishes.
     pub memory_capacity: usize,
     /// A certificate authority in PEM that is trusted for `amqps` in addition to those of the system.
     pub tls_ca_pem: Option<String>,
 }
 
-/// What a process does on the bus, hence what must be there.
-///
-/// Every process declares the whole topology where its broker user may; where the user may not, it is enough that the
-/// things of its role exist.
+/// Which part of the topology a process needs. Every process declares all of it if its broker user may; otherwise
+/// it only verifies what its role needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
     /// Publishes events and exchanges hints.
@@ -50,7 +43,6 @@ pub enum Role {
 }
 
 impl BusSettings {
-    /// Defaults for a bus at `url`, in a process that publishes and consumes.
     pub fn new(url: impl Into<String>, connection_name: impl Into<String>) -> Self {
         Self {
             url: url.into(),
@@ -68,17 +60,12 @@ impl BusSettings {
         }
     }
 
-    /// The same for a process of another role.
     #[must_use]
     pub const fn with_role(mut self, role: Role) -> Self {
         self.role = role;
         self
     }
 
-    /// Checks the settings without opening anything.
-    ///
-    /// # Errors
-    /// [`SettingsError`] names the setting.
     pub fn validate(&self) -> Result<(), SettingsError> {
         self.endpoint().map(drop)
     }
@@ -88,15 +75,15 @@ impl BusSettings {
         let mut url = Url::parse(&self.url).map_err(|_| SettingsError::InvalidUrl)?;
         match url.scheme() {
             "memory" => Ok(Endpoint::Memory),
-            // The rest of a password: what stands before it would be taken for the broker's name.
+            // An unescaped password: its first part would be mistaken for the host.
             "amqp" | "amqps" if url[Position::AfterHost..].contains('@') => Err(SettingsError::InvalidUrl),
             "amqp" | "amqps" => {
-                // No virtual host is called "" or "deskbell/": whoever ends the address with a slash means none by it.
+                // Ignore trailing slashes: no virtual host is called "" or "deskbell/".
                 let path = url.path().trim_end_matches('/').to_owned();
                 url.set_path(&path);
                 let mut uri: AMQPUri = url.as_str().parse().map_err(|_| SettingsError::InvalidUrl)?;
                 if let Some(Host::Ipv6(address)) = url.host() {
-                    // The parser leaves it out, and would take localhost.
+                    // The AMQP parser drops an IPv6 host and would use localhost.
                     uri.authority.host = address.to_string();
                 }
                 Ok(Endpoint::Rabbit(Box::new(uri)))
@@ -119,23 +106,19 @@ impl fmt::Debug for BusSettings {
     }
 }
 
-/// Which of the closed set of buses a URL means.
 #[derive(Debug, Clone)]
 pub(crate) enum Endpoint {
     Memory,
     Rabbit(Box<AMQPUri>),
 }
 
-/// The settings describe no bus.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SettingsError {
-    /// Not a URL, or one that lacks something.
     #[error(
         "AMQP_URL is not a valid URL: it looks like amqp://user:password@host:5672/vhost or memory:, with @ / ? # % in a \
          password written as %40 %2F %3F %23 %25"
     )]
     InvalidUrl,
-    /// A URL of some other kind of server.
     #[error("AMQP_URL has the unknown scheme `{0}`; use amqp, amqps or memory")]
     UnknownScheme(String),
 }

@@ -1,4 +1,4 @@
-//! The account with Twilio, and its way back to us.
+//! Checks the Twilio account, its numbers and its callbacks.
 
 use deskbell_runtime::settings::{SmsSender, TwilioAccount};
 use deskbell_twilio::{Auth, BuildError, Client, ClientSettings, Credentials, ReadError, http_client};
@@ -20,7 +20,6 @@ fn client(account: &TwilioAccount) -> Result<Client, BuildError> {
     Ok(Client::new(http_client(account.request_timeout)?, settings))
 }
 
-/// The account and, if that is well, its sender.
 pub(crate) async fn checks(account: &TwilioAccount, notifier_url: Option<&Url>) -> Vec<Check> {
     let client = match client(account) {
         Ok(client) => client,
@@ -62,13 +61,13 @@ async fn state(client: &Client) -> Check {
     }
 }
 
-/// Whether the account has the number that texts come from, and whether answers to it come here. A Messaging Service and a
-/// short code are not looked at: they have more settings than one.
+/// Checks that the account owns the number and that its inbound webhook points here. Messaging Services and short
+/// codes are skipped: they have more than one setting.
 async fn sender(client: &Client, setting: &str, number: &str, notifier_url: Option<&Url>) -> Option<Check> {
     if !number.starts_with('+') {
         return None;
     }
-    // An API key may be allowed to send and not to look at numbers.
+    // An API key may be allowed to send but not to list numbers.
     let found = client.find_number(number).await.ok()?;
     let inbound = notifier_url.map(|url| format!("{}/twilio/inbound", url.as_str().trim_end_matches('/')));
     Some(match (found, inbound) {

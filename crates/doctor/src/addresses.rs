@@ -1,4 +1,4 @@
-//! Whether others can open the addresses that websites and texts name, and whether visitors can be told apart.
+//! Checks that the public URLs are reachable and that no proxy hides the clients' addresses.
 
 use deskbell_http::MetProxy;
 use deskbell_runtime::settings::{PublicSettings, Reach, SettingsWarning, WarningTopic};
@@ -30,7 +30,7 @@ pub(crate) fn check(public: &PublicSettings, warnings: &[SettingsWarning]) -> Ch
     Check::warning(ADDRESSES, found.join(", and ")).with_remedy(format!("Set {}.", settings.join(", and ")))
 }
 
-/// Where alone an address can be opened; none if everywhere.
+/// `None` if the URL is reachable from everywhere.
 fn place(url: &Url) -> Option<&'static str> {
     match Reach::of(url) {
         Reach::ThisMachine => Some("on this computer"),
@@ -39,7 +39,7 @@ fn place(url: &Url) -> Option<&'static str> {
     }
 }
 
-/// What this process has met says more than what the settings let one expect.
+/// Observed requests take precedence over warnings derived from the settings.
 pub(crate) fn proxies(warnings: &[SettingsWarning]) -> Check {
     let met = MetProxy::so_far();
     if let Some(proxy) = met.untrusted {

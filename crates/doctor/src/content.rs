@@ -1,4 +1,4 @@
-//! What the database must hold before anybody can be told, and what should not pile up in it.
+//! Checks the database's contents: recipients, users, websites and backlogs.
 
 use std::time::Duration;
 
@@ -12,9 +12,8 @@ use deskbell_twilio::{ErrorClass, known};
 use crate::Check;
 use crate::customers::{self, CUSTOMERS};
 
-/// Websites that have not loaded the chat for longer are passed over.
+/// Websites that have not loaded the chat within this time are ignored.
 const SEEN_LATELY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
-/// Seconds after which a due notice is late.
 const LATE_S: u64 = 5;
 
 const RECIPIENTS: &str = "Recipients";
@@ -68,7 +67,7 @@ async fn users(store: &Store) -> StoreResult<Check> {
     })
 }
 
-/// Before the first start nothing is known yet.
+/// Reports nothing before the first start.
 async fn time_zone(store: &Store) -> StoreResult<Option<Check>> {
     let stored = store.settings().await?;
     let is_unknown = stored.version > 0 && stored.settings.known_time_zone().is_none();
@@ -78,7 +77,7 @@ async fn time_zone(store: &Store) -> StoreResult<Option<Check>> {
     }))
 }
 
-/// Whoever copies a page copies the chat with it, so only websites that are probably the company's own are worth a word.
+/// Copied pages include the chat too, so a refused website fails the check only if it is probably the company's own.
 async fn websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
     let listed = store.site().await?.site.allowed_origins;
     let mut seen = store.installations().await?;
@@ -106,7 +105,7 @@ async fn websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
     })
 }
 
-/// Whether one is a name below the other, or the same with `www.`, whatever the scheme.
+/// Whether one host is a subdomain of the other or equal to it, ignoring the scheme and `www.`.
 fn is_related(origin: &str, other: &str) -> bool {
     let name = |origin: &str| {
         let host = origin.split_once("://").map_or(origin, |(_, host)| host);
@@ -119,7 +118,6 @@ fn is_related(origin: &str, other: &str) -> bool {
 const LATE_REMEDY: &str = "Start an sms-notifier that has the Twilio account (TWILIO_ACCOUNT_SID and what goes with it). If \
      one runs, the log of Mobile Notifications in the panel says what it waits for.";
 
-/// What to do when a notice is late.
 pub fn late_remedy(health: &NoticeHealth) -> &'static str {
     if health.circuit_until.is_some() || refusal(health).is_some() {
         "They go out as soon as nothing holds texts back any more."
@@ -128,7 +126,7 @@ pub fn late_remedy(health: &NoticeHealth) -> &'static str {
     }
 }
 
-/// Why Twilio did not send the latest text, if the account is the cause, or if texts reach nobody.
+/// Why Twilio refused the latest text, if the account is at fault or nobody can be reached.
 pub fn refusal(health: &NoticeHealth) -> Option<Check> {
     let error = known(health.circuit_code.or(health.failure_code)?.try_into().ok()?)?;
     let title = format!("the latest text failed. {}", error.title.trim_end_matches('.'));
@@ -142,10 +140,7 @@ pub fn refusal(health: &NoticeHealth) -> Option<Check> {
     Some(check.with_remedy(error.remedy))
 }
 
-/// A chat's own number that has failed within a day, for a cause that does not pass.
-///
-/// # Errors
-/// When the database does not answer.
+/// Reports a chat number that failed in the last day with an error that needs human action.
 pub async fn chat_numbers(store: &Store, now: Timestamp) -> StoreResult<Option<Check>> {
     let failures = store.chat_number_failures(now.minus(Duration::from_secs(86_400))).await?;
     Ok(failures.into_iter().find_map(|(number, code)| {

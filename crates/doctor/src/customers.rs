@@ -1,4 +1,4 @@
-//! Whether answers follow customers who have left.
+//! Checks whether answers are forwarded to customers who have left the chat.
 
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{SenderKind, Texting};
@@ -12,7 +12,7 @@ pub(crate) const CUSTOMERS: &str = "Customers who have left";
 /// India: <https://developer.exotel.com/docs/sms-api/api-reference/send-sms>
 const TEMPLATES_ONLY: [&str; 1] = ["IN"];
 
-/// Before the first start nothing is known yet.
+/// Reports nothing before the first start.
 pub(crate) async fn check(store: &Store, default_country: Country) -> StoreResult<Option<Check>> {
     let stored = store.settings().await?;
     let (sender, mail) = (store.sender_kind().await?, store.mail_audience().await?);

@@ -1,6 +1,7 @@
-//! Each thing an installation needs, whether it is there, and how to mend it: for `deskbell doctor` and for the panel.
+//! Installation checks and their remedies, for `deskbell doctor` and the panel.
 //!
-//! It looks, and writes no more than that it has looked: only that shows a full disk. What it says is for people; which check found what is in [`Check::status`].
+//! The only write is a heartbeat, since only a write reveals a full disk. Titles and remedies are for people; code
+//! should use [`Check::status`].
 
 mod account;
 mod addresses;
@@ -23,54 +24,44 @@ use deskbell_store::{Store, StoreError};
 
 const DATABASE: &str = "Database";
 const SERVICES_NAME: &str = "Services";
-/// Under this name it writes that it has looked.
+/// The name of the doctor's own heartbeat.
 const DOCTOR: &str = "doctor";
-/// Who writes to the database, by the names of their signs of life.
+/// The services' heartbeat names.
 const SERVICES: [&str; 3] = ["admin-api", "chat-api", "sms-notifier"];
-/// A service writes to the database every few seconds.
+/// Services write a heartbeat every few seconds.
 const SILENT_AFTER: Duration = Duration::from_secs(20);
 
-/// What was found about one thing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// What was looked at, in a word or two.
+    /// What was checked, in a word or two.
     pub name: &'static str,
-    /// How it stands.
     pub status: Status,
     /// What was found.
     pub title: String,
-    /// What to do about it.
     pub remedy: Option<String>,
 }
 
-/// How a thing stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It works.
     Ok,
     /// It works, but somebody should know.
     Warning,
-    /// It does not work.
     Failed,
 }
 
 impl Check {
-    /// It works.
     pub fn ok(name: &'static str, title: impl Into<String>) -> Self {
         Self { name, status: Status::Ok, title: title.into(), remedy: None }
     }
 
-    /// It works, but somebody should know.
     pub fn warning(name: &'static str, title: impl Into<String>) -> Self {
         Self { name, status: Status::Warning, title: title.into(), remedy: None }
     }
 
-    /// It does not work.
     pub fn failed(name: &'static str, title: impl Into<String>) -> Self {
         Self { name, status: Status::Failed, title: title.into(), remedy: None }
     }
 
-    /// The same, with what to do.
     #[must_use]
     pub fn with_remedy(mut self, remedy: impl Into<String>) -> Self {
         self.remedy = Some(remedy.into());
@@ -78,7 +69,6 @@ impl Check {
     }
 }
 
-/// Runs the checks the settings call for.
 #[derive(Clone, Debug)]
 pub struct Doctor {
     sms: Result<SmsProviderSettings, String>,
@@ -92,7 +82,7 @@ pub struct Doctor {
 }
 
 impl Doctor {
-    /// For a process that has the settings of all services: one that runs them all, or a command.
+    /// For a process that has all services' settings: the all-in-one process or a command.
     pub fn new(settings: &Settings) -> Self {
         Self {
             sms: settings.sms_provider().map_err(|error| error.to_string()),
@@ -106,7 +96,7 @@ impl Doctor {
         }
     }
 
-    /// For a service among others: the provider's account may be known to the notifier alone, and somebody waits.
+    /// For a separate service: only the notifier may know the provider's account, and a user is waiting.
     #[must_use]
     pub fn of_one_service(mut self) -> Self {
         self.knows_account = !self.needs_broker;
@@ -114,7 +104,6 @@ impl Doctor {
         self
     }
 
-    /// All checks, on a store and a bus that are open.
     pub async fn examine(&self, store: &Store, bus: &Bus, now: Timestamp) -> Vec<Check> {
         let mut checks = vec![self.database(store, now).await];
         checks.extend(self.services(store, now).await);
@@ -127,13 +116,13 @@ impl Doctor {
         checks
     }
 
-    /// Whether the database answers, has the right schema, and takes what is written.
+    /// Checks that the database is reachable, has the right schema and accepts writes.
     pub async fn database(&self, store: &Store, now: Timestamp) -> Check {
         if let Err(error) = store.check_schema().await {
             return no_database(error);
         }
         match (store.beat(DOCTOR, now).await, store.check_writes()) {
-            // A user who may not write here, which is no fault.
+            // This database user may lack write permission here, which is fine.
             (Ok(()) | Err(StoreError::Query(_)), _) => {
                 Check::ok(DATABASE, "reached, and takes what is written")
             }
@@ -143,12 +132,11 @@ impl Doctor {
         }
     }
 
-    /// Whether all services are running, as far as they have given signs of life in the database. Nothing is said to a user who may
-    /// not see those.
+    /// Checks the services' heartbeats. `None` if the database user may not read them.
     pub async fn services(&self, store: &Store, now: Timestamp) -> Option<Check> {
         let beats = store.heartbeats().await.ok()?;
         let missing = missing_services(&beats, now);
-        // One process runs them all or none.
+        // Without a broker, one process runs all services.
         let is_running = missing.len() < SERVICES.len();
         let check = if missing.is_empty() || (is_running && !self.needs_broker) {
             Check::ok(SERVICES_NAME, "all are running")
@@ -166,7 +154,7 @@ impl Doctor {
         Some(check)
     }
 
-    /// Whether this machine's clock is right, as far as the database knows; nothing if it is.
+    /// Compares this machine's clock with the database's; `None` if they agree.
     pub async fn clock(&self, store: &Store) -> Option<Check> {
         let (right, own) = (store.time().await.ok()?, SystemClock.now());
         let off = own.since(right).max(right.since(own));
@@ -177,7 +165,6 @@ impl Doctor {
         (off > CLOCK_SKEW_MAX).then(|| check.with_remedy("Set the wrong one right, for instance with NTP."))
     }
 
-    /// Whether events get away.
     pub async fn broker(&self, bus: &Bus) -> Check {
         if !self.needs_broker {
             return Check::ok("Broker", "not needed, events stay in this process");
@@ -192,8 +179,7 @@ impl Doctor {
         }
     }
 
-    /// Whether customers and phones can open what they are given, whether visitors can be told apart, and which variables
-    /// were probably meant to be settings.
+    /// Checks the public URLs, the proxies and misspelt variables.
     pub fn settings(&self) -> Vec<Check> {
         let mut checks =
             vec![addresses::check(&self.public, &self.warnings), addresses::proxies(&self.warnings)];
@@ -206,18 +192,18 @@ impl Doctor {
         warnings.map(move |warning| Check::warning(name, &warning.finding).with_remedy(&warning.remedy))
     }
 
-    /// Whether this process is the one that texts, and has no account for it.
+    /// Whether this process is the one that sends texts and is in dry-run mode.
     pub fn only_shows_texts(&self) -> bool {
         self.knows_account && matches!(self.sms, Ok(SmsProviderSettings::DryRun { .. }))
     }
 
-    /// What customers or the owner will notice of the settings first.
+    /// The settings problem that customers or the owner will notice first.
     pub fn trouble_with_settings(&self) -> Option<Check> {
         let checks = [addresses::check(&self.public, &self.warnings), addresses::proxies(&self.warnings)];
         checks.into_iter().find(|check| check.status != Status::Ok)
     }
 
-    /// Whether texts can be sent, and whether it is learnt that they arrive.
+    /// Checks that texts can be sent and that delivery reports come back.
     pub async fn sms(&self) -> Vec<Check> {
         match &self.sms {
             Err(error) => vec![Check::failed("SMS", error)],
@@ -239,18 +225,17 @@ impl Doctor {
         }
     }
 
-    /// Whether the mail server would take a mail; nothing if this process knows of none.
+    /// `None` if this process has no mail server configured.
     pub async fn mail(&self) -> Option<Check> {
         Some(mail::server(self.mail.as_ref()?).await)
     }
 
-    /// What the database holds. A service's own database user may not see all of it, which is no fault.
+    /// A service's own database user may not see every table; that gives a warning, not a failure.
     pub async fn content(&self, store: &Store, now: Timestamp) -> Vec<Check> {
         content::checks(store, self.default_country, now).await
     }
 }
 
-/// Those who have given no sign of life lately.
 fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
     let is_running = |service: &&str| {
         beats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= SILENT_AFTER)
@@ -258,13 +243,11 @@ fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'stat
     SERVICES.into_iter().filter(|service| !is_running(service)).collect()
 }
 
-/// The database could not even be opened.
 pub fn no_database(error: impl std::fmt::Display) -> Check {
     Check::failed(DATABASE, error.to_string())
         .with_remedy("Start it, free its disk, mend DATABASE_URL, or run `deskbell migrate`.")
 }
 
-/// The broker could not be reached.
 pub fn no_broker(error: impl std::fmt::Display) -> Check {
     Check::failed("Broker", format!("not reached: {error}")).with_remedy("Start RabbitMQ, or mend AMQP_URL.")
 }

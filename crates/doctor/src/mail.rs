@@ -1,5 +1,3 @@
-//! The mail server, and whether mails get out.
-
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
@@ -60,10 +58,7 @@ pub(crate) async fn server(account: &Account) -> Check {
     Check::failed(SERVER, title).with_remedy(remedy)
 }
 
-/// How mails stand; none if there is no mail server.
-///
-/// # Errors
-/// When the database does not answer.
+/// Checks for failed or late mails; `None` if there is no mail server.
 pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> StoreResult<Option<Check>> {
     if store.mail_audience().await?.is_none() {
         return Ok(None);
@@ -87,7 +82,7 @@ pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> Stor
     } else {
         return Ok(Some(Check::ok(MAILS, "no mail is overdue")));
     };
-    // Without texts, mails are all that rings.
+    // Without texts, mail is the only way to alert anyone.
     let check = if is_alert && health.is_dry_run {
         Check::failed(MAILS, title)
     } else {

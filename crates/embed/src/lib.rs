@@ -1,7 +1,7 @@
-//! For build scripts: puts the built web files into a program, or a placeholder that says how to build them.
+//! For build scripts: embeds the built web files in a binary, or a placeholder that says how to build them.
 //!
-//! It builds nothing itself and needs no network. With `REQUIRE_WEB=1`, as for a release, the absence of the files is an
-//! error. What it writes is an expression of the type `deskbell_http::WebFiles`, to be included:
+//! It builds nothing itself and needs no network. With `REQUIRE_WEB=1`, as in releases, missing files are an error.
+//! The output is a `deskbell_http::WebFiles` expression:
 //!
 //! `static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));`
 
@@ -10,13 +10,13 @@ mod table;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// The folder beside the build script that stands in for files that are not built.
+/// The fallback folder, next to the build script.
 const PLACEHOLDER: &str = "placeholder";
 
 /// Embeds `{web}/dist`, which counts as built when all of `needed` are there. `web` is relative to the package.
 ///
 /// # Panics
-/// When files are required and missing, or cannot be read or written: the build ends there.
+/// When required files are missing, or on an I/O error.
 #[expect(clippy::print_stdout, reason = "it is how a build script tells cargo something")]
 pub fn embed(web: &str, needed: &[&str]) {
     let package = variable("CARGO_MANIFEST_DIR");
@@ -29,12 +29,12 @@ pub fn embed(web: &str, needed: &[&str]) {
     let (root, watched) = if is_built {
         (dist.clone(), dist)
     } else {
-        // The folder in which it will appear.
+        // Watch the folder in which `dist` will appear.
         (package.join(PLACEHOLDER), package.join(web))
     };
     println!("cargo::rerun-if-changed={}", watched.display());
     let out = variable("OUT_DIR");
-    // The compiler reads the files later; by then somebody may be building the web anew.
+    // Copy the files: the compiler reads them later, possibly during a rebuild of the web files.
     let copy = out.join("web");
     if copy.exists() {
         fs::remove_dir_all(&copy).expect("the output folder can be written");

@@ -1,11 +1,9 @@
-//! The files of a folder, as Rust.
-
 use std::fmt::Write as _;
 use std::fs;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::{Path, PathBuf};
 
-/// An expression with every file below `root`; what was compressed beforehand goes with the file that it was made from.
+/// A `WebFiles` expression for every file below `root`; precompressed variants are attached to their originals.
 pub(crate) fn of(root: &Path, is_built: bool) -> String {
     let mut files = Vec::new();
     collect(root, &mut files);
@@ -38,7 +36,6 @@ fn collect(folder: &Path, files: &mut Vec<PathBuf>) {
     }
 }
 
-/// Differs when the content does.
 fn tag(file: &Path) -> u64 {
     let bytes = fs::read(file).expect("a file that was found can be read");
     let mut hasher = DefaultHasher::new();
@@ -50,7 +47,7 @@ fn is_compressed(file: &Path) -> bool {
     file.extension().is_some_and(|extension| extension == "br" || extension == "gz")
 }
 
-/// The same file, compressed beforehand, as an expression.
+/// An `Option` expression for the precompressed variant.
 fn compressed(file: &Path, coding: &str) -> String {
     let mut name = file.as_os_str().to_owned();
     name.push(".");

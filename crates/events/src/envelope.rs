@@ -1,5 +1,3 @@
-//! Writing and reading an envelope.
-
 use bytes::Bytes;
 use pbjson_types::Timestamp;
 use prost::Message;
@@ -8,37 +6,33 @@ use uuid::Uuid;
 use crate::EventName;
 use crate::v1::{Envelope, Event};
 
-/// The largest envelope that is read. The largest that Deskbell itself writes is about 6 KiB.
+/// The largest envelope that Deskbell itself writes is about 6 KiB.
 pub const MAX_ENVELOPE_BYTES: usize = 256 * 1024;
 
 const MICROS_PER_SECOND: i64 = 1_000_000;
 const NANOS_PER_MICRO: i32 = 1_000;
 
-/// Why bytes from the broker are not an event that can be handled. None of these gets better by a retry.
+/// All of these are permanent; a retry will not help.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
-    /// Longer than [`MAX_ENVELOPE_BYTES`]; the bytes were not looked at.
+    /// Longer than [`MAX_ENVELOPE_BYTES`]; not parsed.
     #[error("the envelope has {bytes} bytes, at most {MAX_ENVELOPE_BYTES} are read")]
     TooLarge {
-        /// How many bytes there were.
         bytes: usize,
     },
-    /// Not a protobuf message of this schema.
     #[error("the envelope is malformed: {0}")]
     Malformed(#[from] prost::DecodeError),
-    /// An envelope whose `event_id` is not a UUID, so that a repetition could not be recognised.
+    /// Without a valid id, duplicates cannot be detected.
     #[error("the envelope's event_id is not a UUID")]
     InvalidEventId,
-    /// A sound envelope with an event that this build does not know: acknowledged and kept, never an alarm.
+    /// A valid envelope with an event unknown to this build. Acknowledge and keep it; do not raise an alarm.
     #[error("event {event_id} is of a kind that this build does not know")]
     UnknownEvent {
-        /// The event's id.
         event_id: Uuid,
     },
 }
 
 impl Envelope {
-    /// Wraps an event that happened `occurred_at_micros` microseconds after the Unix epoch.
     pub fn new(event_id: Uuid, occurred_at_micros: i64, event: Event) -> Self {
         Self {
             event_id: event_id.to_string(),
@@ -55,12 +49,7 @@ impl Envelope {
         self
     }
 
-    /// Reads an envelope from untrusted bytes. An `Ok` has a valid [`id`](Self::id) and a known event.
-    ///
-    /// Fields that this build does not know are skipped.
-    ///
-    /// # Errors
-    /// See [`DecodeError`].
+    /// Decodes untrusted bytes, skipping unknown fields. An `Ok` has a valid [`id`](Self::id) and a known event.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         if bytes.len() > MAX_ENVELOPE_BYTES {
             return Err(DecodeError::TooLarge { bytes: bytes.len() });
@@ -73,12 +62,12 @@ impl Envelope {
         Ok(envelope)
     }
 
-    /// The bytes for the broker; the same envelope always gives the same bytes.
+    /// Deterministic: the same envelope always gives the same bytes.
     pub fn encode_to_bytes(&self) -> Bytes {
         self.encode_to_vec().into()
     }
 
-    /// The event's id, `None` when the field is no hyphenated UUID.
+    /// `None` unless the field is a hyphenated UUID.
     pub fn id(&self) -> Option<Uuid> {
         const HYPHENATED_LEN: usize = 36;
         if self.event_id.len() != HYPHENATED_LEN {
@@ -87,13 +76,12 @@ impl Envelope {
         Uuid::try_parse(&self.event_id).ok()
     }
 
-    /// Which event this is; `None` when it carries none that this build knows.
+    /// `None` if the event is missing or unknown to this build.
     pub fn name(&self) -> Option<EventName> {
         self.event.as_ref().map(Event::name)
     }
 
-    /// When it happened, in microseconds after the Unix epoch; `None` when the publisher did not say or the value
-    /// cannot be held.
+    /// Microseconds since the Unix epoch; `None` if unset or out of range.
     pub fn occurred_at_micros(&self) -> Option<i64> {
         let at = self.occurred_at.as_ref()?;
         let within_second = i64::from(at.nanos / NANOS_PER_MICRO);

@@ -1,11 +1,9 @@
 //! The events that travel over the broker: generated types, their envelope and their names.
 //!
-//! The contract is `proto-schemas/`; this crate adds what Rust code needs to write and read it safely. It knows
-//! nothing about brokers and does no I/O. An envelope is read from untrusted bytes: [`v1::Envelope::decode`] has
-//! a bound, never panics, and tells apart what its caller must treat differently ([`DecodeError`]).
+//! The contract is `proto-schemas/`; this crate does no I/O. [`v1::Envelope::decode`] takes untrusted bytes: it
+//! limits their size and never panics.
 //!
-//! Fields that are newer than this build are skipped when an envelope is decoded. Whoever passes a message on
-//! passes on the bytes it received, never a re-encoded envelope, so nothing of them gets lost.
+//! Decoding skips fields newer than this build, so always forward the received bytes, never a re-encoded envelope.
 
 mod envelope;
 mod name;

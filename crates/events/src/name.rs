@@ -1,5 +1,3 @@
-//! The closed list of event names, which are also the routing keys.
-
 use crate::v1::{ChatEvent, Event};
 
 /// The name of an event: its field in the envelope's `oneof`, the AMQP routing key and the AMQP `type` property.
@@ -15,15 +13,13 @@ pub enum EventName {
     CustomerReply,
     /// Nobody has answered or claimed a chat for too long.
     UnassignedChat,
-    /// Somebody asked for a test notification.
     TestNotification,
-    /// Settings in the database have changed.
     SettingsChanged,
-    /// Somebody wants another link to a chat by text.
+    /// A recipient asked to be texted a new link to a chat.
     LinkRequested,
-    /// Somebody looks after an urgent chat that rang another phone.
+    /// Somebody has taken an urgent chat that another recipient was alerted to.
     ChatTaken,
-    /// Somebody who answered by SMS is to know what became of it.
+    /// Tells a recipient who answered by SMS what became of the answer.
     AnswerReceipt,
 }
 
@@ -41,7 +37,6 @@ deskbell_domain::stable_names!(EventName {
 });
 
 impl Event {
-    /// Which event this is.
     pub const fn name(&self) -> EventName {
         match self {
             Self::NewChat(_) => EventName::NewChat,
@@ -57,7 +52,7 @@ impl Event {
         }
     }
 
-    /// What it says of a chat; `None` for an event that is not about one.
+    /// `None` unless the payload is a [`ChatEvent`].
     pub const fn chat(&self) -> Option<&ChatEvent> {
         match self {
             Self::NewChat(chat)

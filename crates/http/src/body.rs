@@ -1,4 +1,4 @@
-//! Reads a request's body within limits of size and time. Compressed bodies are refused: a few kilobytes of them may hold gigabytes.
+//! Reads request bodies with size and time limits. Compressed bodies are refused: kilobytes can expand to gigabytes.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use tokio::time::timeout;
 
 use crate::Problem;
 
-/// The largest body that is read, in bytes. Set as app data, for all routes or for one resource.
+/// In bytes. Set as app data, for all routes or for one resource.
 #[derive(Debug, Clone, Copy)]
 pub struct BodyLimit(pub usize);
 
@@ -22,11 +22,10 @@ impl Default for BodyLimit {
     }
 }
 
-/// How long a client may take to send a body, in all. Set as app data.
+/// Total time allowed for sending a body. Set as app data.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct BodyTimeout(pub(crate) Duration);
 
-/// The whole body, as it was sent.
 #[derive(Debug)]
 pub struct BoundedBody(pub Bytes);
 
@@ -41,7 +40,6 @@ impl FromRequest for BoundedBody {
     }
 }
 
-/// What the request's head says about its body.
 #[derive(Clone, Copy)]
 pub(crate) struct BodyHead {
     limit: usize,
@@ -49,7 +47,7 @@ pub(crate) struct BodyHead {
     timeout: Duration,
 }
 
-/// Refuses by the head alone what need not be read.
+/// Rejects a request by its headers, before the body is read.
 pub(crate) fn check_head(request: &HttpRequest) -> Result<BodyHead, Problem> {
     let BodyLimit(limit) = request.app_data::<BodyLimit>().copied().unwrap_or_default();
     let BodyTimeout(timeout) = *request.app_data().expect("the edge sets how long a body may take");
@@ -67,12 +65,11 @@ pub(crate) fn check_head(request: &HttpRequest) -> Result<BodyHead, Problem> {
     }
 }
 
-/// Reads a body, unless it takes too long to arrive.
 pub(crate) async fn read(payload: Payload, head: BodyHead) -> Result<Bytes, Problem> {
     timeout(head.timeout, read_all(payload, head)).await.map_err(|_elapsed| Problem::request_timeout())?
 }
 
-/// Reads at most the limit; a body that is longer than it was said to be is refused as soon as that shows.
+/// Fails as soon as the limit is exceeded, whatever `Content-Length` said.
 async fn read_all(mut payload: Payload, head: BodyHead) -> Result<Bytes, Problem> {
     let broken =
         |_error| Problem::bad_request("broken_body", "the body ended early or was not framed properly");
@@ -80,7 +77,7 @@ async fn read_all(mut payload: Payload, head: BodyHead) -> Result<Bytes, Problem
     if first.len() > head.limit {
         return Err(Problem::too_large(head.limit));
     }
-    // A small body comes in one piece, which needs no copy.
+    // A small body arrives in one chunk and needs no copy.
     let Some(second) = payload.next().await.transpose().map_err(broken)? else { return Ok(first) };
     let mut body = BytesMut::with_capacity(head.length.max(first.len() + second.len()).min(head.limit));
     body.extend_from_slice(&first);

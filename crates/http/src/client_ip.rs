@@ -1,7 +1,7 @@
-//! Who is calling: the peer's address, or what a trusted proxy says.
+//! The client's address: the peer's, or the one that a trusted proxy reports.
 //!
-//! A header is only believed when the connection comes from a configured proxy, and then it is read from the right:
-//! everything left of the first address that is not a trusted proxy's was written by the client and means nothing.
+//! The forwarding header is used only on connections from a configured proxy, and is read from the right: everything
+//! left of the first untrusted address was written by the client and is ignored.
 
 use std::convert::Infallible;
 use std::future::{Ready, ready};
@@ -15,31 +15,27 @@ use ipnet::IpNet;
 
 use crate::met_proxy;
 
-/// Which proxies are believed, and which header they write. App data; without it nobody is believed.
+/// App data; without it no proxy is trusted.
 #[derive(Debug, Clone, Default)]
 pub struct TrustedProxies {
     proxies: Vec<IpNet>,
     header: ForwardedHeader,
 }
 
-/// The client's address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClientIp(pub IpAddr);
 
-/// What limits count by: an IPv4 address, or an IPv6 /64 (one customer's network, with more addresses than one could
-/// ever count).
+/// The key for limits: an IPv4 address, or an IPv6 /64, since one subscriber controls at least that much.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum NetworkKey {
-    /// One address.
     V4(Ipv4Addr),
     /// The upper 64 bits.
     V6(u64),
 }
 
 impl NetworkKey {
-    /// This network and the wider ones that it is counted in: so many bits of the address, and how many times the share of one
-    /// address they have. Providers give a customer a /64, a /56 or a /48 of IPv6, and hosters a /24 of IPv4; a /48 holds 65,536 of
-    /// the first.
+    /// The prefixes that this network is counted under, as `(prefix length, multiple of one address's quota)`.
+    /// ISPs assign an IPv6 /64, /56 or /48 (65,536 /64s), and hosting providers an IPv4 /24.
     pub const fn widths(self) -> &'static [(u32, u32)] {
         match self {
             Self::V4(_) => &[(32, 1), (24, 16)],
@@ -47,7 +43,7 @@ impl NetworkKey {
         }
     }
 
-    /// The network of so many bits that this one is in.
+    /// The enclosing network with this prefix length.
     pub const fn within(self, bits: u32) -> Self {
         match self {
             Self::V4(address) => {
@@ -57,7 +53,7 @@ impl NetworkKey {
         }
     }
 
-    /// The largest network that one customer of a provider usually has: an IPv4 /24, or an IPv6 /48.
+    /// The largest network that one subscriber usually has: an IPv4 /24, or an IPv6 /48.
     pub const fn widest(self) -> Self {
         match self {
             Self::V4(_) => self.within(24),
@@ -67,7 +63,6 @@ impl NetworkKey {
 }
 
 impl TrustedProxies {
-    /// Believes these proxies.
     pub fn new(settings: &HttpSettings) -> Self {
         Self { proxies: settings.trusted_proxies.clone(), header: settings.forwarded_header }
     }
@@ -86,7 +81,7 @@ impl TrustedProxies {
             ForwardedHeader::XForwardedFor => (header::X_FORWARDED_FOR, parse_address),
             ForwardedHeader::Forwarded => (header::FORWARDED, parse_forwarded),
         };
-        // What a client has put before the proxy's word may be no text at all, and must not hide it.
+        // Decode lossily: invalid bytes from the client must not hide the entry that the proxy appended.
         let values: Vec<_> =
             headers.get_all(name).map(|value| String::from_utf8_lossy(value.as_bytes())).collect();
         for hop in values.iter().rev().flat_map(|value| value.rsplit(',')) {
@@ -104,7 +99,6 @@ impl TrustedProxies {
 }
 
 impl ClientIp {
-    /// What limits count by.
     pub fn network(self) -> NetworkKey {
         match self.0.to_canonical() {
             IpAddr::V4(address) => NetworkKey::V4(address),

@@ -1,21 +1,18 @@
-//! Routes whose method and path stand once: in the documentation beside their handler.
+//! Routes that take their method and path from the handler's OpenAPI annotation.
 
 use actix_web::http::Method;
 use actix_web::{Resource, Route, web};
 use utoipa::openapi::HttpMethod;
 
-/// A route as its documentation describes it.
 pub struct DocumentedRoute {
-    /// The method.
     pub method: Method,
     /// The whole path, with its parameters in braces.
     pub path: String,
-    /// Makes the route, which answers every method until it is given a guard.
+    /// The route matches every method until it is given a guard.
     pub handler: fn() -> Route,
 }
 
 impl DocumentedRoute {
-    /// The route of an operation, as [`documented_routes!`](crate::documented_routes) makes it.
     pub fn of<Operation: utoipa::Path>(handler: fn() -> Route) -> Self {
         let method = match Operation::methods()[..] {
             [HttpMethod::Get] => Method::GET,
@@ -29,7 +26,7 @@ impl DocumentedRoute {
     }
 }
 
-/// One resource for each path, to be registered below `prefix`. Routes of one path stand beside each other.
+/// One resource per path, to be registered below `prefix`. Routes with the same path must be adjacent.
 pub fn resources(routes: &[DocumentedRoute], prefix: &str) -> Vec<Resource> {
     let of_each_path = routes.chunk_by(|one, next| one.path == next.path);
     let resource = |of_path: &[DocumentedRoute]| {
@@ -42,8 +39,8 @@ pub fn resources(routes: &[DocumentedRoute], prefix: &str) -> Vec<Resource> {
     of_each_path.map(resource).collect()
 }
 
-/// Makes `Operations` of modules that each have a documented `handle`: their OpenAPI document, and `Operations::routes()`.
-/// So no route is missing in the document.
+/// Generates `Operations`, the OpenAPI document, and `Operations::routes()` from modules that each have an annotated
+/// `handle`, so that no route can be missing from the document.
 #[macro_export]
 macro_rules! documented_routes {
     ($($($module:ident)::+),+ $(,)?) => {

@@ -1,4 +1,4 @@
-//! What happens around every request: a trace id, a problem for every bare error, safe headers, metrics, one log line.
+//! Middleware for every request: a trace id, problem bodies for bare errors, security headers, metrics, a log line.
 
 mod log;
 mod metrics;
@@ -22,7 +22,7 @@ use unread::UnreadBody;
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// Headers of every answer that does not set its own. A page needs its own policy; the data of an API needs none.
+/// Added unless the response sets its own. An HTML page needs its own content security policy.
 const SAFE_HEADERS: [(HeaderName, HeaderValue); 4] = [
     (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
     (header::REFERRER_POLICY, HeaderValue::from_static("no-referrer")),
@@ -50,7 +50,7 @@ where
     }
 }
 
-/// [`Edge`] around a service, one per worker.
+/// One per worker.
 pub(crate) struct EdgeService<S> {
     service: S,
     metrics: Rc<RouteMetrics>,
@@ -102,7 +102,7 @@ where
     }
 }
 
-/// A method as logs and metrics call it. Clients may invent others, of any length.
+/// The method's label in logs and metrics. Clients can send arbitrary methods of any length.
 fn name_of(method: &Method) -> &'static str {
     match method.as_str() {
         "GET" => "GET",
@@ -124,8 +124,8 @@ fn add_safe_headers(headers: &mut HeaderMap) {
     }
 }
 
-/// Gives the framework's own errors (no such route, wrong method) the form of all others. An answer with a body of its
-/// own, a page for instance, stays as it is.
+/// Turns the framework's own errors (unknown route, wrong method) into problems. A response with its own body, such
+/// as a page, is left alone.
 fn as_problem(response: ServiceResponse) -> ServiceResponse {
     let inner = response.response();
     let is_ours = inner.error().is_some_and(|error| error.as_error::<Problem>().is_some());

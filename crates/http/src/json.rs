@@ -1,6 +1,6 @@
 //! Strict JSON bodies: the right media type, valid UTF-8, known fields of the right types, then the type's own rules.
 //!
-//! What cannot be read is a 400, what reads but does not fit is a 422 that names the field; never a 500.
+//! Malformed JSON is a 400; well-formed but invalid JSON is a 422 that names the field.
 
 use actix_web::dev::Payload;
 use actix_web::http::header;
@@ -14,7 +14,7 @@ use crate::Problem;
 use crate::body::{check_head, read};
 use crate::validation::{check, pointer_of};
 
-/// A JSON body that was read and validated. `T` should say `#[serde(deny_unknown_fields)]`.
+/// A parsed and validated JSON body. `T` should use `#[serde(deny_unknown_fields)]`.
 #[derive(Debug)]
 pub struct JsonBody<T>(pub T);
 
@@ -52,7 +52,7 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
         let position = error.valid_up_to();
         Problem::bad_request("invalid_json", format!("the body is not UTF-8 (byte {position})"))
     })?;
-    // serde would read an array as a struct's fields in order, which no document promises.
+    // serde would accept an array as a struct's fields in order, which is not part of the API.
     if !text.trim_ascii_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_ok() {
         return Err(Problem::invalid_field("", "must be a JSON object"));
     }
@@ -67,7 +67,7 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
     }
 }
 
-/// Reads the body once more, slowly, to find out which field is at fault.
+/// Parses the body again with path tracking, which is slower, to find the field at fault.
 fn explain<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Problem {
     match error.classify() {
         Category::Data => {
@@ -87,7 +87,7 @@ fn explain<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Proble
     }
 }
 
-/// The message without serde_json's ` at line 1 column 9`: the pointer says it better.
+/// Strips serde_json's ` at line 1 column 9`; the JSON pointer replaces it.
 fn without_position(message: &str) -> &str {
     message.rfind(" at line ").map_or(message, |position| &message[..position])
 }

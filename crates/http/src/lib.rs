@@ -1,6 +1,4 @@
-//! What Deskbell's HTTP services share: problem answers, strict extractors, limits, probes, the listener itself.
-//!
-//! It holds no route of any service and knows nothing of chats; it makes all services answer alike.
+//! Shared by Deskbell's HTTP services: problem responses, strict extractors, limits, probes and the listener.
 
 mod body;
 mod client_ip;

@@ -1,5 +1,4 @@
-//! The TCP listener and the HTTP/1.1 service behind it, put together by hand because the framework's own server has no
-//! place for [`crate::upgrade`].
+//! The TCP listener and HTTP/1.1 service, assembled by hand because the framework's server has no hook for upgrades.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
@@ -24,11 +23,10 @@ use crate::open_connections::{OpenConnections, connections_max};
 use crate::server::{Listener, app};
 use crate::upgrade;
 
-/// How long a connection may take to close once it is told to.
 const DISCONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Takes the address. `[::]` stands for all addresses, those of IPv4 too. Ports that a process before has just left are taken
-/// at once. A client that takes nothing of what it is sent for `unacked_timeout` loses its connection.
+/// Binds with `SO_REUSEADDR`; `[::]` includes IPv4. A client that accepts no data for `unacked_timeout` is
+/// disconnected.
 pub(crate) fn take(address: SocketAddr, backlog: u32, unacked_timeout: Duration) -> io::Result<TcpListener> {
     let (socket, address) = socket_for(address)?;
     socket.set_reuseaddr(true)?;
@@ -43,14 +41,14 @@ fn socket_for(address: SocketAddr) -> io::Result<(TcpSocket, SocketAddr)> {
         return Ok((socket?, address));
     }
     let Ok(socket) = TcpSocket::new_v6() else {
-        // The kernel knows no IPv6.
+        // The kernel has no IPv6.
         return Ok((TcpSocket::new_v4()?, (Ipv4Addr::UNSPECIFIED, address.port()).into()));
     };
     rustix::net::sockopt::set_ipv6_v6only(&socket, false)?;
     Ok((socket, address))
 }
 
-/// Accepted connections inherit it. Elsewhere than on Linux there is no such limit.
+/// Accepted connections inherit the timeout. A no-op outside Linux.
 #[cfg_attr(not(target_os = "linux"), expect(unused_variables, reason = "only Linux has the option"))]
 fn set_user_timeout(socket: &TcpSocket, unacked_timeout: Duration) -> io::Result<()> {
     #[cfg(target_os = "linux")]
@@ -61,7 +59,6 @@ fn set_user_timeout(socket: &TcpSocket, unacked_timeout: Duration) -> io::Result
     Ok(())
 }
 
-/// The server with its workers, ready to run.
 pub(crate) fn serve<F>(
     listener: &Listener,
     socket: TcpListener,
@@ -84,7 +81,7 @@ fn builder(listener: &Listener, shutdown: CancellationToken) -> ServerBuilder {
         0 => std::thread::available_parallelism().map_or(1, usize::from),
         workers => workers,
     };
-    // Whoever fills one listener leaves some for the others of the process.
+    // One full listener must leave connections for the process's other listeners.
     let most = (connections_max() / 4 * 3 / workers).clamp(1, listener.http.max_connections);
     Server::build()
         .workers(workers)
@@ -94,7 +91,6 @@ fn builder(listener: &Listener, shutdown: CancellationToken) -> ServerBuilder {
         .shutdown_signal(shutdown.cancelled_owned())
 }
 
-/// What one worker runs for each connection.
 fn service<F>(
     http: &HttpSettings,
     address: SocketAddr,
@@ -128,9 +124,9 @@ where
         .local_addr(address)
         .on_connect_ext(move |connection: &TcpStream, kept| {
             match open.admit(stranger(connection, &proxies)) {
-                // For as long as the connection lasts, also where something else than HTTP goes on with it.
+                // Held for the life of the connection, even after an upgrade.
                 Some(place) => drop(kept.insert(Rc::new(place))),
-                // One that has gone by itself needs no end.
+                // Fails only if the peer has already gone.
                 None => drop(rustix::net::shutdown(connection, Shutdown::Both)),
             }
         })
@@ -139,13 +135,12 @@ where
         .tcp()
 }
 
-/// Who has connected, unless that is a proxy or somebody of our own network.
+/// The peer's address, unless it is a trusted proxy or on a local network.
 fn stranger(connection: &TcpStream, proxies: &TrustedProxies) -> Option<IpAddr> {
     let address = connection.peer_addr().ok()?.ip().to_canonical();
     (Reach::of_address(address) == Reach::Everywhere && !proxies.trusts(address)).then_some(address)
 }
 
-/// The routes behind the shared edge, as the HTTP service calls them.
 fn requests<F>(
     http: &HttpSettings,
     routes: &F,

@@ -1,4 +1,4 @@
-//! What is wrong with the proxy in front, as its requests show it. Each is written into the log once.
+//! Detects a misconfigured reverse proxy from its requests, and logs each finding once.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -10,11 +10,11 @@ use deskbell_runtime::settings::Reach;
 
 use crate::client_ip::parse_address;
 
-/// In which proxies name their client. Only one of them is read, the one in `http.forwarded_header`.
+/// Used for detection only; the client's address comes from `http.forwarded_header` alone.
 const FORWARDED_HEADERS: [HeaderName; 3] =
     [header::X_FORWARDED_FOR, header::FORWARDED, HeaderName::from_static("x-real-ip")];
 
-/// In which content delivery networks, and the proxies behind them, name the visitor.
+/// Headers in which CDNs, and the proxies behind them, report the original client.
 const CDN_HEADERS: [HeaderName; 4] = [
     HeaderName::from_static("cf-connecting-ip"),
     HeaderName::from_static("true-client-ip"),
@@ -24,25 +24,24 @@ const CDN_HEADERS: [HeaderName; 4] = [
 
 static UNTRUSTED: OnceLock<IpAddr> = OnceLock::new();
 static CDN: OnceLock<IpAddr> = OnceLock::new();
-/// Whom clients have named who is not themselves; nobody stands for several.
+/// The other address that each client has forwarded for; `None` once there are several.
 static NAMED: Mutex<BTreeMap<IpAddr, Option<IpAddr>>> = Mutex::new(BTreeMap::new());
-/// Most clients that are remembered for it.
 const NAMED_MAX: usize = 128;
 static DROPS_WEBSOCKETS: AtomicBool = AtomicBool::new(false);
 
-/// A proxy that this process has met.
+/// Proxy problems that this process has observed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MetProxy {
-    /// It names its clients and is not among the trusted ones, so that all who come through it count as one.
+    /// A proxy that is not trusted, so all its clients count as one.
     pub untrusted: Option<IpAddr>,
-    /// It counts as a visitor and has named several others: probably a server of a content delivery network.
+    /// A client that has forwarded for several addresses: probably a CDN server.
     pub cdn: Option<IpAddr>,
-    /// It did not pass the latest WebSocket on, so that chats are only looked at every few seconds.
+    /// The latest WebSocket handshake was stripped, so chats fall back to polling.
     pub drops_websockets: bool,
 }
 
 impl MetProxy {
-    /// All that was seen since the process started.
+    /// Since the process started.
     pub fn so_far() -> Self {
         Self {
             untrusted: UNTRUSTED.get().copied(),
@@ -52,8 +51,7 @@ impl MetProxy {
     }
 }
 
-/// Somebody in our own network who names a client is a proxy that was forgotten in the settings; on the internet anybody may
-/// claim to be one.
+/// A local peer that sends forwarding headers is a proxy missing from the settings; a public peer may be faking them.
 pub(crate) fn notice_untrusted(peer: IpAddr, headers: &HeaderMap) {
     if Reach::of_address(peer) == Reach::Everywhere {
         return notice_cdn(peer, headers);
@@ -68,8 +66,8 @@ pub(crate) fn notice_untrusted(peer: IpAddr, headers: &HeaderMap) {
     }
 }
 
-/// Anybody may say that they speak for somebody else, or for several. A second one who does makes it likely that they are the
-/// servers of a content delivery network.
+/// Any one client can fake these headers, so a CDN is reported only when two clients have each forwarded for
+/// several addresses.
 pub(crate) fn notice_cdn(client: IpAddr, headers: &HeaderMap) {
     if CDN.get().is_some() {
         return;
@@ -100,8 +98,8 @@ pub(crate) fn notice_cdn(client: IpAddr, headers: &HeaderMap) {
     }
 }
 
-/// A handshake for a WebSocket that lacks the headers which are meant for the next hop alone (RFC 9110 §7.6.1) was written by a
-/// browser and has lost them on the way. One that is whole shows that others get through.
+/// A WebSocket handshake without its hop-by-hop headers (RFC 9110 §7.6.1) was stripped by a proxy. An intact one
+/// clears the finding.
 pub fn notice_handshake(headers: &HeaderMap) {
     if !headers.contains_key(header::SEC_WEBSOCKET_KEY) {
         return;

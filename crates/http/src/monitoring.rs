@@ -1,7 +1,7 @@
-//! The listener for those who run Deskbell: `/metrics`, and `/readyz` with what fails and what to do about it.
+//! The operators' listener: `/metrics`, and `/readyz` with failure details and remedies.
 //!
-//! Both name hosts, routes and load, which is nobody else's business. That is why they have an address of their own instead
-//! of a rule in each proxy, and why there is no such address unless `MONITORING_BIND` says so.
+//! Both expose hosts, routes and load, so they get their own address instead of relying on a rule in each proxy.
+//! The listener is off unless `MONITORING_BIND` is set.
 
 use std::net::SocketAddr;
 
@@ -28,11 +28,7 @@ struct ProcessReadiness {
     services: Vec<Readiness>,
 }
 
-/// Serves the process's metrics and the state of its services until `shutdown`. The address that was taken; `None` when
-/// the settings want no such listener.
-///
-/// # Errors
-/// When the address cannot be taken.
+/// Serves until `shutdown`. Returns the bound address, or `None` if monitoring is not configured.
 pub fn start(
     settings: &Settings,
     services: Vec<Probes>,

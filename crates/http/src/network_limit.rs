@@ -1,12 +1,11 @@
-//! Limits by the network that a client writes from, and by the wider ones that this is in: whoever has a whole /48 of IPv6
-//! addresses gets 16 times the share of one address, and not 65,536 times.
+//! Rate limits by the client's network and its enclosing prefixes: a whole IPv6 /48 gets 16 times the quota of one
+//! address, not 65,536 times.
 
 use crate::{NetworkKey, Problem, RateLimiter};
 
-/// The widest network has so many times the share of one address ([`NetworkKey::widths`]).
+/// The widest prefix's multiple in [`NetworkKey::widths`].
 const TIMES_MAX: u32 = 16;
 
-/// Lets each network do something N times in a period.
 pub struct NetworkLimiter(RateLimiter<(u32, NetworkKey)>);
 
 impl NetworkLimiter {
@@ -20,21 +19,14 @@ impl NetworkLimiter {
         Self(RateLimiter::per_hour(times.saturating_mul(TIMES_MAX)))
     }
 
-    /// Counts one use.
-    ///
-    /// # Errors
-    /// A 429 with `Retry-After` when this network, or a wider one that it is in, has used up its share.
+    /// Counts one use. Fails with a 429 and `Retry-After` if this or an enclosing network has used up its quota.
     pub fn check(&self, network: NetworkKey) -> Result<(), Problem> {
         self.check_many(network, 1)
     }
 
-    /// Counts several uses at once.
-    ///
-    /// # Errors
-    /// As [`Self::check`].
     pub fn check_many(&self, network: NetworkKey, uses: u32) -> Result<(), Problem> {
-        // All have the same share, and a narrow one uses more of it. The widest is asked first: the many narrow ones in it would
-        // otherwise use up the cells of everybody else.
+        // All prefixes have the same quota; a narrow one pays more per use. Check the widest first, or its many
+        // subnets would exhaust the cells shared with other clients.
         let widths = network.widths();
         for (place, (bits, times)) in widths.iter().enumerate().rev() {
             let counted = uses.saturating_mul(TIMES_MAX / times);
@@ -46,7 +38,7 @@ impl NetworkLimiter {
         Ok(())
     }
 
-    /// Takes one use back that was counted and came to nothing.
+    /// Refunds one use.
     pub fn give_back(&self, network: NetworkKey) {
         self.take_back(network, network.widths(), 1);
     }
@@ -89,7 +81,6 @@ mod tests {
         );
     }
 
-    /// Whoever tries with all the networks that they have is refused, and nobody else notices.
     #[test]
     fn a_flood_from_one_wide_network_uses_up_nobody_else_s_share() {
         let limiter = NetworkLimiter::per_hour(1);

@@ -1,6 +1,5 @@
-//! How many connections this process may have open, whoever listens. Each is one of its files, and where those run out nothing
-//! works any more: no database, no broker, no answer to anybody. So some are kept for the process itself, and no network gets
-//! more than a part of the rest.
+//! Limits open connections across all listeners. Each costs a file descriptor, and running out of those also cuts
+//! off the database and the broker, so some are reserved and no network gets more than a share of the rest.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -10,23 +9,22 @@ use rustix::process::{Resource, getrlimit};
 
 use crate::{ClientIp, NetworkKey};
 
-/// Files for the database, the broker, Twilio, the log and what waits for all of them.
+/// For the database, the broker, Twilio, the log and the async runtime.
 const RESERVED_FILES: usize = 128;
-/// One network may have one connection in so many: more than the people of any company need.
+/// One network may hold 1/N of all connections, which is more than any company's staff needs.
 const NETWORK_SHARE: usize = 4;
 
-/// Those of this process. Its limit on files is one for all who listen.
+/// Global, because the file limit is per process.
 static OF_PROCESS: LazyLock<Arc<OpenConnections>> = LazyLock::new(|| {
     let files = getrlimit(Resource::Nofile).current.and_then(|files| usize::try_from(files).ok());
     OpenConnections::with_files(files.unwrap_or(usize::MAX))
 });
 
-/// How many connections this process may have open, by its limit on files.
+/// The process's connection limit, derived from its file limit.
 pub fn connections_max() -> usize {
     OF_PROCESS.most
 }
 
-/// Counts connections.
 #[derive(Debug)]
 pub(crate) struct OpenConnections {
     most: usize,
@@ -39,7 +37,7 @@ struct Open {
     of_network: HashMap<NetworkKey, usize>,
 }
 
-/// The place of one connection, free again when this is dropped.
+/// One connection's slot, released on drop.
 #[derive(Debug)]
 pub(crate) struct Place {
     among: Arc<OpenConnections>,
@@ -56,8 +54,7 @@ impl OpenConnections {
         Arc::new(Self { most, open: Mutex::default() })
     }
 
-    /// A place for a connection; none when there are too many, all in all or from the stranger's network. A proxy, through which
-    /// many come, is no stranger.
+    /// `None` if the total or the network's limit is reached. Pass `stranger: None` for a proxy.
     pub(crate) fn admit(self: &Arc<Self>, stranger: Option<IpAddr>) -> Option<Place> {
         let network = stranger.map(|address| ClientIp(address).network().widest());
         let mut open = self.lock();

@@ -1,4 +1,4 @@
-//! Which websites' pages may call an API, enforced here and told to browsers by CORS.
+//! The origin allowlist, enforced here and announced to browsers through CORS.
 
 use std::future::{Ready, ready};
 use std::sync::{Arc, PoisonError, RwLock};
@@ -15,10 +15,9 @@ use crate::Problem;
 
 const PREFLIGHT_MAX_AGE_S: usize = 3600;
 
-/// The websites allowed to call an API. Pages of the API's own host always may, and so may callers that are no browser
-/// (they send no `Origin`).
+/// The websites allowed to call an API. The API's own host and requests without `Origin` are always allowed.
 ///
-/// As middleware it answers 403 to everybody else; wrap it around [`Self::cors`]:
+/// As middleware it answers 403 to all others; wrap it around [`Self::cors`]:
 /// `scope("/api/v1").wrap(origins.cors()).wrap(origins.clone())`.
 #[derive(Debug, Clone)]
 pub struct Origins(Arc<Allowed>);
@@ -28,13 +27,12 @@ enum Allowed {
     Any,
     Listed {
         fixed: Vec<String>,
-        /// What [`Origins::set_additional_origins`] was told last.
         more: RwLock<Vec<String>>,
     },
 }
 
 impl Origins {
-    /// Origins (`https://example.com`), or all below a name (`https://*.example.com`); `*` among them allows every website.
+    /// Takes origins (`https://example.com`), subdomain wildcards (`https://*.example.com`) or `*` for every website.
     pub fn new(allowed: &[String]) -> Self {
         if allowed.iter().any(|origin| origin == "*") {
             return Self(Arc::new(Allowed::Any));
@@ -42,19 +40,18 @@ impl Origins {
         Self(Arc::new(Allowed::Listed { fixed: allowed.to_vec(), more: RwLock::default() }))
     }
 
-    /// Sets the origins that are allowed beside those given to `new`; replaces the ones set here before.
+    /// Allows these in addition to those given to `new`, replacing the previous additions.
     pub fn set_additional_origins(&self, origins: Vec<String>) {
         if let Allowed::Listed { more, .. } = &*self.0 {
             *more.write().unwrap_or_else(PoisonError::into_inner) = origins;
         }
     }
 
-    /// Whether a page of `origin` may call the API that it reached under `host`.
+    /// `host` is the request's `Host` header.
     pub fn allow(&self, origin: &HeaderValue, host: Option<&HeaderValue>) -> bool {
         origin.to_str().is_ok_and(|origin| self.allow_str(origin, host))
     }
 
-    /// The same for an origin given as a string.
     pub fn allow_str(&self, origin: &str, host: Option<&HeaderValue>) -> bool {
         let is_among = |listed: &[String]| listed.iter().any(|one| stands_for(one, origin));
         match &*self.0 {
@@ -67,7 +64,7 @@ impl Origins {
         }
     }
 
-    /// Whether the origin is the very host that was called; the scheme may be a TLS proxy's.
+    /// Ignores the scheme, since a proxy may terminate TLS.
     pub fn is_same_host(origin: &str, host: Option<&HeaderValue>) -> bool {
         let authority = origin.strip_prefix("https://").or_else(|| origin.strip_prefix("http://"));
         match (authority, host.and_then(|host| host.to_str().ok())) {
@@ -76,7 +73,6 @@ impl Origins {
         }
     }
 
-    /// Answers preflights and tells browsers what they may do and read.
     pub fn cors(&self) -> Cors {
         let cors = Cors::default()
             .allowed_methods([Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE])
@@ -99,7 +95,6 @@ impl Origins {
     }
 }
 
-/// Whether an entry of the list means this origin.
 fn stands_for(listed: &str, origin: &str) -> bool {
     let (listed, origin) = (listed.to_ascii_lowercase(), origin.to_ascii_lowercase());
     let Some((scheme, parent)) = listed.split_once("*.") else { return listed == origin };
@@ -125,7 +120,6 @@ where
     }
 }
 
-/// [`Origins`] around a service.
 pub struct OriginGuard<S> {
     service: S,
     origins: Origins,
@@ -156,7 +150,7 @@ where
                 .with_detail(format!(
                     "allow {origin} in the panel, under Website, or in ALLOWED_ORIGINS if the site is yours"
                 ));
-                // With its error, which is what the log tells.
+                // `error_response` keeps the error for the request log.
                 Either::Right(ready(Ok(request.error_response(problem).map_into_right_body())))
             }
             _ => Either::Left(self.service.call(request).map_ok(ServiceResponse::map_into_left_body)),

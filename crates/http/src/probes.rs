@@ -1,7 +1,6 @@
-//! What supervisors, balancers and client generators ask: `/healthz`, `/readyz`, `/openapi.json`.
+//! `/healthz`, `/readyz` and `/openapi.json`.
 //!
-//! Whoever reaches the service may read these answers, so they say no more than yes, yes with a warning, or no. The reasons
-//! stand on the listener of [`crate::monitoring`].
+//! These are public, so readiness is only yes, yes with a warning, or no. The monitoring listener has the reasons.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -17,14 +16,13 @@ use tokio::sync::Mutex;
 
 use crate::method::get_or_head;
 
-/// How long a dependency may take to answer before it counts as failing.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
-/// How long `/readyz` repeats what was seen last: however often strangers ask, the database is asked once.
+/// How long `/readyz` caches its result, so that public requests cannot load the database.
 const READINESS_MEMORY: Duration = Duration::from_secs(1);
 
 type Check = dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync;
 
-/// Something the service needs for its work, and how to see whether it is there.
+/// Something the service needs, with its health check.
 #[derive(Clone)]
 pub struct Dependency {
     name: &'static str,
@@ -34,7 +32,7 @@ pub struct Dependency {
 }
 
 impl Dependency {
-    /// `remedy` says to a person what to do when the check fails.
+    /// `remedy` tells the operator what to do when the check fails.
     pub fn new<F, Fut, E>(name: &'static str, remedy: &'static str, check: F) -> Self
     where
         F: Fn() -> Fut + Send + Sync + 'static,
@@ -45,7 +43,7 @@ impl Dependency {
         Self { name, remedy, check: Arc::new(check), is_critical: true }
     }
 
-    /// Is reported, but a failure does not make the service unready: sending requests elsewhere would not help.
+    /// A failure is reported but leaves the service ready, for cases where routing elsewhere would not help.
     #[must_use]
     pub fn non_critical(self) -> Self {
         Self { is_critical: false, ..self }
@@ -69,7 +67,6 @@ impl Dependency {
     }
 }
 
-/// How a service is, with the reasons.
 #[derive(Serialize)]
 pub(crate) struct Readiness {
     status: &'static str,
@@ -82,7 +79,7 @@ impl Readiness {
         self.status == READY
     }
 
-    /// Into the log, when it has changed: whoever asks is not told the reasons.
+    /// Logs a change of readiness with the reasons, which the public response omits.
     fn tell(&self) {
         if self.is_ready() {
             return tracing::info!("{} is ready again", self.service);
@@ -100,7 +97,7 @@ impl Readiness {
     }
 }
 
-/// The same for strangers.
+/// The public form of [`Readiness`].
 #[derive(Clone, Copy, Serialize)]
 struct Summary {
     status: &'static str,
@@ -123,24 +120,19 @@ const READY: &str = "ok";
 const WARNING: &str =
     "something fails that the service can do without for now; /readyz of MONITORING_BIND says what";
 
-/// `status` and HTTP status of a service, or of several, that are ready or not.
 pub(crate) const fn outcome(is_ready: bool) -> (&'static str, StatusCode) {
     if is_ready { (READY, StatusCode::OK) } else { ("unavailable", StatusCode::SERVICE_UNAVAILABLE) }
 }
 
-/// The answers of one service's probes.
 #[derive(Clone)]
 pub struct Probes {
     service: &'static str,
     dependencies: Vec<Dependency>,
     openapi: Bytes,
-    /// When it was last seen how the service is, and how it was.
     last_seen: Arc<Mutex<Option<(Instant, Summary)>>>,
 }
 
 impl Probes {
-    /// # Panics
-    /// When the OpenAPI document cannot be serialised, which would show at the very start.
     pub fn new(
         service: &'static str,
         dependencies: Vec<Dependency>,
@@ -150,7 +142,6 @@ impl Probes {
         Self { service, dependencies, openapi, last_seen: Arc::default() }
     }
 
-    /// Adds the three routes.
     pub fn configure(&self, routes: &mut ServiceConfig) {
         routes
             .app_data(Data::new(self.clone()))
@@ -159,7 +150,6 @@ impl Probes {
             .service(web::resource("/openapi.json").route(read().to(openapi)));
     }
 
-    /// Asks every dependency.
     pub(crate) async fn readiness(&self) -> Readiness {
         let dependencies = join_all(self.dependencies.iter().map(Dependency::state)).await;
         let is_ready = self
@@ -188,7 +178,6 @@ impl Probes {
     }
 }
 
-/// A route that only tells something.
 pub(crate) fn read() -> Route {
     web::route().guard(get_or_head())
 }

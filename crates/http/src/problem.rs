@@ -1,4 +1,4 @@
-//! Error answers: RFC 9457 `application/problem+json` with a stable `code`.
+//! Error responses: RFC 9457 `application/problem+json` with a stable `code`.
 //!
 //! A handler returns `Result<_, Problem>`. What a client may act on gets its own code; everything unexpected goes
 //! through [`Problem::internal`], which shows a bare 500 and leaves the cause to the request log.
@@ -15,15 +15,13 @@ use actix_web::{HttpResponse, ResponseError};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// The media type of every error answer.
 pub const PROBLEM_JSON: &str = "application/problem+json";
 
-/// Most characters of what a problem says. It may repeat what the client sent, and is written into the log.
+/// A problem's text may echo client input, and it is logged.
 const TEXT_MAX_CHARS: usize = 1_000;
 
 const TYPE_PREFIX: &str = "urn:deskbell:problem:";
 
-/// An error answer.
 #[derive(Debug, Clone)]
 pub struct Problem(Box<Inner>);
 
@@ -84,7 +82,7 @@ impl Serialize for ProblemType<'_> {
 }
 
 impl Problem {
-    /// A problem with its own code. `title` says what the kind is about, [`Self::with_detail`] what happened this time.
+    /// `title` describes the kind of problem; [`Self::with_detail`] describes this occurrence.
     pub fn new(status: StatusCode, code: &'static str, title: &'static str) -> Self {
         Self(Box::new(Inner {
             status,
@@ -98,33 +96,28 @@ impl Problem {
         }))
     }
 
-    /// 400: the request cannot be understood.
     pub fn bad_request(code: &'static str, detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, code, "The request cannot be understood").with_detail(detail)
     }
 
-    /// 408: head or body of the request took too long to arrive.
     pub(crate) fn request_timeout() -> Self {
         Self::new(StatusCode::REQUEST_TIMEOUT, "request_timeout", "The request took too long to arrive")
     }
 
-    /// 401: nobody is logged in, or the token is not valid.
     pub fn unauthorized(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Valid credentials are needed")
             .with_detail(detail)
     }
 
-    /// 403: known, and not allowed to do this.
     pub fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::FORBIDDEN, "forbidden", "This is not allowed").with_detail(detail)
     }
 
-    /// 404: there is no such thing, or it is not for the one who asks.
+    /// Also for a resource that the caller may not see.
     pub fn not_found(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::NOT_FOUND, "not_found", "Not found").with_detail(detail)
     }
 
-    /// 405, naming the methods there are.
     pub fn method_not_allowed(allow: &str) -> Self {
         let mut problem = Self::new(
             StatusCode::METHOD_NOT_ALLOWED,
@@ -136,18 +129,15 @@ impl Problem {
         problem
     }
 
-    /// 409: it contradicts what is there.
     pub fn conflict(code: &'static str, detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::CONFLICT, code, "The request contradicts the present state").with_detail(detail)
     }
 
-    /// 413, naming the limit.
     pub fn too_large(limit_bytes: usize) -> Self {
         Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", "The request's body is too large")
             .with_detail(format!("at most {limit_bytes} bytes are taken"))
     }
 
-    /// 415: a kind of body that is not taken.
     pub fn unsupported_media_type(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(
             StatusCode::UNSUPPORTED_MEDIA_TYPE,
@@ -157,13 +147,12 @@ impl Problem {
         .with_detail(detail)
     }
 
-    /// 422: understood, but not acceptable; name the fields with [`Self::with_field`].
+    /// 422; name the fields with [`Self::with_field`].
     pub fn invalid(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid_body", "The request's body is not valid")
             .with_detail(detail)
     }
 
-    /// 422 about one field.
     pub fn invalid_field(pointer: impl Into<String>, message: impl Into<Cow<'static, str>>) -> Self {
         let message = message.into();
         let pointer = pointer.into();
@@ -172,7 +161,6 @@ impl Problem {
         Self::invalid(detail).with_field(pointer, message)
     }
 
-    /// 429, saying when to come again.
     pub fn too_many_requests(retry_after: Duration) -> Self {
         let problem = Self::new(StatusCode::TOO_MANY_REQUESTS, "too_many_requests", "Too many requests");
         let problem = problem.with_retry_after(retry_after);
@@ -180,7 +168,7 @@ impl Problem {
         problem.with_detail(format!("try again in {seconds} s"))
     }
 
-    /// 503: something this service needs is away; the cause is logged, the detail is shown.
+    /// 503: a dependency is down. The cause is logged, the detail is shown.
     pub fn unavailable(
         detail: impl Into<Cow<'static, str>>,
         cause: impl Into<Box<dyn Error + Send + Sync>>,
@@ -190,12 +178,11 @@ impl Problem {
         problem.with_detail(detail).with_retry_after(Duration::from_secs(1)).with_cause(cause)
     }
 
-    /// 500: unexpected. The cause goes to the log, once; the client learns nothing of it.
+    /// 500. The cause is logged and never shown to the client.
     pub fn internal(cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "An internal error").with_cause(cause)
     }
 
-    /// Says what happened this time.
     #[must_use]
     pub fn with_detail(mut self, detail: impl Into<Cow<'static, str>>) -> Self {
         self.0.detail = Some(bounded(detail.into()));
@@ -210,7 +197,7 @@ impl Problem {
         self
     }
 
-    /// Says when to come again (`Retry-After`, whole seconds, rounded up).
+    /// Sets `Retry-After`, rounded up to whole seconds.
     #[must_use]
     pub fn with_retry_after(mut self, wait: Duration) -> Self {
         let seconds = wait.as_secs() + u64::from(wait.subsec_nanos() > 0);
@@ -218,34 +205,30 @@ impl Problem {
         self
     }
 
-    /// Keeps the error behind a 5xx for the log; the client learns nothing of it.
+    /// The cause of a 5xx is logged and never shown to the client.
     #[must_use]
     pub fn with_cause(mut self, cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         self.0.cause = Some(Arc::from(cause.into()));
         self
     }
 
-    /// The stable code.
     pub fn code(&self) -> &'static str {
         self.0.code
     }
 
-    /// What is wrong this time, or else the kind of problem.
+    /// Falls back to the title.
     pub fn detail(&self) -> &str {
         self.0.detail.as_deref().unwrap_or(self.0.title)
     }
 
-    /// The fields at fault.
     pub fn errors(&self) -> &[FieldProblem] {
         &self.0.errors
     }
 
-    /// The error behind a 500 or 503, for the log.
     pub fn cause(&self) -> Option<&(dyn Error + Send + Sync + 'static)> {
         self.0.cause.as_deref()
     }
 
-    /// The JSON of the answer.
     pub fn body(&self) -> ProblemBody<'_> {
         ProblemBody {
             kind: ProblemType(self.0.code),

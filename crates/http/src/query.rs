@@ -11,7 +11,7 @@ use validator::Validate;
 use crate::Problem;
 use crate::validation::check;
 
-/// A query string that was read and validated. `T` should say `#[serde(deny_unknown_fields)]`.
+/// A parsed and validated query string. `T` should use `#[serde(deny_unknown_fields)]`.
 #[derive(Debug)]
 pub struct QueryParams<T>(pub T);
 
@@ -37,7 +37,7 @@ fn parse<T: DeserializeOwned + Validate>(query: &str) -> Result<QueryParams<T>, 
     Ok(QueryParams(params))
 }
 
-/// A path parameter that does not parse (an id that is none) names nothing: 404.
+/// A path parameter that does not parse, such as a malformed id, is a 404.
 pub(crate) fn path_config() -> PathConfig {
     PathConfig::default()
         .error_handler(|_error, _request| Problem::not_found("there is nothing at this address").into())

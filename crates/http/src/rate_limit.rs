@@ -1,7 +1,7 @@
-//! Limits per address, visitor or anything else that can be hashed, in memory that never grows.
+//! Rate limits for any hashable key, in constant memory.
 //!
-//! Keys share a fixed number of cells, chosen by a hash with a random seed: nobody can aim at another's cell, and the
-//! chance to share one by accident is one in [`CELLS`] per other active key.
+//! Keys map to a fixed number of cells by a randomly seeded hash, so an attacker cannot target another key's cell.
+//! The chance of a collision is one in [`CELLS`] per other active key.
 
 use std::convert::Infallible;
 use std::hash::{BuildHasher, Hash, RandomState};
@@ -21,7 +21,7 @@ use crate::Problem;
 /// Cells per limiter, 8 bytes each.
 const CELLS: usize = 32_768;
 
-/// Lets each key do something N times in a period, with a burst of N; says by a 429 when to come again.
+/// Allows each key N uses per period, with a burst of N. An N of 0 means no limit.
 pub struct RateLimiter<K, C: Clock = DefaultClock> {
     inner: Option<Inner<C>>,
     key: PhantomData<fn(&K)>,
@@ -31,26 +31,23 @@ struct Inner<C: Clock> {
     times: NonZeroU32,
     governor: Governor<usize, RateCells, C, NoOpMiddleware<C::Instant>>,
     cells: RateCells,
-    /// After so long one use is free again.
+    /// The time it takes to replenish one use.
     interval: Duration,
     hasher: RandomState,
     clock: C,
 }
 
 impl<K: Hash> RateLimiter<K> {
-    /// N times in a minute; 0 sets no limit.
     pub fn per_minute(times: u32) -> Self {
         Self::with_clock(times, Quota::per_minute, DefaultClock::default())
     }
 
-    /// N times in an hour; 0 sets no limit.
     pub fn per_hour(times: u32) -> Self {
         Self::with_clock(times, Quota::per_hour, DefaultClock::default())
     }
 }
 
 impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
-    /// N times in the quota's period by another clock; 0 sets no limit.
     pub fn with_clock(times: u32, period: fn(NonZeroU32) -> Quota, clock: C) -> Self {
         let inner = NonZeroU32::new(times).map(|times| {
             let (quota, cells) = (period(times), RateCells::new());
@@ -61,18 +58,12 @@ impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
         Self { inner, key: PhantomData }
     }
 
-    /// Counts one use by this key.
-    ///
-    /// # Errors
-    /// A 429 with `Retry-After` when the key has used up its share; that use is not counted.
+    /// Counts one use. Fails with a 429 and `Retry-After`, without counting, if the key has used up its quota.
     pub fn check(&self, key: &K) -> Result<(), Problem> {
         self.check_many(key, 1)
     }
 
-    /// Counts several uses at once; one that is larger than the whole share takes all of it.
-    ///
-    /// # Errors
-    /// As [`Self::check`]; either all are counted or none.
+    /// Counts all uses or none. A count above the quota is capped at the quota.
     pub fn check_many(&self, key: &K, uses: u32) -> Result<(), Problem> {
         let Some(inner) = &self.inner else { return Ok(()) };
         let Some(uses) = NonZeroU32::new(uses) else { return Ok(()) };
@@ -83,7 +74,7 @@ impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
             .map_err(|refused| Problem::too_many_requests(refused.wait_time_from(inner.clock.now())))
     }
 
-    /// Takes uses back that were counted and came to nothing.
+    /// Refunds uses.
     pub fn give_back(&self, key: &K, uses: u32) {
         let Some(inner) = &self.inner else { return };
         let counted = Nanos::from(inner.interval * uses.min(inner.times.get())).as_u64();

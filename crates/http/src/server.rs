@@ -1,4 +1,4 @@
-//! The listener: binds, serves a service's routes behind the shared edge, and stops in good order.
+//! Binds a listener, serves routes behind the shared middleware and shuts down gracefully.
 
 use std::io;
 use std::net::SocketAddr;
@@ -17,22 +17,19 @@ use crate::edge::Edge;
 use crate::listen;
 use crate::query::path_config;
 
-/// Where and how to listen.
 #[derive(Debug, Clone)]
 pub struct Listener {
-    /// The address; port 0 takes a free one.
+    /// Port 0 picks a free one.
     pub bind: SocketAddr,
-    /// The name of the setting that `bind` came from, for the message when it is taken.
+    /// The setting that `bind` came from, for error messages.
     pub bind_setting: &'static str,
-    /// HTTP workers; 0 takes one per core.
+    /// 0 means one per core.
     pub workers: usize,
-    /// Limits and proxies.
     pub http: HttpSettings,
     /// How long requests in flight may take once the service is told to stop.
     pub shutdown_timeout: Duration,
 }
 
-/// Why the address could not be taken.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot listen on {bind}: {advice}")]
 pub struct BindError {
@@ -62,36 +59,28 @@ impl BindError {
     }
 }
 
-/// A listening service. It answers as soon as it is polled by [`BoundServer::run_until_stopped`].
+/// A bound service; it serves requests once [`BoundServer::run_until_stopped`] is polled.
 pub struct BoundServer {
     addr: SocketAddr,
     server: Server,
 }
 
 impl BoundServer {
-    /// The address that was taken.
     pub fn addr(&self) -> SocketAddr {
         self.addr
     }
 
-    /// The port that was taken.
     pub fn port(&self) -> u16 {
         self.addr.port()
     }
 
     /// Serves until the token given to [`bind`] is cancelled and requests in flight are answered.
-    ///
-    /// # Errors
-    /// When a worker could not be started.
     pub async fn run_until_stopped(self) -> io::Result<()> {
         self.server.await
     }
 }
 
-/// Takes the address and prepares the workers. `routes` adds the service's own routes and data, once per worker.
-///
-/// # Errors
-/// When the address cannot be taken; the message names the setting to change.
+/// `routes` adds the service's routes and data, and runs on each worker.
 pub fn bind<F>(listener: &Listener, shutdown: CancellationToken, routes: F) -> Result<BoundServer, BindError>
 where
     F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
@@ -103,7 +92,7 @@ where
     Ok(BoundServer { addr, server: server.map_err(|error| BindError::new(listener, error))? })
 }
 
-/// The application a worker runs: the shared edge and limits around `routes`. Public for in-process tests.
+/// `routes` with the shared middleware and limits. Public for in-process tests.
 pub fn app<F>(
     http: &HttpSettings,
     routes: F,

@@ -1,18 +1,18 @@
-//! Services that people reach by https tell browsers to use nothing else (RFC 6797).
+//! HTTP Strict Transport Security (RFC 6797).
 
 use actix_web::http::header::HeaderValue;
 use url::Url;
 
-/// Half a year, counted anew with each answer.
+/// Half a year.
 const STRICT: HeaderValue = HeaderValue::from_static("max-age=15552000");
 
-/// App data: what the service tells browsers about https.
+/// App data that enables the header.
 #[derive(Clone, Debug)]
 pub struct StrictTransport(Option<HeaderValue>);
 
 impl StrictTransport {
-    /// For a service at this public address. It holds for a host with all its ports, so where the service has a port of its own,
-    /// nothing is said: another website of that host may know no https.
+    /// Takes the service's public URL. HSTS covers all ports of a host, so it is not sent for a URL with its own port:
+    /// another site on that host may not support https.
     pub fn at(address: &Url) -> Self {
         Self((address.scheme() == "https" && address.port().is_none()).then_some(STRICT))
     }

@@ -1,4 +1,4 @@
-//! One id for everything that belongs to a request: taken from `traceparent` (W3C Trace Context) or made here.
+//! The request's trace id: taken from `traceparent` (W3C Trace Context) or generated here.
 
 use std::fmt;
 use std::future::{Ready, ready};
@@ -12,7 +12,7 @@ use actix_web::{FromRequest, HttpMessage, HttpRequest};
 
 use crate::Problem;
 
-/// Distinguishes processes; the counter distinguishes requests within one. Ids need not be secret, only different.
+/// Distinguishes processes; the counter distinguishes requests within one. Ids must be unique but not secret.
 static PROCESS: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one("process"));
 static COUNTER: AtomicU64 = AtomicU64::new(1);
 
@@ -20,7 +20,7 @@ const VERSION_LENGTH: usize = 2;
 const TRACE_ID_LENGTH: usize = 32;
 const SPAN_ID_LENGTH: usize = 16;
 
-/// The trace a request belongs to and the span that is its handling here. Displays as the trace's id.
+/// The request's trace id and this service's span id. Displays as the trace id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RequestTrace {
     trace_id: u128,
@@ -28,7 +28,7 @@ pub struct RequestTrace {
 }
 
 impl RequestTrace {
-    /// For work that no request has brought.
+    /// For work that no request started.
     pub fn fresh() -> Self {
         Self::of(&HeaderMap::new())
     }
@@ -41,7 +41,7 @@ impl RequestTrace {
         Self { trace_id, span_id: own.max(1) }
     }
 
-    /// The value of a `traceparent` header for what this request causes.
+    /// The `traceparent` value to pass downstream.
     pub fn traceparent(self) -> String {
         format!("00-{:032x}-{:016x}-01", self.trace_id, self.span_id)
     }

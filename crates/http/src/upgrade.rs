@@ -1,8 +1,8 @@
-//! Requests that ask for another protocol (RFC 9110 §7.8). They pass the same edge, middleware and routes as all others;
-//! a handler that agrees says so by [`on_upgrade`] and is then given the bare connection.
+//! Protocol upgrades (RFC 9110 §7.8). These requests pass through the usual middleware and routes; a handler accepts
+//! one by calling [`on_upgrade`] and then receives the raw connection.
 //!
-//! The connection leaves the HTTP dispatcher with its buffers, so one that idles for hours holds only what the handler
-//! keeps for it. It leaves the worker's count of connections, and not that of the process: whoever takes it over ends it.
+//! The HTTP dispatcher and its buffers are released, so an idle connection holds only what the handler keeps. It then
+//! counts towards the process's connection limit but not the worker's, and the handler must close it.
 
 use std::io;
 use std::pin::Pin;
@@ -25,18 +25,17 @@ use tokio::time::timeout;
 
 use crate::open_connections::Place;
 
-/// How long the client may take to receive the answer to its handshake.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
-/// Most bytes of an answer that is no upgrade: problems are far smaller.
+/// Limits the body of a refusal; problem bodies are far smaller.
 const ANSWER_MAX_BYTES: usize = 1 << 20;
 
 type Next = Box<dyn FnOnce(TcpStream, Bytes) -> LocalBoxFuture<'static, ()>>;
 
-/// What is done with the connection once the 101 is sent.
+/// Runs once the 101 is sent.
 struct UpgradeHandler(Next);
 
-/// Asks for the connection of a request that is answered by 101. `next` runs on the worker's thread as a task of its
-/// own, with what the client has sent already. Of a request that did not ask for an upgrade it is dropped.
+/// Takes over the connection after a 101. `next` runs as its own task on the worker's thread and gets any bytes
+/// already received. It is dropped if the request did not ask for an upgrade.
 pub fn on_upgrade<F>(request: &HttpRequest, next: impl FnOnce(TcpStream, Bytes) -> F + 'static)
 where
     F: Future<Output = ()> + 'static,
@@ -45,7 +44,6 @@ where
     request.extensions_mut().insert(UpgradeHandler(next));
 }
 
-/// Answers a request that asks for an upgrade.
 pub(crate) fn serve<S>(
     requests: Rc<S>,
     request: Request,
@@ -72,7 +70,6 @@ where
                 }
             }
             _ => {
-                // A client that has gone needs no answer.
                 let _gone = timeout(ANSWER_TIMEOUT, refuse(connection, response)).await;
             }
         }
@@ -80,18 +77,18 @@ where
     })
 }
 
-/// Sends the 101 and takes the connection apart.
+/// Sends the 101; returns the stream and any bytes already read.
 async fn switch(
     mut connection: Framed<TcpStream, Codec>,
     response: Response<BoxBody>,
 ) -> io::Result<(TcpStream, Bytes)> {
     connection.send(Message::Item((response.drop_body(), BodySize::None))).await?;
     let parts = connection.into_parts();
-    // A copy, so that the dispatcher's buffer goes.
+    // Copy, so that the dispatcher's buffer is freed.
     Ok((parts.io, Bytes::copy_from_slice(&parts.read_buf)))
 }
 
-/// Sends an answer that is no upgrade, and closes: what would follow is no HTTP.
+/// Sends a non-101 response and closes, since any further bytes would not be HTTP.
 async fn refuse(mut connection: Framed<TcpStream, Codec>, response: Response<BoxBody>) -> io::Result<()> {
     let (mut head, body) = response.into_parts();
     head.head_mut().set_connection_type(ConnectionType::Close);

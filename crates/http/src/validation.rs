@@ -1,4 +1,4 @@
-//! Turns what `validator` and serde say about fields into pointers and plain words.
+//! Turns `validator` and serde errors into JSON pointers and plain messages.
 
 use std::borrow::Cow;
 
@@ -7,7 +7,7 @@ use validator::{Validate, ValidationError, ValidationErrors, ValidationErrorsKin
 
 use crate::FieldProblem;
 
-/// Applies the type's own rules; the fields at fault come sorted by pointer.
+/// The errors are sorted by pointer.
 pub(crate) fn check<T: Validate>(value: &T) -> Result<(), Vec<FieldProblem>> {
     value.validate().map_err(|errors| {
         let mut fields = Vec::new();
@@ -39,7 +39,6 @@ fn collect(errors: &ValidationErrors, parent: &str, fields: &mut Vec<FieldProble
     }
 }
 
-/// The rule's own message, or one made from its kind.
 fn describe(error: &ValidationError) -> Cow<'static, str> {
     if let Some(message) = &error.message {
         return message.clone();
@@ -60,7 +59,7 @@ fn describe(error: &ValidationError) -> Cow<'static, str> {
     }
 }
 
-/// A JSON pointer (RFC 6901) to where reading stopped; empty for the document itself.
+/// A JSON pointer (RFC 6901); empty for the root.
 pub(crate) fn pointer_of(path: &Path) -> String {
     let mut pointer = String::new();
     for segment in path {

@@ -1,5 +1,4 @@
-//! Files for browsers that are part of the program (`deskbell_embed` puts them there): answered in the smallest form that
-//! the client understands, or not at all when it has them already.
+//! Serves the static files that `deskbell_embed` compiles in, with precompressed variants and ETags.
 
 use std::fmt::Display;
 
@@ -11,39 +10,31 @@ use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 
 use crate::Problem;
 
-/// The files of one folder.
 #[derive(Debug)]
 pub struct WebFiles {
-    /// Whether these are the real ones, and not what stands in for files that were not built.
+    /// `false` if these are placeholders.
     pub is_built: bool,
-    /// All of them.
     pub files: &'static [WebFile],
 }
 
-/// A file, with what was compressed beforehand.
 #[derive(Debug)]
 pub struct WebFile<Body = &'static [u8], Tag = &'static str> {
-    /// Its path from the folder's root, beginning with `/`.
+    /// From the folder's root, beginning with `/`.
     pub path: &'static str,
-    /// Its media type.
     pub media_type: &'static str,
-    /// Differs when the content does.
+    /// A content hash for the ETag.
     pub tag: Tag,
-    /// The content.
     pub plain: Body,
-    /// The content in Brotli.
     pub brotli: Option<Body>,
-    /// The content in gzip.
     pub gzip: Option<Body>,
 }
 
 impl WebFiles {
-    /// The file at a path.
     pub fn find(&self, path: &str) -> Option<&WebFile> {
         self.files.iter().find(|file| file.path == path)
     }
 
-    /// Answers with the file at `path`, to be kept by the client as `cached` says; 404 when there is none.
+    /// `cached` is the `Cache-Control` value. Answers 404 for an unknown path.
     pub fn answer(&self, request: &HttpRequest, path: &str, cached: &'static str) -> HttpResponse {
         match self.find(path) {
             Some(file) => file.answer(request, cached),
@@ -53,7 +44,7 @@ impl WebFiles {
 }
 
 impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
-    /// Answers with the file, to be kept by the client as `cached` says.
+    /// `cached` is the `Cache-Control` value.
     pub fn answer(&self, request: &HttpRequest, cached: &'static str) -> HttpResponse {
         let (coding, content) = self.chosen_for(request);
         let tag = EntityTag::new_strong(format!("{}-{}", self.tag, coding.as_str()));
@@ -76,7 +67,7 @@ impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
         response.content_type(self.media_type).body(content.clone())
     }
 
-    /// The smallest form that the client understands.
+    /// The smallest encoding that the client accepts.
     fn chosen_for(&self, request: &HttpRequest) -> (ContentEncoding, &Body) {
         let forms = [
             (ContentEncoding::Brotli, self.brotli.as_ref()),

@@ -1,11 +1,10 @@
-//! One WebSocket connection: what comes in becomes events, what is to be sent goes out as fast as the client reads.
+//! One WebSocket connection: incoming frames become events, and outgoing ones are sent as fast as the client reads.
 //!
-//! An idle connection holds no buffer: bytes are read into the stack and kept only while a frame is incomplete, and the
-//! queues give their memory back when they are empty. There is no timer per connection; [`crate::ConnectionRegistry`] has
-//! one for all.
+//! An idle connection holds no buffer: bytes are read onto the stack and kept only while a frame is incomplete, and
+//! empty queues free their memory. There is no timer per connection; [`crate::ConnectionRegistry`] has one for all.
 //!
-//! That is why this is not left to a library: of 10,000 idle sockets each takes 2.2 KiB here and 13.5 KiB with `actix-ws`, and
-//! an echo takes as long with either (`make bench ARGS='--only sockets'`).
+//! That is the reason for not using a library: with 10,000 idle sockets, each takes 2.2 KiB here and 13.5 KiB with
+//! `actix-ws`, at the same echo latency (`make bench ARGS='--only sockets'`).
 
 mod incoming;
 mod outgoing;
@@ -27,34 +26,28 @@ use crate::registry::ConnectionGuard;
 use incoming::{Incoming, ReceivedFrame};
 use outgoing::Outgoing;
 
-/// While more than this waits to be sent, nothing is read from the client.
+/// Reading from the client pauses while more than this is queued for sending.
 const UNSENT_MAX_BYTES: usize = 16 * 1024;
 /// How long a client may take to receive the close.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long its last frames are read and thrown away, so that it is not cut off before it has read the close.
+/// How long input is discarded after the close frame, so that the client is not cut off before reading it.
 const LINGER: Duration = Duration::from_secs(2);
 
-/// What happened on a connection.
 #[derive(Debug)]
 pub enum Event {
-    /// The client said something.
     Text(String),
-    /// The process has something for it.
     Mail(VecDeque<Mail>),
-    /// It is over.
     End(End),
 }
 
-/// How it is over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// The client has gone without a word.
+    /// The client disconnected without a close frame.
     Gone,
     /// The connection is to be closed with this code.
     Close(CloseCode),
 }
 
-/// A connection after its handshake.
 #[derive(Debug)]
 pub struct Connection<I> {
     io: I,
@@ -64,35 +57,31 @@ pub struct Connection<I> {
 }
 
 impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
-    /// A connection over which the client has sent `received` already.
+    /// `received` holds any bytes already read from `io`.
     pub fn new(io: I, received: &Bytes, guard: ConnectionGuard) -> Self {
         Self { io, incoming: Incoming::new(received), outgoing: Outgoing::default(), guard }
     }
 
-    /// Its place in the list of all connections.
     pub fn guard(&self) -> &ConnectionGuard {
         &self.guard
     }
 
-    /// Puts a frame behind what waits to be sent; [`next`](Self::next) and [`flush`](Self::flush) send it.
+    /// Only queues the frame; [`next`](Self::next) and [`flush`](Self::flush) send it.
     pub fn send(&mut self, frame: Frame) {
         self.outgoing.push(frame);
     }
 
-    /// Waits for what happens next, and sends what waits meanwhile.
+    /// Sends queued frames while waiting for the next event.
     pub async fn next(&mut self) -> Event {
         poll_fn(|context| self.poll_next(context)).await
     }
 
-    /// Waits until everything is sent, or the connection is over.
-    ///
-    /// # Errors
-    /// How it is over.
+    /// Waits until all queued frames are sent or the connection ends.
     pub async fn flush(&mut self) -> Result<(), End> {
         poll_fn(|context| self.poll_flush(context)).await
     }
 
-    /// Sends what waits and then a close, and hangs up once the client has taken it, within bounds.
+    /// Sends queued frames and a close frame, then disconnects. Bounded by timeouts.
     pub async fn close(mut self, code: CloseCode) {
         self.outgoing.push(Frame::close(code));
         close_gracefully(self.io, self.outgoing, code).await;
@@ -103,7 +92,7 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
             if let Poll::Ready(Err(_gone)) = self.outgoing.poll_send(&mut self.io, context) {
                 return Poll::Ready(Event::End(End::Gone));
             }
-            // Mail is taken only when all before is sent, so a slow reader's waits where it is counted.
+            // Take mail only once everything is sent, so that a slow reader's backlog stays in the bounded mailbox.
             let found = self.guard.mailbox().look(context, self.outgoing.is_empty());
             if let Some(code) = found.close {
                 return Poll::Ready(Event::End(End::Close(code)));
@@ -141,7 +130,7 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
     }
 }
 
-/// Closes a connection that is not let in.
+/// Closes a connection that the registry refused.
 pub async fn reject_connection(io: impl AsyncRead + AsyncWrite + Unpin, code: CloseCode) {
     let mut outgoing = Outgoing::default();
     outgoing.push(Frame::close(code));
@@ -163,9 +152,8 @@ async fn close_gracefully(
     }
 }
 
-/// Reads to the end, and keeps nothing.
 async fn discard_input(io: &mut (impl AsyncRead + Unpin)) -> std::io::Result<()> {
-    // On the heap and for this last moment only: the task of an idle connection stays small.
+    // On the heap, so that the buffer does not enlarge every idle connection's task.
     let mut scrap = vec![0; 16 * 1024];
     while io.read(&mut scrap).await? > 0 {}
     Ok(())

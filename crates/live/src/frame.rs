@@ -1,55 +1,48 @@
-//! Frames as they go over the wire (RFC 6455): encoded once for all receivers.
+//! WebSocket frames (RFC 6455), encoded once for all receivers.
 
 use actix_http::ws::{CloseReason, Codec, Message};
 use bytes::{Bytes, BytesMut};
 use serde::Serialize;
 use tokio_util::codec::Encoder as _;
 
-/// Why a connection is closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CloseCode(pub u16);
 
 impl CloseCode {
-    /// Nothing is wrong; the answer to a close of the other side.
+    /// Also the reply to the client's close.
     pub const NORMAL: Self = Self(1000);
-    /// The other side does not answer any more.
+    /// The client stopped responding.
     pub const SILENT: Self = Self(1001);
-    /// What came is no WebSocket.
     pub const PROTOCOL: Self = Self(1002);
     /// A binary frame.
     pub const UNSUPPORTED: Self = Self(1003);
-    /// A text that is not UTF-8.
+    /// Invalid UTF-8.
     pub const INVALID_TEXT: Self = Self(1007);
-    /// No greeting, or none that can be understood.
+    /// The greeting is missing or malformed.
     pub const POLICY: Self = Self(1008);
-    /// More than fits.
     pub const TOO_BIG: Self = Self(1009);
-    /// The server restarts: come back after a random time of up to 5 s.
+    /// The server is restarting: reconnect after a random delay of up to 5 s.
     pub const RESTART: Self = Self(1012);
-    /// Something that the server needs is away: come back later.
+    /// A dependency of the server is down: reconnect later.
     pub const TRY_LATER: Self = Self(1013);
-    /// The token opens nothing here; coming back does not help.
+    /// The token is invalid: do not reconnect.
     pub const UNAUTHORIZED: Self = Self(4401);
     /// The receiver is too slow: resume at once.
     pub const TOO_SLOW: Self = Self(4408);
-    /// Too many frames or connections: come back after half a minute.
+    /// Too many frames or connections: reconnect after 30 s.
     pub const TOO_MANY: Self = Self(4429);
 }
 
-/// A frame, ready to be sent; clones share its bytes.
+/// An encoded frame; clones share its bytes.
 #[derive(Clone, Debug)]
 pub struct Frame(pub(crate) Bytes);
 
 impl Frame {
-    /// A text frame that holds a value as JSON.
-    ///
-    /// # Panics
-    /// If the value cannot be written as JSON, which is a mistake in its type.
+    /// Panics if the value cannot be serialised, which is a bug in its type.
     pub fn json(value: &impl Serialize) -> Self {
         Self::text(serde_json::to_string(value).expect("frames are plain JSON"))
     }
 
-    /// A text frame.
     pub fn text(text: String) -> Self {
         encode(Message::Text(text.into()))
     }

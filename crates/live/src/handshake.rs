@@ -1,4 +1,4 @@
-//! The opening handshake (RFC 6455 §4.2), as an ordinary endpoint answers it.
+//! The opening handshake (RFC 6455 §4.2).
 
 use actix_http::ws::{HandshakeError, hash_key, verify_handshake};
 use actix_web::http::StatusCode;
@@ -8,19 +8,13 @@ use bytes::Bytes;
 use deskbell_http::{Problem, notice_handshake, on_upgrade};
 use tokio::net::TcpStream;
 
-/// Whether a request is a proper handshake.
-///
-/// # Errors
-/// A 426 when the request asks for no WebSocket, a 400 when it does not ask properly.
+/// Fails with 426 if the request is not a WebSocket upgrade, and with 400 if the handshake is malformed.
 pub fn verify(request: &HttpRequest) -> Result<(), Problem> {
     notice_handshake(request.headers());
     verify_handshake(request.head()).map_err(refused)
 }
 
-/// Agrees to speak WebSocket; `next` is given the connection and what the client has sent already.
-///
-/// # Errors
-/// A 426 when the request asks for no WebSocket, a 400 when it does not ask properly.
+/// `next` gets the connection and any bytes already received. Fails like [`verify`].
 pub fn accept<F>(
     request: &HttpRequest,
     next: impl FnOnce(TcpStream, Bytes) -> F + 'static,

@@ -1,5 +1,4 @@
-//! The hints that processes give each other. A hint may get lost: it says what to read again, or is gone in a moment
-//! anyway; nothing is true because a hint says so.
+//! Hints between processes. A hint may get lost, so it only says what to reload or carries short-lived state.
 
 use deskbell_bus::{Bus, Hint};
 use deskbell_domain::conversation::Author;
@@ -13,125 +12,104 @@ const NOTICE: &str = "notice";
 const PEOPLE: &str = "people";
 const PRESENCE: &str = "presence";
 
-/// Most users of one process that others are told of; a hint has a bounded size.
+/// Maximum users in one presence hint, which keeps it within the hint size limit.
 pub const PRESENT_MAX: usize = 120;
 
-/// What happened in a conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ConversationHint {
-    /// Where.
     pub conversation_id: ConversationId,
-    /// What.
     #[serde(flatten)]
     pub what: ConversationActivity,
 }
 
-/// See [`ConversationHint`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum ConversationActivity {
-    /// There is a new message.
     Message {
-        /// Its number.
         seq: i64,
     },
-    /// It changed hands, was closed or opened again.
+    /// The conversation was reassigned, closed or reopened.
     Changed,
-    /// Somebody is writing.
     Typing {
-        /// Who.
         author: Author,
-        /// Which agent, if it is one of the panel's users.
+        /// Set if the author is a user of the panel.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         agent: Option<UserId>,
     },
-    /// One side has seen messages.
     Seen {
-        /// Which.
         author: Author,
-        /// The number of the last one.
+        /// The last message seen.
         seq: i64,
     },
-    /// An agent has noted something for the others.
+    /// An agent added an internal note.
     Noted,
-    /// The visitor has opened the chat on the website, or left.
+    /// The customer opened or left the chat on the website.
     VisitorPresence,
 }
 
-/// A notice changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct NoticeHint {
-    /// The conversation that it is about; none for a test.
+    /// `None` for a test notice.
     pub conversation_id: Option<ConversationId>,
-    /// The event that it tells of.
     pub event_id: EventId,
 }
 
-/// Who has the panel open at one process. Replaces what that process said before, and holds for a short time only.
+/// The users who have the panel open on one process. Replaces that process's previous hint and expires soon.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PresenceHint {
-    /// The process: any number that no other one has.
+    /// A number unique to the process.
     pub instance: u64,
-    /// Each user once.
+    /// No duplicates.
     pub present: Vec<Present>,
 }
 
-/// Somebody who has the panel open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Present {
-    /// Who.
     pub user_id: UserId,
     /// The conversation on their screen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub looking_at: Option<ConversationId>,
 }
 
-/// Tells every process, this one included, what happened in a conversation. Never waits.
+/// Like all hints, this reaches this process too and never blocks.
 pub fn publish_activity(bus: &Bus, conversation_id: ConversationId, what: ConversationActivity) {
     send(bus, CONVERSATION, &ConversationHint { conversation_id, what });
 }
 
-/// Tells every process that a notice changed. Never waits.
 pub fn publish_notice(bus: &Bus, notice: NoticeHint) {
     send(bus, NOTICE, &notice);
 }
 
-/// Tells every process that a user's name, rights, sessions or availability have changed. Never waits.
+/// For a change to a user's name, rights, sessions or availability.
 pub fn publish_people_changed(bus: &Bus) {
     bus.send_hint(Hint { topic: PEOPLE.to_owned(), body: "{}".into() });
 }
 
-/// Tells every process who has the panel open at this one. Never waits.
 pub fn publish_presence(bus: &Bus, presence: &PresenceHint) {
     send(bus, PRESENCE, presence);
 }
 
-/// Tells every process that the owner has changed the notification settings.
 pub fn publish_settings_changed(bus: &Bus) {
     bus.send_hint(Hint { topic: SETTINGS.to_owned(), body: r#"{"section":"notifications"}"#.into() });
 }
 
-/// What a hint says of a conversation; `None` when it is about something else, or of a later release.
+/// `None` if the hint has another topic or a format from a later release.
 pub fn of_conversation(hint: &Hint) -> Option<ConversationHint> {
     read(hint, CONVERSATION)
 }
 
-/// Which notice has changed.
 pub fn of_notice(hint: &Hint) -> Option<NoticeHint> {
     read(hint, NOTICE)
 }
 
-/// Who it says is there.
 pub fn of_presence(hint: &Hint) -> Option<PresenceHint> {
     read(hint, PRESENCE)
 }
 
-/// Whether it says that something about users has changed.
 pub fn is_people_changed(hint: &Hint) -> bool {
     hint.topic == PEOPLE
 }
 
-/// Whether it says that the settings have changed.
 pub fn is_settings_changed(hint: &Hint) -> bool {
     hint.topic == SETTINGS
 }

@@ -1,8 +1,8 @@
-//! Real-time updates: WebSocket connections that cost next to nothing while they are idle, a mailbox for each,
-//! the rooms in which they follow conversations, and the hints by which processes tell each other what to read again.
+//! Real-time updates: WebSocket connections that are cheap while idle, a mailbox for each, the rooms in which they
+//! follow conversations, and the hints that tell other processes what to reload.
 //!
-//! The database is the truth: rooms hand out what was committed, in order and without gap; hints and rooms only say that
-//! there is something to read. What is said over a connection is the business of the service that holds it.
+//! The database is the source of truth: rooms deliver committed messages in order and without gaps, and hints only
+//! say that there is something to read. Each service defines its own protocol on the connection.
 
 mod connection;
 mod frame;

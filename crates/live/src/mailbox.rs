@@ -1,4 +1,4 @@
-//! What waits to be sent to one connection, bounded: who does not read loses the connection and resumes.
+//! A connection's bounded send queue. A client that falls behind is disconnected and resumes.
 
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -9,25 +9,21 @@ use deskbell_domain::ConversationId;
 
 use crate::frame::{CloseCode, Frame};
 
-/// Most frames that may wait.
 pub const MAIL_MAX: usize = 256;
 
-/// A frame with its place in the order.
 #[derive(Clone, Debug)]
 pub struct Mail {
-    /// The conversation whose room it comes from; none when it comes from elsewhere.
+    /// `None` if it does not come from a room.
     pub room: Option<ConversationId>,
-    /// The number of the message that it brings; 0 when it brings none.
+    /// The message's sequence number; 0 if the frame is not a message.
     pub seq: i64,
-    /// What is sent.
     pub frame: Frame,
 }
 
-/// Where the rest of the process reaches a connection.
 #[derive(Debug, Default)]
 pub struct Mailbox {
     state: Mutex<State>,
-    /// The second in which something came in last, as the registry counts them.
+    /// When the client last sent anything, in the registry's seconds.
     last_activity_s: AtomicU32,
     greeted: AtomicBool,
 }
@@ -40,7 +36,6 @@ struct State {
     close: Option<CloseCode>,
 }
 
-/// What a connection finds when it looks.
 #[derive(Debug, Default)]
 pub(crate) struct MailboxContents {
     pub(crate) close: Option<CloseCode>,
@@ -49,14 +44,13 @@ pub(crate) struct MailboxContents {
 }
 
 impl Mail {
-    /// Mail that comes from no room.
     pub const fn without_room(frame: Frame) -> Self {
         Self { room: None, seq: 0, frame }
     }
 }
 
 impl Mailbox {
-    /// Leaves a frame. One too many closes the connection instead.
+    /// Closes the connection instead if the mailbox is full.
     pub fn post(&self, mail: Mail) {
         let mut state = self.lock();
         if state.close.is_some() {
@@ -71,7 +65,7 @@ impl Mailbox {
         wake(state);
     }
 
-    /// Has the connection closed; the first reason counts.
+    /// Asks the connection to close; the first code wins.
     pub fn close(&self, code: CloseCode) {
         let mut state = self.lock();
         if state.close.is_none() {
@@ -87,7 +81,7 @@ impl Mailbox {
         wake(state);
     }
 
-    /// Looks, and asks to be woken when there is more. Mail stays where it is unless it is wanted.
+    /// Registers the waker and takes what is pending; mail only if `wants_mail`.
     pub(crate) fn look(&self, context: &Context<'_>, wants_mail: bool) -> MailboxContents {
         let mut state = self.lock();
         if !state.waker.as_ref().is_some_and(|waker| waker.will_wake(context.waker())) {
@@ -118,7 +112,7 @@ impl Mailbox {
     }
 }
 
-/// Wakes the connection, once the lock is given back.
+/// Releases the lock before waking.
 fn wake(state: MutexGuard<'_, State>) {
     let waker = state.waker.clone();
     drop(state);

@@ -1,6 +1,5 @@
-//! Who is connected: bounds on how many, a sign of life from each, and an orderly end.
-//!
-//! One task looks after all connections, so none needs a timer of its own.
+//! Tracks all connections: limits, keepalive and graceful shutdown. One task serves them all, so that none needs
+//! its own timer.
 
 use std::collections::hash_map::Entry;
 use std::collections::{HashMap, VecDeque};
@@ -18,33 +17,30 @@ use crate::frame::CloseCode;
 use crate::mailbox::Mailbox;
 
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(1);
-/// How often each connection is pinged.
 const PING_EVERY_S: usize = 25;
-/// How often it is looked whether it still answers; a divisor of the above.
+/// How often each connection is checked for silence; must divide `PING_EVERY_S`.
 const LOOK_EVERY_S: usize = 5;
-/// How long a connection may be silent, pongs included.
+/// Pongs count as activity.
 const SILENCE_MAX_S: u32 = 60;
-/// How long a client may take to greet.
 const GREETING_MAX_S: u32 = 10;
 
 /// How long clients may take to hang up when the process stops.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(8);
 
-/// How many connections there may be; 0 sets no limit.
+/// 0 means no limit.
 #[derive(Clone, Copy, Debug)]
 pub struct ConnectionLimits {
-    /// Of this process.
+    /// Per process.
     pub connections: usize,
-    /// From one address; wider networks have as many times more as [`NetworkKey::widths`] says.
+    /// Per address; wider networks get the multiples in [`NetworkKey::widths`].
     pub of_one_network: usize,
 }
 
-/// All connections of a process.
 #[derive(Debug)]
 pub struct ConnectionRegistry {
     limits: ConnectionLimits,
     inner: Mutex<Inner>,
-    /// Seconds since the start, as counted by the beat.
+    /// Seconds since the start, counted by the heartbeat.
     second: AtomicU32,
     emptied: Notify,
 }
@@ -52,14 +48,14 @@ pub struct ConnectionRegistry {
 #[derive(Debug, Default)]
 struct Inner {
     connections: Slab<Arc<Mailbox>>,
-    /// By the bits of the network.
+    /// Keyed by prefix length and network.
     of_network: HashMap<(u32, NetworkKey), usize>,
-    /// Those that have not greeted yet, with the second by which they must have.
+    /// Connections that have yet to greet, with their deadline in seconds.
     awaited: VecDeque<(u32, Weak<Mailbox>)>,
     is_closing: bool,
 }
 
-/// Holds one connection's place in the registry, and frees it when dropped.
+/// Removes the connection from the registry on drop.
 #[derive(Debug)]
 pub struct ConnectionGuard {
     registry: Arc<ConnectionRegistry>,
@@ -69,7 +65,7 @@ pub struct ConnectionGuard {
 }
 
 impl ConnectionRegistry {
-    /// An empty list. However many there may be, some of the process's connections are left for requests.
+    /// Caps the limit so that some of the process's connections remain for HTTP requests.
     pub fn new(limits: ConnectionLimits) -> Arc<Self> {
         let most = connections_max() / 4 * 3;
         let connections = if limits.connections == 0 { most } else { limits.connections.min(most) };
@@ -77,10 +73,7 @@ impl ConnectionRegistry {
         Arc::new(Self { limits, inner: Mutex::default(), second: AtomicU32::new(0), emptied: Notify::new() })
     }
 
-    /// Enters a connection from a network.
-    ///
-    /// # Errors
-    /// With what it is to be closed: there are too many, or the process stops.
+    /// Fails with the close code to send if a limit is reached or the process is stopping.
     pub fn register(self: &Arc<Self>, network: NetworkKey) -> Result<ConnectionGuard, CloseCode> {
         let mut inner = self.lock();
         if inner.is_closing {
@@ -105,7 +98,6 @@ impl ConnectionRegistry {
         Ok(ConnectionGuard { registry: Arc::clone(self), mailbox, key, network })
     }
 
-    /// Looks after all connections until told to stop.
     pub async fn run_keepalive(&self, stop: CancellationToken) {
         let mut heartbeat = tokio::time::interval(HEARTBEAT_INTERVAL);
         heartbeat.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -114,7 +106,7 @@ impl ConnectionRegistry {
         }
     }
 
-    /// One second later.
+    /// Advances the registry by one second.
     pub(crate) fn heartbeat(&self) {
         let second = self.second.fetch_add(1, Ordering::Relaxed) + 1;
         let mut inner = self.lock();
@@ -126,7 +118,7 @@ impl ConnectionRegistry {
                 mailbox.close(CloseCode::POLICY);
             }
         }
-        // Spread over the seconds: each has its share of the places.
+        // Spread the work: each tick handles a share of the slots.
         let turn = second as usize;
         let places = inner.connections.capacity();
         for place in (turn % LOOK_EVERY_S..places).step_by(LOOK_EVERY_S) {
@@ -139,7 +131,7 @@ impl ConnectionRegistry {
         }
     }
 
-    /// Has every connection closed and lets no more in; waits until all are gone, within the limit.
+    /// Closes all connections, refuses new ones, and waits up to `limit` for them to end.
     pub async fn drain(&self, code: CloseCode, limit: Duration) {
         self.lock().is_closing = true;
         self.close_all(code);
@@ -158,27 +150,24 @@ impl ConnectionRegistry {
         }
     }
 
-    /// Sends everybody away once `stop` is cancelled, so that they come back to another process; then tells that they
-    /// went.
+    /// Drains once `stop` is cancelled, so that clients reconnect to another process; then cancels `drained`.
     pub async fn drain_after(self: Arc<Self>, stop: CancellationToken, drained: CancellationToken) {
         stop.cancelled().await;
         self.drain(CloseCode::RESTART, DRAIN_TIMEOUT).await;
         drained.cancel();
     }
 
-    /// Has every connection closed; they may come back.
+    /// Clients may reconnect afterwards.
     pub fn close_all(&self, code: CloseCode) {
         for (_, mailbox) in &self.lock().connections {
             mailbox.close(code);
         }
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.lock().connections.len()
     }
 
-    /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -193,7 +182,7 @@ impl ConnectionRegistry {
 }
 
 impl Inner {
-    /// A wider network than that of one address has no more than a quarter of all.
+    /// A wider prefix gets at most a quarter of all connections, or one address's limit if that is more.
     fn has_too_many(&self, network: NetworkKey, limits: ConnectionLimits) -> bool {
         let ConnectionLimits { connections, of_one_network } = limits;
         let widest = of_one_network.max(connections / 4);
@@ -205,17 +194,15 @@ impl Inner {
 }
 
 impl ConnectionGuard {
-    /// Where the connection is reached.
     pub fn mailbox(&self) -> &Arc<Mailbox> {
         &self.mailbox
     }
 
-    /// The connection's network.
     pub fn network(&self) -> NetworkKey {
         self.network
     }
 
-    /// The client has greeted as it should.
+    /// Records a valid greeting.
     pub fn greet(&self) {
         self.mailbox.greet();
     }

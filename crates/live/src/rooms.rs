@@ -1,8 +1,8 @@
-//! The conversations that are followed here, and what there is to tell those who follow them.
+//! Fans a conversation's events out to the connections that follow it.
 //!
-//! A room knows the number up to which its members have been told. A newer message is told when it is the very next one;
-//! for any other the database is asked. So members get every message once and in order, whatever hints come, repeat or
-//! stay away.
+//! A room tracks the last sequence number sent to its members. The next message is forwarded directly; after a gap
+//! the room reads the database. Members therefore get every message once and in order, even if hints are lost or
+//! duplicated.
 
 mod room;
 mod subscription;
@@ -29,39 +29,34 @@ pub use subscription::Subscription;
 pub use updater::{RoomUpdater, RoomsOptions};
 
 const SHARDS: usize = 32;
-/// Most rooms that wait for the database to be asked. What does not fit is found by the next look at all rooms.
+/// Rooms queued for a database read. The next periodic refresh catches any overflow.
 const TO_READ_MAX: usize = 4_096;
 
-/// The state of a conversation, as its followers see it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConversationState {
-    /// It was ended; a further message opens it again.
+    /// A further message reopens the conversation.
     pub closed: bool,
-    /// When phones last rang for it as urgent.
+    /// When the last urgent notice was raised.
     pub urgent_since: Option<Timestamp>,
-    /// Who has it.
+    /// The assignee.
     pub agent: Option<Box<str>>,
 }
 
-/// What happened in a room.
 #[derive(Clone, Copy, Debug)]
 pub enum RoomEvent<'a> {
-    /// A message.
     Message(&'a Message),
-    /// Somebody is writing; which agent, if it is a user of the panel.
+    /// Has the user's id if the author is a user of the panel.
     Typing(Author, Option<UserId>),
-    /// One side has seen the messages up to a number.
+    /// One side has seen the messages up to this sequence number.
     Seen(Author, i64),
-    /// The conversation was ended or reopened, or somebody else has it.
     State(&'a ConversationState),
-    /// There is no such conversation any more. Whoever is not told so loses the connection.
+    /// The conversation was deleted. If the encoder has no frame for this, the members are disconnected.
     Gone,
 }
 
-/// Makes the frame that tells members of an event; `None` keeps it from them.
+/// Encodes an event for a room's members; `None` withholds it.
 pub type FrameEncoder = dyn Fn(ConversationId, RoomEvent<'_>) -> Option<Frame> + Send + Sync;
 
-/// All rooms of a process.
 pub struct Rooms {
     shards: [Mutex<HashMap<ConversationId, Room>>; SHARDS],
     hasher: RandomState,
@@ -83,24 +78,22 @@ impl Rooms {
         }
     }
 
-    /// The epoch of the database's numbers.
+    /// The epoch of the database's sequence numbers.
     pub fn epoch(&self) -> Arc<str> {
         Arc::clone(&self.epoch.lock().expect("nothing panics while it holds the epoch"))
     }
 
-    /// Follows a conversation: from now on its events come to the mailbox.
     pub fn subscribe(self: &Arc<Self>, id: ConversationId, mailbox: &Arc<Mailbox>) -> Subscription {
         self.shard(id).entry(id).or_insert_with(|| Room::new(id)).members.push(Arc::clone(mailbox));
         Subscription::new(Arc::clone(self), id, Arc::clone(mailbox))
     }
 
-    /// Tells a message that was just committed by this process.
+    /// For a message that this process has just committed.
     pub fn publish(&self, message: &Message) {
         let id = message.conversation_id;
         self.with_room(id, |room| room.offer(message, &self.encoder));
     }
 
-    /// Acts on a hint of another process.
     pub fn apply_hint(&self, hint: ConversationHint) {
         self.with_room(hint.conversation_id, |room| match hint.what {
             ConversationActivity::Message { seq } => room.expect(seq),
@@ -113,12 +106,12 @@ impl Rooms {
         });
     }
 
-    /// Whether this read receipt is new; false too for a message not told yet.
+    /// Whether this read receipt is new; also false for a message that the room has not sent yet.
     pub fn is_new_seen(&self, id: ConversationId, author: Author, seq: i64) -> bool {
         self.shard(id).get(&id).is_some_and(|room| room.would_advance_seen(author, seq))
     }
 
-    /// Sends everybody the state of their conversation again, after a change that concerns all.
+    /// Resends every room's state, after a change that affects them all.
     pub fn tell_states(&self) {
         for shard in &self.shards {
             for room in lock(shard).values() {
@@ -127,17 +120,15 @@ impl Rooms {
         }
     }
 
-    /// Has everybody read again what they follow, at once.
     pub(crate) fn refresh_all(&self) {
         self.refresh_all.notify_one();
     }
 
-    /// Takes what the database says of a conversation.
     fn apply_view(&self, view: &LiveView) {
         self.with_room(view.id, |room| room.apply_view(view, &self.encoder));
     }
 
-    /// Takes further messages of a conversation, in order.
+    /// `messages` must be in order.
     fn append(&self, id: ConversationId, messages: &[Message]) {
         self.with_room(id, |room| {
             for message in messages {
@@ -146,17 +137,17 @@ impl Rooms {
         });
     }
 
-    /// The database has no more than the room knows, whatever was expected.
+    /// Records that the database has no newer messages, whatever a hint announced.
     fn mark_complete(&self, id: ConversationId) {
         self.with_room(id, Room::expect_nothing);
     }
 
-    /// What to ask the database for a room that was to be read: nothing when it has gone.
+    /// `None` if the room is gone.
     fn begin_reading(&self, id: ConversationId) -> Option<room::ReadPlan> {
         self.shard(id).get_mut(&id).map(Room::begin_reading)
     }
 
-    /// There is no such conversation any more, and so no room.
+    /// Removes the room of a deleted conversation.
     fn end(&self, id: ConversationId) {
         let Some(room) = self.shard(id).remove(&id) else { return };
         match (self.encoder)(id, RoomEvent::Gone) {
@@ -176,7 +167,6 @@ impl Rooms {
         }
     }
 
-    /// The conversations that are followed.
     pub fn followed(&self) -> Vec<ConversationId> {
         self.shards.iter().flat_map(|shard| lock(shard).keys().copied().collect::<Vec<_>>()).collect()
     }
@@ -185,7 +175,7 @@ impl Rooms {
         *self.epoch.lock().expect("nothing panics while it holds the epoch") = epoch.into();
     }
 
-    /// Does something to a room, if there is one, and has it read if that is needed then.
+    /// Runs `work` on the room, if it exists, then queues a database read if one is needed.
     fn with_room(&self, id: ConversationId, work: impl FnOnce(&mut Room)) {
         let mut shard = self.shard(id);
         let Some(room) = shard.get_mut(&id) else { return };

@@ -1,4 +1,4 @@
-//! What one connection has been sent of a conversation: every message after some number, in order and once.
+//! Tracks which messages of a conversation a connection has been sent, so that it gets each once and in order.
 
 use std::time::Duration;
 
@@ -12,41 +12,33 @@ use crate::connection::{Connection, End};
 use crate::mailbox::Mail;
 use crate::rooms::Subscription;
 
-/// Most messages read at once when a client lacks some.
+/// Messages per read when a client catches up.
 const PAGE: u16 = 50;
-/// How long a client waits for them before it is sent away.
+/// The client is disconnected if a catch-up read takes longer.
 const READ_TIMEOUT: Duration = Duration::from_secs(4);
 
-/// A conversation that a connection follows, for as long as this is held.
 pub struct Transcript {
     subscription: Subscription,
     sent_seq: i64,
 }
 
-/// Why the client cannot be told what it lacks.
 #[derive(Debug)]
 pub enum Interrupted {
-    /// The connection is over.
     End(End),
-    /// The database does not answer.
     Store(StoreError),
 }
 
 impl Transcript {
-    /// For a client that has the messages up to a number.
+    /// `sent_seq` is the last message that the client already has.
     pub fn new(subscription: Subscription, sent_seq: i64) -> Self {
         Self { subscription, sent_seq }
     }
 
-    /// The conversation.
     pub fn conversation_id(&self) -> ConversationId {
         self.subscription.conversation_id()
     }
 
-    /// Sends what has come from the conversation's room. A message that is not the next one is left to the database.
-    ///
-    /// # Errors
-    /// Why it was not sent.
+    /// Sends mail from the room, first filling any gap from the database.
     pub async fn deliver<I: AsyncRead + AsyncWrite + Unpin>(
         &mut self,
         mail: Mail,
@@ -68,10 +60,7 @@ impl Transcript {
         Ok(())
     }
 
-    /// Sends the messages up to a number that the client lacks, as fast as it takes them.
-    ///
-    /// # Errors
-    /// Why they were not all sent.
+    /// Sends the client's missing messages up to `seq`, as fast as it reads them.
     pub async fn send_up_to<I: AsyncRead + AsyncWrite + Unpin>(
         &mut self,
         seq: i64,

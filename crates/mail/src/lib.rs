@@ -1,6 +1,6 @@
-//! Hands plain-text mails to one SMTP server, and tells of each failure whether the server may have the mail all the same.
+//! Sends plain-text mail through one SMTP server. Each failure says whether the server may still have accepted it.
 //!
-//! It keeps no queue and repeats nothing: that is for the caller, who knows what was tried.
+//! Queueing and retries are up to the caller.
 
 mod mailer;
 mod message;

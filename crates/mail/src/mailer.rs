@@ -1,4 +1,4 @@
-//! The SMTP dialogue, step by step: what a refusal means depends on the step, which `lettre`'s own transport does not tell.
+//! Runs the SMTP dialogue by hand: a refusal's meaning depends on the step, which `lettre`'s transport hides.
 
 use std::fmt;
 use std::time::Duration;
@@ -17,7 +17,6 @@ use crate::server::{Encryption, Server};
 const DETAIL_CHARS_MAX: usize = 300;
 const GOODBYE_MAX: Duration = Duration::from_millis(500);
 
-/// Through which server mails go, and in whose name.
 #[derive(Clone, Debug)]
 pub struct Account {
     /// `MAIL_URL`.
@@ -28,14 +27,14 @@ pub struct Account {
     pub reply_to: Option<Mailbox>,
 }
 
-/// The kinds of failure, by what helps against them.
+/// Failures, grouped by remedy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
     /// No connection, or it ended before the mail was handed over.
     Unreachable,
     /// The server says to try again later (4xx), as greylisting does.
     Deferred,
-    /// Encryption, login or sender are refused: somebody has to mend the settings.
+    /// Encryption, login or sender was refused; the settings need fixing.
     Account,
     /// There is no such mailbox.
     Address,
@@ -45,13 +44,11 @@ pub enum Failure {
     Unconfirmed,
 }
 
-/// Why the server has not said that it takes a mail.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("{detail}")]
 pub struct SendError {
-    /// What helps.
     pub failure: Failure,
-    /// The server's words on one line, without mail addresses: they are logged.
+    /// The server's reply on one line, with mail addresses removed because it is logged.
     pub detail: String,
 }
 
@@ -99,14 +96,14 @@ impl Step {
     }
 }
 
-/// Postfix and Exim keep what they hold against the client or the sender until the recipient is named.
+/// Postfix and Exim delay rejections of the client or sender until `RCPT TO`.
 fn blames_us(error: &Error) -> bool {
     let words = SendError::new(Failure::Account, error).detail.to_lowercase();
     !words.contains("5.1.1")
         && ["5.7.", "relay", "sender", "auth", "helo"].iter().any(|sign| words.contains(sign))
 }
 
-/// Sends each mail over a connection of its own: servers drop those that are kept, and the next mail would be in doubt.
+/// Opens a connection per mail: servers drop idle ones, which would leave the next mail's outcome unknown.
 pub struct Mailer {
     account: Account,
     tls: Option<TlsParameters>,
@@ -120,10 +117,7 @@ impl fmt::Debug for Mailer {
 }
 
 impl Mailer {
-    /// `timeout` is for a whole mail, from connecting on.
-    ///
-    /// # Errors
-    /// When the certificates cannot be read.
+    /// `timeout` covers a whole mail, including connecting. Fails if the certificates cannot be read.
     pub fn new(account: Account, timeout: Duration) -> Result<Self, SendError> {
         let tls = (account.server.encryption != Encryption::None).then(|| tls(&account.server)).transpose();
         let tls = tls.map_err(|error| {
@@ -132,10 +126,7 @@ impl Mailer {
         Ok(Self { account, tls, timeout })
     }
 
-    /// Tries once.
-    ///
-    /// # Errors
-    /// Only after [`Failure::Unconfirmed`] may the server have the mail.
+    /// Makes one attempt. After an error, the server may have the mail only if it is [`Failure::Unconfirmed`].
     pub async fn send(&self, mail: &Mail<'_>) -> Result<(), SendError> {
         let deadline = Instant::now() + self.timeout;
         let to = mail.to.parse().map_err(|error| SendError::new(Failure::Address, error))?;
@@ -148,10 +139,7 @@ impl Mailer {
         Ok(())
     }
 
-    /// Begins a mail to where replies go, and sends none.
-    ///
-    /// # Errors
-    /// What the server holds against it.
+    /// Runs the dialogue up to `RCPT TO` for the reply address, without sending a mail.
     pub async fn check(&self) -> Result<(), SendError> {
         let replies = self.account.reply_to.as_ref().unwrap_or(&self.account.from);
         let mut connection = self.begin(replies.email.clone(), Instant::now() + self.timeout).await?;
@@ -167,11 +155,11 @@ impl Mailer {
 
     async fn open(&self) -> Result<Box<AsyncSmtpConnection>, Error> {
         let Account { server, from, .. } = &self.account;
-        // Many servers refuse a name that is no domain, as that of a container is.
+        // Many servers refuse an EHLO name that is not a domain, such as a container's hostname.
         let hello = ClientId::Domain(from.email.domain().to_owned());
         let tls_for = |encryption| self.tls.clone().filter(|_| server.encryption == encryption);
         let place = (&*server.host, server.port);
-        // Half of the time, so that a host's second address is tried if the first is silent.
+        // Half the timeout, so that a host's second address is tried if the first does not respond.
         let patience = Some(self.timeout / 2);
         let mut connection =
             AsyncSmtpConnection::connect_tokio1(place, patience, &hello, tls_for(Encryption::Tls), None)

@@ -1,17 +1,14 @@
-//! A mail and its headers.
-
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Mailbox, SinglePart};
 use lettre::{Address, Message};
 
 use crate::Account;
 
-/// A plain-text mail to one person.
 #[derive(Clone, Copy)]
 pub struct Mail<'a> {
-    /// Makes the `Message-ID`: most mailboxes show a mail once that comes twice with the same one.
+    /// Becomes the `Message-ID`, by which most mailboxes deduplicate.
     pub id: &'a str,
-    /// Mails with the same one are one thread.
+    /// Mails with the same value form a thread.
     pub thread: Option<&'a str>,
     /// The sender's name, unless the account's address has one.
     pub sender_name: &'a str,

@@ -1,4 +1,4 @@
-//! `MAIL_URL`: where the server is, how the connection is encrypted, and who logs in.
+//! Parses `MAIL_URL`.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -11,7 +11,7 @@ use url::Url;
 const TLS_PORT: u16 = 465;
 const STARTTLS_PORT: u16 = 587;
 
-/// There is no "if the server offers it": whoever is in between could take the offer away and read the password.
+/// There is no opportunistic mode: a man in the middle could strip STARTTLS and read the password.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Encryption {
     Tls,
@@ -26,11 +26,11 @@ pub struct Server {
     pub(crate) port: u16,
     pub(crate) encryption: Encryption,
     pub(crate) credentials: Option<Credentials>,
-    /// A PEM file with certificates that are trusted beside the system's.
+    /// A PEM file with certificates trusted in addition to the system's.
     pub(crate) ca_file: Option<String>,
 }
 
-/// It does not repeat the URL, which holds a password.
+/// Omits the URL, which holds a password.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "expected smtps://user:password@host or smtp://user:password@host:587; the options are ?tls=none, ?tls=required and ?ca=FILE"
@@ -42,7 +42,7 @@ impl FromStr for Server {
 
     fn from_str(text: &str) -> Result<Self, UrlError> {
         let (scheme, rest) = text.trim().split_once("://").ok_or(UrlError)?;
-        // Passwords are pasted as they are, with `@`, `/` and `#`, which a URL parser would take for its own.
+        // Split by hand: pasted passwords contain unescaped `@`, `/` and `#`, which a URL parser would misread.
         let (login, place) =
             rest.rsplit_once('@').map_or((None, rest), |(login, place)| (Some(login), place));
         let url = Url::parse(&format!("{scheme}://{place}")).map_err(|_| UrlError)?;
@@ -53,7 +53,7 @@ impl FromStr for Server {
             .trim_matches(['[', ']'])
             .to_owned();
         let is_local = host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
-        // The two well-known ports say more than the scheme, which people mix up.
+        // The two well-known ports override the scheme, which people mix up.
         let mut encryption = match (url.scheme(), url.port()) {
             ("smtps", Some(STARTTLS_PORT)) => Encryption::StartTls,
             ("smtps", _) | ("smtp", Some(TLS_PORT)) => Encryption::Tls,

@@ -1,4 +1,4 @@
-//! Mails through servers that differ as real ones do.
+//! Sends mail through test servers with different encryption and faults.
 
 use std::time::Duration;
 

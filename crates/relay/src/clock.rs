@@ -1,5 +1,3 @@
-//! The time that services on several machines agree on.
-
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
@@ -10,19 +8,18 @@ use deskbell_store::Store;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-/// How often this machine's clock is compared with the database's.
 const COMPARE_EVERY: Duration = Duration::from_secs(10);
 
-/// This machine's clock; the database's, if they are too far apart. A machine that is a day ahead would remind people of every chat
-/// at once.
+/// The system clock, corrected to the database's if they are too far apart. A machine that is a day ahead would
+/// send reminders for every chat at once.
 #[derive(Debug, Default)]
 pub struct SharedClock {
-    /// What is added to this machine's time, in microseconds.
+    /// Added to the system time, in microseconds.
     correction: AtomicI64,
 }
 
 impl SharedClock {
-    /// Compares the clocks, now and until `stop`.
+    /// Compares the clocks now, and then periodically until `stop`.
     pub async fn of_database(store: &Store, stop: CancellationToken) -> Arc<Self> {
         let clock = Arc::new(Self::default());
         clock.compare(store).await;
@@ -35,7 +32,7 @@ impl SharedClock {
         clock
     }
 
-    /// A database that does not answer changes nothing.
+    /// Keeps the current correction if the database fails or is slow.
     async fn compare(&self, store: &Store) {
         let asked_at = SystemClock.now();
         let Ok(right) = store.time().await else { return };

@@ -1,5 +1,3 @@
-//! One batch: publish everything, write down what the broker has taken.
-
 use std::time::Duration;
 
 use deskbell_bus::{Event, PublishError};
@@ -10,10 +8,10 @@ use futures_util::stream::{FuturesUnordered, StreamExt as _};
 
 use crate::to_bus_event;
 
-/// How soon a sweeper may take an event whose publication failed.
+/// How soon a sweeper may retry a failed publish.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
-/// Publishes a batch; tells how many events the broker took. What failed stays in the outbox, free to be swept.
+/// Publishes a batch and returns how many events the broker confirmed. The rest stay in the outbox for the sweeper.
 pub async fn forward<F, Fut>(store: &Store, clock: &dyn Clock, batch: Vec<OutboxEvent>, publish: F) -> usize
 where
     F: Fn(Event) -> Fut,
@@ -56,7 +54,7 @@ async fn record_results(
         .increment(u64::try_from(failed.len()).unwrap_or(u64::MAX));
     let message = "events could not be published and stay in the outbox";
     match error {
-        // The bus has said so once, with what to do.
+        // The bus has already logged this.
         PublishError::NotConnected | PublishError::Blocked | PublishError::ConnectionLost => {
             tracing::debug!(error = %error, events = failed.len(), message);
         }

@@ -1,5 +1,3 @@
-//! A service's sign of life in the database.
-
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,12 +6,12 @@ use deskbell_store::Store;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-/// `/readyz` is wrong for no longer than this.
+/// Bounds how stale `/readyz` can be.
 const BEAT_EVERY: Duration = Duration::from_secs(8);
-/// After one that failed, so that the service is soon ready again.
+/// Shorter, so that the service is ready again soon after a failure.
 const TRY_AGAIN_AFTER: Duration = Duration::from_secs(1);
 
-/// Writes it until the service is told to stop.
+/// Writes the service's heartbeat to the database until `stop`.
 pub async fn beat(store: Store, clock: Arc<dyn Clock>, service: &'static str, stop: CancellationToken) {
     let mut was_written = true;
     loop {

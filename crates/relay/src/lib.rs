@@ -1,8 +1,8 @@
-//! From the store to the bus: every committed event is published, and published again until a consumer has recorded it.
+//! The outbox relay: publishes every committed event, and republishes it until a consumer has recorded it.
 //!
-//! Whoever commits an event hands it over at once, so that nothing polls in between. What is left behind (a crash, a
-//! broker that is away, a hand-over queue that is full) lies in the outbox, where a sweeper of any process finds it.
-//! Consumers recognise an event they have recorded, so publishing twice is harmless and publishing never is not.
+//! Events are handed to the relay right after their commit, without polling. After a crash, a broker outage or a full
+//! hand-over queue they remain in the outbox, where any process's sweeper finds them. Consumers deduplicate, so
+//! publishing twice is harmless.
 
 mod clock;
 mod forward;
@@ -32,17 +32,14 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-/// Most events that are handed over and wait for their turn; more are left to the sweeper.
+/// Events beyond this are left to the sweeper.
 const HAND_OVER_MAX: usize = 4_096;
-/// Batches under way at once: while one is marked as published, the next is on the wire.
+/// Batches in flight: the next is sent while the previous one is marked as published.
 const BATCHES_MAX: usize = 4;
 
-/// How events are relayed.
 #[derive(Clone, Copy, Debug)]
 pub struct RelaySettings {
-    /// Most events in one batch.
     pub batch_max: usize,
-    /// How often the outbox is swept.
     pub sweep_interval: Duration,
     /// How long a published event may stay unrecorded before it is published again; doubles each time.
     pub republish_after: Duration,
@@ -64,7 +61,6 @@ impl From<&Settings> for RelaySettings {
     }
 }
 
-/// A running relay.
 #[derive(Debug)]
 pub struct Relay {
     /// Committed events go in here; when it is full, leave them to the sweeper.
@@ -74,7 +70,6 @@ pub struct Relay {
 }
 
 impl Relay {
-    /// Starts relaying and sweeping.
     pub fn spawn(
         store: Store,
         bus: Bus,
@@ -152,7 +147,6 @@ impl Worker {
     }
 }
 
-/// The event as the bus carries it.
 fn to_bus_event(event: OutboxEvent) -> Event {
     Event { id: event.id.as_uuid(), name: event.name, body: Bytes::from(event.payload) }
 }

@@ -1,5 +1,3 @@
-//! Opening store and bus as the settings say, with patience for servers that are still starting.
-
 use std::sync::Arc;
 
 use deskbell_bus::{Bus, BusSettings, Role};
@@ -11,20 +9,14 @@ use tokio_util::sync::CancellationToken;
 
 use crate::SharedClock;
 
-/// Opens the database and checks its schema; waits for it as long as `process.startup_timeout_ms` allows.
-///
-/// # Errors
-/// When the URL is wrong, the database stays away, or its schema is not one this release works with.
+/// Opens the database and checks its schema, waiting up to `process.startup_timeout_ms` for it to come up.
 pub async fn open_store(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<Store> {
     let store = open_store_unchecked(settings, shutdown).await?;
     store.check_schema().await?;
     Ok(store)
 }
 
-/// Opens what the services share when each is a process of its own: their database, their broker, and their time.
-///
-/// # Errors
-/// When the settings name none that several processes can share, or the database stays away.
+/// Opens the database, broker and clock for a service in its own process. Rejects SQLite and the in-process bus.
 pub async fn open_servers(
     settings: &Settings,
     service: &str,
@@ -38,10 +30,7 @@ pub async fn open_servers(
     Ok((store, open_bus(settings, service, role)?, clock))
 }
 
-/// Opens the database, whatever its schema.
-///
-/// # Errors
-/// When the URL is wrong or the database stays away.
+/// Like [`open_store`], without the schema check.
 pub async fn open_store_unchecked(
     settings: &Settings,
     shutdown: &CancellationToken,
@@ -62,10 +51,7 @@ pub async fn open_store_unchecked(
     Ok(store)
 }
 
-/// Opens the bus. A broker that is away is no reason not to start: events wait in the outbox, and `/readyz` tells.
-///
-/// # Errors
-/// When the URL is wrong.
+/// Succeeds while the broker is down: events wait in the outbox, and `/readyz` reports it.
 pub fn open_bus(settings: &Settings, connection_name: &str, role: Role) -> anyhow::Result<Bus> {
     let mut options = BusSettings::new(settings.bus.url.expose_secret(), connection_name).with_role(role);
     options.prefetch = settings.bus.prefetch;

@@ -1,5 +1,3 @@
-//! What was left behind in the outbox.
-
 use std::time::Duration;
 
 use deskbell_bus::{Event, PublishError};
@@ -8,7 +6,7 @@ use deskbell_store::{Store, StoreResult};
 
 use crate::{RelaySettings, forward};
 
-/// Finds events that are due to be published, or published again.
+/// Finds outbox events that are due to be published or republished.
 #[derive(Debug)]
 pub struct Sweeper {
     settings: RelaySettings,
@@ -17,16 +15,12 @@ pub struct Sweeper {
 }
 
 impl Sweeper {
-    /// A sweeper that has not swept yet.
     pub const fn new(settings: RelaySettings) -> Self {
         Self { settings, looked_at: None, tidied_at: None }
     }
 
-    /// Publishes what nobody has a lease on; now and then looks for events that no consumer has recorded, and forgets
-    /// those that were.
-    ///
-    /// # Errors
-    /// When the database does not answer; nothing is lost by that.
+    /// Publishes unleased events. Periodically also requeues events that no consumer has recorded and deletes recorded
+    /// ones. A database error loses nothing.
     pub async fn sweep<F, Fut>(&mut self, store: &Store, clock: &dyn Clock, publish: F) -> StoreResult<()>
     where
         F: Fn(Event) -> Fut,

@@ -1,4 +1,4 @@
-//! The smallest process on this frame: waits for its database, then until it is told to stop.
+//! A minimal process on this runtime: waits for its database, then for a stop signal.
 //! `cargo run -p deskbell-runtime --example smallest`
 
 use std::process::ExitCode;

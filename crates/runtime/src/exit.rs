@@ -1,4 +1,4 @@
-//! How a process ends: exit codes that supervisors understand (`sysexits.h`) and one readable line.
+//! Exit codes (`sysexits.h`) and the final error message.
 
 use std::error::Error;
 use std::process::ExitCode;
@@ -13,7 +13,7 @@ pub const SOFTWARE: u8 = 70;
 /// `EX_CONFIG`: a setting is unknown, broken or missing.
 pub const CONFIG: u8 = 78;
 
-/// The exit code that tells a supervisor what kind of error this is, whatever context was put around it.
+/// Searches the whole error chain, so added context does not change the code.
 pub fn code_of(error: &anyhow::Error) -> u8 {
     for cause in error.chain() {
         if cause.is::<SettingsError>() {
@@ -34,7 +34,7 @@ pub fn code_of(error: &anyhow::Error) -> u8 {
     SOFTWARE
 }
 
-/// Tells a person on standard error why the process ends, and the supervisor by the exit code.
+/// Prints the error to standard error and returns its exit code.
 pub fn fatal(process: &str, error: &anyhow::Error) -> ExitCode {
     let code = code_of(error);
     if code != 0 {

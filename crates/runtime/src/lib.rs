@@ -1,6 +1,4 @@
-//! What every Deskbell process needs before it can do its own work: settings, logs, metrics, TLS, an orderly stop.
-//!
-//! It knows nothing about chats, SMS or databases; those crates take the parts of [`Settings`] they need.
+//! Process setup shared by all Deskbell binaries: settings, logs, metrics, TLS and graceful shutdown.
 
 pub mod exit;
 pub mod metrics;

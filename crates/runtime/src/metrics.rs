@@ -9,12 +9,11 @@ static HANDLE: OnceLock<PrometheusHandle> = OnceLock::new();
 
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(15);
 
-/// Upper bounds of all histograms; what is measured here are durations in seconds.
+/// Shared by all histograms, which all measure durations in seconds.
 const BUCKETS_S: [f64; 14] =
     [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0];
 
-/// Collects every metric of this process from now on; the handle renders them. A second call returns the same handle:
-/// the recorder is one for the process, however many services run in it.
+/// Installs the global recorder. Idempotent, since several services may run in one process.
 pub fn install() -> PrometheusHandle {
     HANDLE
         .get_or_init(|| {

@@ -1,15 +1,15 @@
-//! Work that another process leaves in the database, and that is looked for again and again.
+//! Polls for work that another process leaves in the database.
 
 use std::fmt::Display;
 use std::time::Duration;
 
 use crate::CancellationToken;
 
-/// Nobody who waits for a message notices less.
+/// Short enough that a person waiting for a message does not notice.
 const INTERVAL: Duration = Duration::from_millis(500);
 const AFTER_FAILURE: Duration = Duration::from_secs(5);
 
-/// Looks until it is told to stop. `what` waits if a look fails, as the log says then.
+/// Calls `look` repeatedly until `stop`. `what` names the pending work in the error log.
 pub async fn poll<E: Display, F: Future<Output = Result<(), E>>>(
     what: &str,
     stop: &CancellationToken,

@@ -1,4 +1,4 @@
-//! The frame around each binary: settings, logs, metrics, TLS, a Tokio runtime, then the service until it stops.
+//! The entry point of each binary: sets up settings, logs, metrics, TLS and Tokio, then runs the service.
 
 use std::process::ExitCode;
 use std::time::Duration;
@@ -9,9 +9,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{Settings, exit, metrics, shutdown, telemetry, tls};
 
-/// Fewer open files than this and a busy website fills them with open chat windows.
+/// With a lower limit, a busy website's chat connections can exhaust the file descriptors.
 const OPEN_FILES_WANTED: u64 = 4_096;
-/// How long threads that block (a resolver, a file) may keep an ending process waiting.
+/// How long blocking threads (DNS, file I/O) may delay the exit.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Runs a service to its end. `run` gets the settings and the token that SIGTERM and SIGINT cancel; the error it
@@ -27,7 +27,7 @@ where
     }
 }
 
-/// Raises the limit on open files: each connection is one, and the usual 1,024 are too few for a server.
+/// Each connection needs a file descriptor, and the usual 1,024 are too few for a server.
 fn raise_open_files() {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum });

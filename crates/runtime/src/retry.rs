@@ -1,6 +1,4 @@
-//! Reaching a database or a broker that may start later than we do.
-//!
-//! Only for start-up: bounded in time, each try in the log. What runs afterwards has its own policies.
+//! Retries for a database or broker that may start later than this process. For start-up only.
 
 use std::error::Error;
 use std::fmt;
@@ -14,17 +12,15 @@ use crate::exit::chain;
 const FIRST_DELAY: Duration = Duration::from_millis(100);
 const LAST_DELAY: Duration = Duration::from_secs(5);
 
-/// How one try failed. `?` on any error means [`TryError::Again`].
+/// `?` on any error gives [`TryError::Again`].
 #[derive(Debug)]
 pub enum TryError {
-    /// It may work later.
     Again(anyhow::Error),
-    /// It never will: wrong password, a schema of another version.
+    /// Permanent, such as a wrong password or schema version.
     Never(anyhow::Error),
 }
 
 impl TryError {
-    /// For `map_err`: trying again is of no use.
     pub fn never(error: impl Into<anyhow::Error>) -> Self {
         Self::Never(error.into())
     }
@@ -36,23 +32,17 @@ impl<E: Into<anyhow::Error>> From<E> for TryError {
     }
 }
 
-/// Why something the process needs at its start is not there.
 #[derive(Debug)]
 pub enum StartError {
-    /// It could not be reached within the time allowed.
     Unavailable {
-        /// What was to be reached.
         what: String,
-        /// How long it was tried.
         limit: Duration,
-        /// The last try's error.
+        /// The last attempt's error.
         source: anyhow::Error,
     },
-    /// It was reached and will not do.
+    /// Reachable but unusable.
     Refused {
-        /// What was reached.
         what: String,
-        /// Why it will not do.
         source: anyhow::Error,
     },
     /// The process was told to stop while it waited.
@@ -80,10 +70,8 @@ impl Error for StartError {
     }
 }
 
-/// Calls `attempt` until it succeeds, with growing pauses (0.1 s to 5 s).
-///
-/// # Errors
-/// When an attempt says [`TryError::Never`], when `limit` is over (a hanging attempt is cut off), or on `shutdown`.
+/// Retries `attempt` with backoff (0.1 s to 5 s). Gives up on [`TryError::Never`], on `shutdown`, or after `limit`,
+/// which also cancels a hanging attempt.
 pub async fn with_backoff<T, F, Fut>(
     what: &str,
     limit: Duration,

@@ -51,54 +51,33 @@ use names::FILE_VARIABLE;
 const DEFAULT_FILE: &str = "deskbell.toml";
 const DOTENV_FILE: &str = ".env";
 
-/// Every setting, one field per section.
 #[derive(Debug, Clone)]
 pub struct Settings {
-    /// Threads and time limits of the process itself.
     pub process: ProcessSettings,
-    /// What is logged and how.
     pub telemetry: TelemetrySettings,
-    /// The database.
     pub database: DatabaseSettings,
-    /// The message broker.
     pub bus: BusSettings,
-    /// How events get from the database to the broker.
     pub outbox: OutboxSettings,
-    /// What all HTTP listeners share.
     pub http: HttpSettings,
-    /// The addresses under which others reach the services.
     pub public: PublicSettings,
-    /// The visitors' API.
     pub chat_api: ChatApiSettings,
-    /// The panel's API.
     pub admin_api: AdminApiSettings,
-    /// The panel's people and sessions.
     pub admin: AdminSettings,
-    /// The listener for Twilio's callbacks.
     pub sms_notifier: SmsNotifierSettings,
-    /// The listener for those who run Deskbell.
     pub monitoring: MonitoringSettings,
-    /// The Twilio account.
     pub twilio: TwilioSettings,
-    /// The mail server.
     pub mail: MailSettings,
-    /// Who is told about what, at the first start.
     pub notifications: NotificationSettings,
-    /// How SMS are sent.
     pub notifier: NotifierSettings,
-    /// How long data is kept.
     pub retention: RetentionSettings,
     /// The files that were read, by name.
     files: Vec<String>,
-    /// Variables that are no settings and were probably meant to be.
+    /// Unknown variables that look like misspelt settings.
     misspelt: Vec<Misspelt>,
 }
 
 impl Settings {
     /// Reads the settings files and the process's environment.
-    ///
-    /// # Errors
-    /// When a file cannot be read, a key is unknown, or a value cannot be used.
     pub fn load() -> Result<Self, SettingsError> {
         let environment: Vec<(String, String)> = std::env::vars_os()
             .filter_map(|(name, value)| {
@@ -115,10 +94,7 @@ impl Settings {
         Self::from_sources(file.into_iter().chain(dotenv), environment)
     }
 
-    /// The same from given sources, each laid over the one before. Variables that are none of ours are passed over.
-    ///
-    /// # Errors
-    /// When a key is unknown or a value cannot be used.
+    /// Later sources override earlier ones. Unrelated variables are ignored.
     pub fn from_sources(
         files: impl IntoIterator<Item = SettingsFile>,
         environment: impl IntoIterator<Item = (String, String)>,
@@ -184,10 +160,7 @@ impl Settings {
         places.into_iter().chain(["the environment".to_owned()]).collect::<Vec<_>>().join(", ")
     }
 
-    /// Checks that database and broker are servers which several processes can share.
-    ///
-    /// # Errors
-    /// Names the setting that still points at the embedded SQLite file or the in-process bus.
+    /// Rejects SQLite and the in-process bus, which several processes cannot share.
     pub fn require_servers(&self) -> Result<(), SettingsError> {
         if self.database.is_sqlite() {
             return Err(SettingsError::missing(
@@ -206,10 +179,7 @@ impl Settings {
         Ok(())
     }
 
-    /// Which way SMS go: through Twilio, or into the log when there is no account or notifications are off.
-    ///
-    /// # Errors
-    /// When only part of the credentials is there; names the missing one.
+    /// Twilio, or a dry run if there is no account or notifications are off. Fails on incomplete credentials.
     pub fn sms_provider(&self) -> Result<SmsProviderSettings, SettingsError> {
         sms_provider::choose(self).map_err(|missing| SettingsError::missing(missing.key, missing.detail))
     }
@@ -221,7 +191,6 @@ fn section<T: DeserializeOwned + Section>(layers: &mut Layers, name: &'static st
     Some(section)
 }
 
-/// Reads a file that need not be there.
 fn read_if_there(path: &str, format: SettingsFormat) -> Result<Option<SettingsFile>, SettingsError> {
     if !Path::new(path).exists() {
         return Ok(None);
@@ -229,7 +198,7 @@ fn read_if_there(path: &str, format: SettingsFormat) -> Result<Option<SettingsFi
     read_file(path, format, path).map(Some)
 }
 
-/// Reads a file; `named_by` is what a person has to look at when it cannot be read.
+/// `named_by` is the name that the error reports.
 fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<SettingsFile, SettingsError> {
     match std::fs::read_to_string(path) {
         Ok(text) => Ok(SettingsFile { name: path.to_owned(), text, format }),

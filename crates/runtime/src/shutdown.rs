@@ -1,11 +1,8 @@
-//! An orderly stop: a token that is cancelled by SIGTERM or SIGINT and handed to whoever has to finish something.
-
 use std::time::Duration;
 
 use tokio::signal::unix::{Signal, SignalKind, signal as listen};
 use tokio_util::sync::CancellationToken;
 
-/// The exit code of a process whose second signal ended it at once.
 const SECOND_SIGNAL_EXIT_CODE: i32 = 130;
 
 /// A token that is cancelled by the first SIGTERM or SIGINT. The second one ends the process on the spot.
@@ -44,7 +41,7 @@ impl Signals {
     }
 }
 
-/// Waits until `work` is done, but no longer than `limit`. Returns whether it was done; says so in the log when not.
+/// Waits up to `limit` for `work`. Logs a warning and returns `false` on timeout.
 pub async fn drain(what: &str, limit: Duration, work: impl Future<Output = ()>) -> bool {
     let done = tokio::time::timeout(limit, work).await.is_ok();
     if !done {

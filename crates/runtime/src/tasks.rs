@@ -1,11 +1,9 @@
-//! Tasks that a process cannot do without.
-
 use anyhow::anyhow;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-/// Tasks beside the listeners. When one of them ends before `shutdown`, by a panic for instance, the process is told to stop:
-/// whoever runs it starts it anew, and nobody waits for something that is done no more.
+/// Essential background tasks. If one ends before `shutdown`, for instance by a panic, the whole process stops so
+/// that its supervisor restarts it.
 #[derive(Debug)]
 pub struct Tasks {
     shutdown: CancellationToken,
@@ -13,17 +11,16 @@ pub struct Tasks {
 }
 
 impl Tasks {
-    /// None yet. `shutdown` stops the whole process.
+    /// `shutdown` must stop the whole process.
     pub const fn new(shutdown: CancellationToken) -> Self {
         Self { shutdown, watched: Vec::new() }
     }
 
-    /// Runs a task. `what` it does is said when it ends too early, as in "publishing events".
+    /// `what` names the task in errors, as in "publishing events".
     pub fn spawn(&mut self, what: &'static str, task: impl Future<Output = ()> + Send + 'static) {
         self.watch(what, tokio::spawn(task));
     }
 
-    /// Watches over a task that is running.
     pub fn watch(&mut self, what: &'static str, task: JoinHandle<()>) {
         let shutdown = self.shutdown.clone();
         self.watched.push(tokio::spawn(async move {
@@ -38,10 +35,7 @@ impl Tasks {
         }));
     }
 
-    /// Waits until all have ended.
-    ///
-    /// # Errors
-    /// When one of them failed, or ended too early.
+    /// Waits for all tasks. Fails if one panicked or ended early.
     pub async fn finish(self) -> anyhow::Result<()> {
         let mut result = Ok(());
         for task in self.watched {

@@ -1,4 +1,4 @@
-//! The log: readable lines for people or JSON for machines, on standard error.
+//! Logging to standard error, as text or JSON.
 
 use std::io::IsTerminal as _;
 
@@ -6,19 +6,17 @@ use tracing_subscriber::EnvFilter;
 
 use crate::settings::{LogFormat, TelemetrySettings};
 
-/// What libraries say and nobody may read, or needs to.
+/// Library logs that are sensitive or noisy.
 const SILENT: [&str; 3] = [
-    // A message that the broker returns is logged with its body, which holds a customer's words. What is returned is
-    // reported by the bus itself.
+    // Logs a returned message with its body, which holds a customer's words. The bus reports returns itself.
     "lapin::returned_messages=off",
-    // A closed channel is an error there even where the bus only asks what it may declare. What is wrong the bus reports.
+    // Logs a closed channel as an error even when the bus only probes what it may declare. The bus reports real errors.
     "lapin::channel=off",
-    // Whoever sends something that is no HTTP is answered with 400; as an error in the log it would let strangers ring
-    // the operator's bell.
+    // Logs malformed HTTP, which gets a 400, as an error; that would let anyone trigger the operator's alerts.
     "actix_http::h1::dispatcher=off",
 ];
 
-/// Writes log lines from now on. Does nothing when the process (a test's, for one) has a subscriber already.
+/// Does nothing if a subscriber is already set, as in tests.
 pub fn init(settings: &TelemetrySettings) {
     let filter = SILENT.iter().fold(EnvFilter::new(&settings.filter), |filter, directive| {
         filter.add_directive(directive.parse().expect("a directive that a test reads"))
@@ -26,7 +24,7 @@ pub fn init(settings: &TelemetrySettings) {
     let lines = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
     // On a terminal the library chooses colours, unless NO_COLOR is set.
     let lines = if std::io::stderr().is_terminal() { lines } else { lines.with_ansi(false) };
-    // An error says that somebody else chose the subscriber first; theirs stays.
+    // Fails if a subscriber is already set; that one stays.
     let _already_set = match settings.format {
         LogFormat::Text => lines.with_target(false).try_init(),
         LogFormat::Json => lines.json().flatten_event(true).try_init(),

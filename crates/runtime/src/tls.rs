@@ -1,7 +1,5 @@
-//! The one TLS implementation of the process.
-
-/// Makes rustls with `ring` the TLS of every client in this process. Calling it again does nothing.
+/// Installs `ring` as the process's rustls provider. Idempotent.
 pub fn install_provider() {
-    // An error says that a provider is installed already, which is what was asked for.
+    // Fails only if a provider is already installed.
     let _already_installed = rustls::crypto::ring::default_provider().install_default();
 }

@@ -1,4 +1,4 @@
-//! A real process on the frame: its exit codes, its last words, its reaction to signals.
+//! Runs the `smallest` example as a real process: exit codes, error output and signals.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -39,7 +39,7 @@ impl Process {
         assert!(sent.success());
     }
 
-    /// The whole log of a process that was told to stop once it ran.
+    /// Sends SIGTERM once the process is running, and returns its whole log.
     fn stopped(mut self) -> String {
         let mut said = Vec::new();
         while !said.last().is_some_and(|line: &String| line.contains("running")) {

@@ -1,5 +1,3 @@
-//! Waiting for dependencies at start-up.
-
 use std::cell::Cell;
 use std::time::Duration;
 

@@ -1,5 +1,3 @@
-//! Settings as an operator meets them: what works, and what the process says when something does not.
-
 use deskbell_runtime::settings::{
     DryRunReason, ForwardedHeader, LogFormat, Settings, SettingsError, SettingsFile, SettingsFormat,
     SmsProviderSettings, SmsSender,
@@ -334,7 +332,6 @@ fn the_country_is_that_of_the_owner_unless_it_is_set() {
     assert_eq!(country(&[owner, ("DEFAULT_COUNTRY", "IE")]), "IE");
 }
 
-/// What is said at the start.
 fn warned(settings: &Settings) -> String {
     settings.warnings().iter().map(|warning| format!("{warning}\n")).collect()
 }

@@ -1,4 +1,4 @@
-//! A bounded queue whose places stay taken until what was in them is settled.
+//! A bounded queue in which a message holds its slot until it is settled.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -7,7 +7,6 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::Message;
 
-/// The right to be in the queue, or outside of it but unsettled.
 pub(super) type Slot = OwnedSemaphorePermit;
 
 #[derive(Debug)]
@@ -44,7 +43,7 @@ impl MemoryQueue {
         self.waiting.add_permits(1);
     }
 
-    /// Takes the first message, waiting for one if need be. May be dropped while waiting.
+    /// Cancel safe.
     pub(super) async fn pop(&self) -> (Message, Slot) {
         self.waiting.acquire().await.expect("the semaphore is never closed").forget();
         self.lock().pop_front().expect("there is a permit for every message")

@@ -1,5 +1,3 @@
-//! Consumes a queue across sessions.
-
 use std::sync::Arc;
 
 use futures_util::StreamExt;
@@ -15,14 +13,14 @@ use super::{Shared, properties};
 use crate::Delivery;
 use crate::delivery::Settlement;
 
-/// Takes from one queue, on a channel of its own in whichever session there is.
+/// Consumes one queue on its own channel, resubscribing in each new session.
 #[derive(Debug)]
 pub(crate) struct RabbitConsumer {
     bus: Arc<Shared>,
     links: watch::Receiver<Option<Arc<Link>>>,
     queue: &'static str,
-    /// On its way, whether or not anybody waits for it: one that was given up halfway would leave a consumer at the broker
-    /// that takes deliveries and hands them to nobody.
+    /// A task, so that it cannot be cancelled halfway: that would leave a consumer at the broker whose deliveries
+    /// nobody reads.
     subscribing: Option<JoinHandle<Option<Subscription>>>,
     subscription: Option<Subscription>,
 }
@@ -54,7 +52,7 @@ impl RabbitConsumer {
         }
     }
 
-    /// May be dropped while waiting, and called again.
+    /// Cancel safe.
     async fn subscribe(&mut self) -> Option<Subscription> {
         let (links, prefetch) = (&self.links, self.bus.consume.prefetch);
         let subscribing = self
@@ -66,7 +64,7 @@ impl RabbitConsumer {
     }
 }
 
-/// Subscribes in the next session in which that works. `None` once the bus is closed.
+/// Retries in each new session. `None` once the bus is closed.
 async fn subscribe(
     mut links: watch::Receiver<Option<Arc<Link>>>,
     queue: &'static str,

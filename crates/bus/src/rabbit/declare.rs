@@ -1,4 +1,4 @@
-//! Makes sure that the topology is there: declares it, or finds it where the broker's user may not declare.
+//! Declares the topology, or verifies it if the broker user may not declare.
 
 use lapin::options::{ExchangeDeclareOptions, QueueBindOptions, QueueDeclareOptions};
 use lapin::types::{AMQPValue, FieldTable};
@@ -10,13 +10,12 @@ use super::topology::{
 };
 use crate::Role;
 
-/// AMQP's reply code for something that the user may not do.
+/// An AMQP reply code.
 const ACCESS_REFUSED: u16 = 403;
 
-/// Declares everything, or, where that is refused, verifies what `role` needs.
 pub(super) async fn ensure_topology(connection: &Connection, role: Role) -> Result<()> {
     match declare_all(&connection.create_channel().await?).await {
-        // The refusal has closed the channel, so the search takes another one.
+        // The refusal closed the channel, so verifying needs a new one.
         Err(error) if is_access_refused(&error) => verify(&connection.create_channel().await?, role).await,
         result => result,
     }

@@ -1,14 +1,13 @@
-//! Hints on the wire: all that wait go into one message, length-prefixed. Under load that is one message
-//! for a whole batch of news, which every process receives.
+//! The wire format of hints. Pending hints are batched, length-prefixed, into one message, because every process
+//! receives every message.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use crate::Hint;
 
-/// Most hints in one message.
+/// Per message.
 pub(super) const HINTS_MAX: usize = 64;
 
-/// Puts hints into one body.
 pub(super) fn encode(hints: &[Hint]) -> Bytes {
     let mut body = BytesMut::new();
     for hint in hints {
@@ -22,7 +21,7 @@ pub(super) fn encode(hints: &[Hint]) -> Bytes {
     body.freeze()
 }
 
-/// Takes them out again; what makes no sense, from whoever may have sent it, ends the list.
+/// Stops at the first malformed entry.
 pub(super) fn decode(mut body: Bytes) -> Vec<Hint> {
     std::iter::from_fn(|| {
         let topic_length = usize::from(body.try_get_u8().ok()?);

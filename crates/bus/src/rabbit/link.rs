@@ -1,5 +1,3 @@
-//! A session as publishers and consumers see it.
-
 use std::fmt::Display;
 use std::sync::{Arc, OnceLock};
 
@@ -18,7 +16,6 @@ pub(super) struct Link {
     failure: Arc<Failure>,
 }
 
-/// That a session is over, and why.
 #[derive(Debug, Default)]
 pub(super) struct Failure {
     reason: OnceLock<String>,
@@ -32,7 +29,7 @@ impl Link {
         Self { connection, publisher, failure }
     }
 
-    /// Publishes in turn and waits for the broker's word.
+    /// Queues the event and waits for its confirm.
     pub(super) async fn publish(&self, event: &Event) -> Result<(), PublishError> {
         let (done, verdict) = oneshot::channel();
         let job = Job { event: event.clone(), done };
@@ -71,7 +68,6 @@ impl Failure {
         self.happened.cancel();
     }
 
-    /// Waits until it has happened and returns the reason.
     pub(super) async fn happened(&self) -> String {
         self.happened.cancelled().await;
         self.reason.get().cloned().unwrap_or_default()

@@ -1,5 +1,3 @@
-//! AMQP properties and headers.
-
 use lapin::BasicProperties;
 use lapin::types::{AMQPValue, FieldTable};
 
@@ -8,12 +6,10 @@ use crate::Event;
 const PERSISTENT: u8 = 2;
 const CONTENT_TYPE: &str = "application/x-protobuf";
 
-/// Counts how often a quorum queue has delivered a message before; absent the first time.
+/// Set by quorum queues; absent on the first delivery.
 const DELIVERY_COUNT: &str = "x-delivery-count";
-/// Why a message was dead-lettered first.
 const FIRST_DEATH_REASON: &str = "x-first-death-reason";
 
-/// The properties of an event on its way out.
 pub(super) fn of(event: &Event) -> BasicProperties {
     BasicProperties::default()
         .with_delivery_mode(PERSISTENT)

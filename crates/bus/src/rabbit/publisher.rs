@@ -1,12 +1,11 @@
-//! Publishing in groups: whatever waits goes out together, on a channel on which nothing else is under way.
+//! Publishes pending events in groups, each group on a channel that nothing else is using.
 //!
-//! The broker returns an unroutable event, then confirms it. lapin hands a returned message to whichever publish of its
-//! channel is confirmed next, so a confirm tells nothing about *which* event came back. Once a whole group is confirmed,
-//! though, all that was returned of it is known, and each returned message carries the id of its event. A group of its
-//! own on its channel also makes a timeout safe: the channel is given up, and a late confirm with it.
+//! The broker returns an unroutable event, then confirms it. lapin attaches a returned message to the channel's next
+//! confirm, so a confirm does not say *which* event came back. Once the whole group is confirmed, all its returns are
+//! in and can be matched by event id. The exclusive channel also makes a timeout safe: the channel is discarded, along
+//! with any late confirm.
 //!
-//! A lone event waits for nobody. Under load the broker confirms a group by a few frames instead of one for each event,
-//! and both sides wake up once instead of once for each.
+//! A single event is sent at once. Under load a group costs a few confirm frames and one wakeup on each side.
 
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -23,26 +22,25 @@ use super::properties;
 use super::topology::EVENTS_EXCHANGE;
 use crate::{ConfirmOutcome, Event, PublishError, verdict};
 
-/// Most groups under way at once: while the broker stores one, the next is on its way.
+/// Groups in flight: the next is sent while the broker stores the previous one.
 const GROUPS_MAX: usize = 4;
 
-/// An event and whoever waits for its verdict; dropped without one, the connection was lost.
+/// Dropping `done` without a result means that the connection was lost.
 #[derive(Debug)]
 pub(super) struct Job {
     pub(super) event: Event,
     pub(super) done: oneshot::Sender<Result<(), PublishError>>,
 }
 
-/// Bounds of publishing.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PublishLimits {
-    /// Most events under way at once.
+    /// Maximum events in flight.
     pub(super) concurrency: u16,
     /// How long a group waits for its confirms.
     pub(super) timeout: Duration,
 }
 
-/// Publishes on one connection, until that fails or nobody can ask for it any more.
+/// Publishes on one connection until it fails or all senders are dropped.
 pub(super) struct Publisher {
     connection: Arc<Connection>,
     failure: Arc<Failure>,
@@ -52,7 +50,6 @@ pub(super) struct Publisher {
 }
 
 impl Publisher {
-    /// Starts publishing what comes through the returned end.
     pub(super) fn spawn(
         connection: Arc<Connection>,
         failure: Arc<Failure>,
@@ -69,7 +66,7 @@ impl Publisher {
     async fn run(self: Arc<Self>, mut queue: mpsc::Receiver<Job>) {
         let slots = Arc::new(Semaphore::new(GROUPS_MAX));
         loop {
-            // The slot comes first: what arrives while all are taken becomes one group.
+            // Acquire the slot first, so that events arriving while all slots are busy form one group.
             let slot = Arc::clone(&slots).acquire_owned().await.expect("the semaphore is never closed");
             let mut group = Vec::new();
             let taken = tokio::select! {
@@ -94,12 +91,12 @@ impl Publisher {
             Err(_elapsed) => vec![Err(PublishError::Timeout); group.len()],
         };
         for (job, verdict) in group.into_iter().zip(verdicts) {
-            // Whoever has stopped waiting publishes again.
+            // A caller that stopped waiting will publish again.
             let _gone = job.done.send(verdict);
         }
     }
 
-    /// What the broker says of each event of a group, in order.
+    /// Returns the outcomes in the order of `group`.
     async fn try_publish(&self, group: &[Job]) -> lapin::Result<Vec<ConfirmOutcome>> {
         let channel = match self.take() {
             Some(channel) => channel,
@@ -121,14 +118,13 @@ impl Publisher {
         Ok(group.iter().zip(acked).map(outcome).collect())
     }
 
-    /// Opens a further channel that confirms what is published on it.
     async fn open(&self) -> lapin::Result<Channel> {
         let channel = self.connection.create_channel().await?;
         channel.confirm_select(ConfirmSelectOptions::default()).await?;
         Ok(channel)
     }
 
-    /// A channel on which nothing is under way. One that is not put back is closed.
+    /// An idle channel. It is closed unless it is put back.
     fn take(&self) -> Option<Channel> {
         self.lock().pop()
     }

@@ -1,4 +1,4 @@
-//! One session after the other.
+//! The supervisor, which reconnects whenever a session ends.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,22 +24,20 @@ use crate::{BusSettings, Health, Hint, Role, hint};
 const RECONNECT: Backoff = Backoff { min: Duration::from_millis(100), max: Duration::from_secs(1) };
 /// After a session of this length the reconnect delay starts at its minimum again.
 const STABLE_AFTER: Duration = Duration::from_secs(10);
-/// How often peers tell each other that they are alive; two missed beats end the session.
+/// Two missed heartbeats end the session.
 const HEARTBEAT_S: u16 = 10;
-/// Longest frame, in bytes; longer messages take several. lapin keeps two buffers of 32 frames, all of it in memory, so
-/// the broker's own limit of 128 KiB would cost each process 8 MB.
+/// In bytes. lapin allocates two buffers of 32 frames, so the broker's own limit of 128 KiB would cost each
+/// process 8 MB.
 const FRAME_MAX: u32 = 16 * 1024;
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 const HINT_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Where the supervisor publishes its state.
 pub(super) struct SessionSenders {
     pub(super) links: watch::Sender<Option<Arc<Link>>>,
     pub(super) health: watch::Sender<Health>,
     pub(super) hints: broadcast::Sender<Hint>,
 }
 
-/// Opens sessions until it is told to stop.
 pub(super) struct Supervisor {
     uri: AMQPUri,
     tls: OwnedTLSConfig,
@@ -52,7 +50,6 @@ pub(super) struct Supervisor {
     closed: CancellationToken,
 }
 
-/// What one session consists of, beside the link that others use.
 struct Session {
     link: Arc<Link>,
     events: futures_util::stream::BoxStream<'static, Event>,
@@ -127,7 +124,7 @@ impl Supervisor {
         let connection =
             Connection::connect_uri_with_config(self.uri.clone(), properties, self.tls.clone(), runtime)
                 .await?;
-        // Taken before anything can go wrong: an event without a listener is lost, and two listeners share the events.
+        // Listen before anything can fail: an event without a listener is lost, and two listeners split the events.
         let events = connection.events_listener().boxed();
 
         declare::ensure_topology(&connection, self.role).await?;
@@ -140,12 +137,12 @@ impl Supervisor {
         Ok(Session { link, events, live, hints })
     }
 
-    /// Runs a session to its end and says why it ended.
+    /// Returns why the session ended.
     async fn run_session(&mut self, mut session: Session) -> String {
         self.report_up(&session.link);
         let end = self.run_event_loop(&mut session).await;
         self.outlets.links.send_replace(None);
-        // Whatever is still under way on the connection fails now instead of waiting for its timeout.
+        // Fail in-flight requests now instead of letting them time out.
         session.link.fail(&end);
         let _ = timeout(CLOSE_TIMEOUT, session.link.close()).await;
         end
@@ -174,7 +171,7 @@ impl Supervisor {
         }
     }
 
-    /// Follows what the broker says of the connection; returns the reason when it has ended.
+    /// Returns the reason if the connection has ended.
     fn on_connection_event(&self, link: &Link, event: Option<Event>) -> Option<String> {
         match event {
             Some(Event::ConnectionBlocked(reason)) => {
@@ -186,7 +183,7 @@ impl Supervisor {
                 self.outlets.health.send_modify(|health| health.blocked = None);
             }
             Some(Event::Error(error)) if !link.is_usable() => return Some(error.to_string()),
-            // An error of a channel, such as a refused declaration: whoever uses that channel is told too.
+            // A channel error, such as a refused declaration; the channel's user receives it too.
             Some(_) => {}
             None => return Some("the connection was closed".to_owned()),
         }
@@ -213,11 +210,11 @@ impl Supervisor {
         metrics::gauge!("bus_connected").set(1.0);
         self.outlets.health.send_replace(Health { connected: true, blocked: None, last_error: None });
         self.outlets.links.send_replace(Some(Arc::clone(link)));
-        // Fails when nobody follows anything yet, who then need not be told.
+        // Fails only when there are no receivers yet.
         let _ = self.outlets.hints.send(Hint::resync());
     }
 
-    /// The same trouble is told once, however often it is tried again.
+    /// A repeated error is logged only once.
     fn report_down(&self, end: String, retry_in: Duration) {
         if self.outlets.health.borrow().last_error.as_deref() == Some(&end) {
             return;
@@ -234,7 +231,7 @@ impl Supervisor {
     }
 }
 
-/// The next hints from the broker; `None` when the consumer has ended.
+/// `None` when the consumer has ended.
 async fn next_hints(
     deliveries: &mut (impl Stream<Item = lapin::Result<lapin::message::Delivery>> + Unpin),
 ) -> Option<Vec<Hint>> {

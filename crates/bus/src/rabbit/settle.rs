@@ -1,5 +1,3 @@
-//! The way back of a delivery: acknowledge, reject, or return to the queue after a while.
-
 use std::time::Duration;
 
 use lapin::options::{BasicAckOptions, BasicRejectOptions};
@@ -8,7 +6,7 @@ use tokio::time::timeout;
 
 use crate::SettleError;
 
-/// A delivery that the broker waits to hear of; dropped, it is returned to its queue.
+/// An unsettled delivery. Dropping it requeues it after `retry_delay`.
 #[derive(Debug)]
 pub(crate) struct RabbitDelivery {
     acker: Option<Acker>,
@@ -48,14 +46,14 @@ impl Drop for RabbitDelivery {
         let (channel, delay) = (self.channel.clone(), self.retry_delay);
         runtime.spawn(async move {
             tokio::time::sleep(delay).await;
-            // On failure the session is over, and the broker has taken the delivery back already.
+            // If this fails the session is over, and the broker has already requeued the delivery.
             let _ = acker.reject(BasicRejectOptions { requeue: true }).await;
             drop(channel);
         });
     }
 }
 
-/// Only `Ok(true)` means that the broker was told: `Ok(false)` is lapin's word for an acker whose channel is gone.
+/// lapin returns `Ok(false)` when the acker's channel is gone, so only `Ok(true)` reached the broker.
 async fn settle(limit: Duration, rpc: impl Future<Output = lapin::Result<bool>>) -> Result<(), SettleError> {
     match timeout(limit, rpc).await {
         Ok(Ok(true)) => Ok(()),

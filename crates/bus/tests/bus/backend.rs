@@ -1,4 +1,4 @@
-//! A bus of either kind for one test, and the steps that tests are made of.
+//! A bus of either kind for one test, and shared test steps.
 
 use std::time::Duration;
 
@@ -7,10 +7,10 @@ use deskbell_bus::{Bus, BusSettings, Delivery, Event, EventConsumer};
 use deskbell_testkit::{TestVhost, shared};
 use uuid::Uuid;
 
-/// Long enough for a busy machine; nothing waits for it when all is well.
+/// Long enough for a busy machine; only a failing test waits it out.
 pub const SOON: Duration = Duration::from_secs(30);
 
-/// A bus with settings that suit a test: retries come at once.
+/// A bus that retries without delay.
 pub struct Backend {
     pub bus: Bus,
     pub settings: BusSettings,

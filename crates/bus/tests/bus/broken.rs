@@ -16,7 +16,6 @@ use crate::backend::{SOON, connect, event, next, publish, settings, soon, take};
 const PUBLISH_TIMEOUT: Duration = Duration::from_secs(3);
 /// How much longer than its timeout a publish may take on a busy machine before it counts as hung.
 const GRACE: Duration = Duration::from_secs(20);
-/// How often each publisher under load publishes.
 const PUBLISH_INTERVAL: Duration = Duration::from_millis(10);
 
 fn impatient(url: String) -> BusSettings {
@@ -116,7 +115,7 @@ async fn a_broker_short_of_memory_is_reported_at_once() {
     let bus = connect(&impatient(server.url())).await;
 
     server.control(&["set_vm_memory_high_watermark", "absolute", "1"]).unwrap();
-    // The broker tells only those who publish that it is short of memory.
+    // The broker reports low memory only to connections that publish.
     wait_until("publishers are blocked", SOON, || async {
         let started = tokio::time::Instant::now();
         let result = bus.publish(&event("new_chat", "x")).await;
@@ -149,7 +148,7 @@ async fn a_wrong_password_is_a_reason() {
     assert!(reason.contains("ACCESS") && !reason.contains("wrong"), "{reason}");
 }
 
-/// Publishers that never stop, and the ids of what was confirmed to them. Fails when one of them hangs.
+/// Publishes until stopped and collects the confirmed ids. Panics if a publish hangs.
 struct Load {
     publishers: Vec<JoinHandle<Vec<Uuid>>>,
     stopping: Arc<AtomicBool>,

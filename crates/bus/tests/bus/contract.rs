@@ -1,4 +1,4 @@
-//! The contract, run over every bus.
+//! Behaviour that both buses must share.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -10,7 +10,6 @@ use tokio::sync::broadcast;
 
 use crate::backend::{Backend, event, next, publish, soon, take};
 
-/// Makes each behaviour a test of each bus.
 macro_rules! contract {
     ($($behaviour:ident),+ $(,)?) => {
         mod memory {
@@ -180,7 +179,7 @@ async fn an_acknowledged_dead_letter_is_gone(backend: Backend) {
 
 async fn consumers_share_the_events(backend: Backend) {
     let (mut one, mut other) = (backend.bus.events(), backend.bus.events());
-    // Both are there before the first event, so that there is something to share.
+    // Subscribe both before the first event.
     tokio::join!(until_subscribed(&mut one), until_subscribed(&mut other));
     publish(&backend.bus, "a").await;
     publish(&backend.bus, "b").await;
@@ -221,7 +220,7 @@ async fn a_consumer_holds_no_more_than_its_prefetch(mut backend: Backend) {
 
 async fn waiting_for_an_event_may_be_given_up(backend: Backend) {
     let mut consumer = backend.bus.events();
-    // At every step on the way to the first delivery.
+    // Cancel at every stage of subscribing.
     for wait_us in (0..20_000).step_by(250) {
         let given_up = tokio::time::timeout(Duration::from_micros(wait_us), consumer.next()).await;
         assert!(given_up.is_err());

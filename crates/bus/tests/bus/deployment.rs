@@ -1,4 +1,4 @@
-//! `deploy/rabbitmq` states the same facts as the code, and gives each service no more than it needs.
+//! `deploy/rabbitmq` matches the code's topology and gives each service least privilege.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -31,7 +31,6 @@ fn definitions() -> Value {
     serde_json::from_str(&read("definitions.json")).unwrap()
 }
 
-/// The members of one list of the definitions, each as a set of its fields.
 fn stated(list: &str) -> BTreeSet<BTreeMap<String, String>> {
     let definitions = definitions();
     let entries = definitions[list].as_array().unwrap().iter();
@@ -208,7 +207,7 @@ fn url(server: &RabbitServer, user: &str) -> String {
     server.broker().url_for(user, &password(user), VHOST)
 }
 
-/// Has what a shell, a pattern or a URL might stumble over, as far as a URL needs no escapes for it.
+/// Contains shell and regex metacharacters, but none that a URL must escape.
 fn password(user: &str) -> String {
     format!("{user}-$e*r&t.'_")
 }

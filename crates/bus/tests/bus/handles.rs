@@ -1,4 +1,4 @@
-//! The session lives as long as somebody holds a handle or a consumer, and connects again after hints were missed.
+//! The session lives as long as any handle or consumer, and a reconnect signals missed hints.
 
 use deskbell_bus::topology::{LIVE_EXCHANGE, LIVE_QUEUE_PREFIX};
 use deskbell_bus::{Hint, Role};
@@ -6,7 +6,7 @@ use deskbell_testkit::{TestVhost, shared, wait_until};
 
 use crate::backend::{SOON, connect, settings, soon};
 
-/// The queues for hints: each session has one, which vanishes with it.
+/// Each session has one hint queue, which is deleted with it.
 fn live_queues(vhost: &TestVhost) -> Vec<String> {
     let queues = vhost.broker().get(&format!("/api/queues/{}?columns=name", vhost.name())).unwrap();
     let names = queues.as_array().unwrap().iter().filter_map(|queue| queue["name"].as_str());
@@ -34,7 +34,7 @@ async fn a_process_that_only_follows_hints_is_told_when_it_may_have_missed_some(
     bus.send_hint(Hint { topic: "before".into(), body: "{}".into() });
     assert_eq!(soon("the hint", hints.recv()).await.unwrap().topic, "before");
 
-    // A hint that finds its exchange gone is lost, and the session with it.
+    // Publishing to a missing exchange loses the hint and ends the session.
     vhost.broker().delete(&format!("/api/exchanges/{}/{LIVE_EXCHANGE}", vhost.name())).unwrap();
     bus.send_hint(Hint { topic: "lost".into(), body: "{}".into() });
 

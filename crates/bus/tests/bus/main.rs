@@ -1,5 +1,3 @@
-//! What the bus promises: the contract of every bus, and how RabbitMQ keeps it when things go wrong.
-
 #![expect(clippy::unwrap_used, reason = "the contract's behaviours are tests, though clippy sees functions")]
 
 mod backend;

@@ -1,4 +1,4 @@
-//! Events that no queue takes, and queues that take no more.
+//! Unroutable events and full queues.
 
 use deskbell_bus::topology::{EVENTS_EXCHANGE, EVENTS_QUEUE};
 use deskbell_bus::{Bus, PublishError};
@@ -7,7 +7,6 @@ use serde_json::json;
 
 use crate::backend::{connect, event, next, settings};
 
-/// A bus whose queue takes only the events of one name.
 async fn bus_that_routes_only(name: &str) -> (Bus, TestVhost) {
     let vhost = shared::vhost();
     let bus = connect(&settings(vhost.url())).await;

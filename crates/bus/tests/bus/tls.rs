@@ -1,5 +1,3 @@
-//! A broker behind TLS.
-
 use std::path::Path;
 
 use deskbell_bus::{Bus, BusSettings};
@@ -26,7 +24,7 @@ async fn amqps_is_spoken_with_a_broker_whose_authority_is_trusted_and_with_no_ot
     assert!(reason.contains("certificate"), "{reason}");
 }
 
-/// Writes a server's certificate for `localhost` and its key, and returns the authority's certificate.
+/// Writes a server certificate and key for `localhost`; returns the CA certificate.
 fn certificates(folder: &Path) -> String {
     let mut authority = CertificateParams::default();
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);

@@ -1,4 +1,4 @@
-//! Envelopes written by a newer version, and envelopes of strangers who leave out what they may.
+//! Envelopes from newer versions, and from third parties that omit optional fields.
 
 use deskbell_events::v1::{ChatEvent, EmergencyShare, Envelope, Event, UrgentReason};
 use deskbell_events::{DecodeError, EventName};
@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::samples;
 
-/// The envelope of a later version: one more field in the envelope, and an event that nobody here has heard of.
+/// A future envelope, with an extra field and an unknown event.
 #[derive(Clone, PartialEq, Message)]
 struct LaterEnvelope {
     #[prost(string, tag = "1")]

@@ -1,4 +1,4 @@
-//! The bytes and the JSON of today are those of the day the event was released.
+//! The bytes and JSON of a released event must never change.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -50,8 +50,8 @@ fn the_name_of_an_event_is_its_field_in_the_schema() {
     }
 }
 
-/// The file's name, when it is not what was found. That is left in the build's temporary folder, so that the file of
-/// a new event can be copied from there.
+/// Returns the file name on a mismatch, and writes the actual content to the build's temporary folder, from where
+/// a new event's golden file can be copied.
 fn compare(file: String, found: &[u8]) -> Option<String> {
     if fs::read(golden(&file)).is_ok_and(|golden| golden == found) {
         return None;

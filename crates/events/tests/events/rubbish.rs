@@ -1,4 +1,4 @@
-//! Bytes from the broker are untrusted: reading them never panics, and never takes more than its bound.
+//! Bytes from the broker are untrusted: decoding never panics and enforces the size limit.
 
 use deskbell_events::v1::Envelope;
 use deskbell_events::{DecodeError, EventName, MAX_ENVELOPE_BYTES};

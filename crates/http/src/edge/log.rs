@@ -1,6 +1,6 @@
-//! One line per request. What went well is `debug` (the metrics count it), a client's error is `info`, ours is `error`.
+//! One line per request: successes at `debug` (metrics count them), 4xx at `info`, 5xx at `error`.
 //!
-//! The route's pattern is logged, never the path or the query: they hold ids and, from careless clients, worse.
+//! Logs the route pattern, never the path or query, which hold ids and possibly secrets.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use deskbell_runtime::exit::chain;
 use crate::Problem;
 use crate::trace::RequestTrace;
 
-/// Of what a refusal says: it may repeat what the client sent, and strangers must not fill the log.
+/// A reason may echo client input, which must not flood the log.
 const REASON_MAX_CHARS: usize = 200;
 
 pub(super) fn request(
@@ -22,7 +22,7 @@ pub(super) fn request(
 ) {
     let status = response.status();
     let duration_ms = duration.as_secs_f64() * 1000.0;
-    // That a service is not ready is told once, with the reasons, and asked for every few seconds.
+    // `/readyz` is polled every few seconds and logs its own failure once, with the reasons.
     if status.is_server_error() && route != "/readyz" {
         let error = cause(response);
         tracing::error!(
@@ -44,7 +44,7 @@ pub(super) fn request(
     }
 }
 
-/// What the client is not told.
+/// The internal cause, which the client does not see.
 fn cause(response: &ServiceResponse) -> String {
     let Some(error) = response.response().error() else { return String::new() };
     match error.as_error::<Problem>().and_then(Problem::cause) {

@@ -7,7 +7,7 @@ use std::time::Duration;
 use actix_web::http::StatusCode;
 use metrics::{Counter, Histogram, counter, histogram};
 
-/// The metrics of one worker, looked up once per route and kept: no label is built twice.
+/// A per-worker cache of metric handles, so that labels are built only once.
 #[derive(Default)]
 pub(super) struct RouteMetrics(RefCell<HashMap<String, Vec<Series>>>);
 

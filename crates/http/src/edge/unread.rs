@@ -1,7 +1,7 @@
-//! Disconnects clients that keep sending what nobody reads.
+//! Disconnects clients that keep sending a body that nobody reads.
 //!
-//! When a chunked body was dropped by its reader, the framework reads the rest in order to keep the connection, for as long
-//! as the client cares to send. A body that is still held when the answer goes out closes the connection instead.
+//! When a handler drops a chunked body, the framework drains it to keep the connection alive, for as long as the
+//! client keeps sending. If the body is still held when the response is sent, it closes the connection instead.
 
 use std::cell::RefCell;
 use std::pin::Pin;
@@ -21,7 +21,7 @@ use futures_util::Stream;
 pub(super) struct UnreadBody(Rc<RefCell<Payload>>);
 
 impl UnreadBody {
-    /// Takes hold of a chunked body. Of one whose length is known the framework lets go by itself.
+    /// Holds chunked bodies only; the framework itself disconnects when the length is known.
     pub(super) fn of(request: &mut ServiceRequest) -> Option<Self> {
         if !request.headers().contains_key(header::TRANSFER_ENCODING) {
             return None;
@@ -31,7 +31,6 @@ impl UnreadBody {
         Some(held)
     }
 
-    /// Holds the body until the answer has been sent.
     pub(super) fn until_answered(self, answer: BoxBody) -> BoxBody {
         BoxBody::new(Answer { answer, _request: self })
     }

@@ -1,4 +1,4 @@
-//! Good and bad bodies: what is wrong is named, and nothing is ever a 500.
+//! A bad body gets an error that names the fault, never a 500.
 
 use serde_json::json;
 

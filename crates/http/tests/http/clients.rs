@@ -1,4 +1,4 @@
-//! Who is calling, with and without proxies.
+//! The client's address, with and without proxies.
 
 use std::net::IpAddr;
 
@@ -69,7 +69,7 @@ async fn the_standard_header_is_read_when_the_proxy_writes_that_one() {
     assert_eq!(seen(&server, &[("forwarded", "for=_hidden")]).await, "127.0.0.1");
 }
 
-/// What a client sends stands before what its proxy adds, perhaps in the same line.
+/// The proxy appends to the client's value, possibly on the same header line.
 #[tokio::test]
 async fn what_is_no_text_does_not_hide_who_is_behind_the_proxy() {
     for (header, line) in

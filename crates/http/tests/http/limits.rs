@@ -1,5 +1,3 @@
-//! Rate limits.
-
 use std::time::Duration;
 
 use deskbell_http::RateLimiter;

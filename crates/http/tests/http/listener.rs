@@ -1,5 +1,3 @@
-//! Taking an address and giving it back.
-
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! One line per request, with what helps and without what should not be kept.
+//! One log line per request, without sensitive data.
 
 use std::io;
 use std::sync::{Arc, Mutex, OnceLock};
@@ -42,7 +42,6 @@ impl Log {
         })
     }
 
-    /// The lines about this request.
     fn of(&self, request_id: &str) -> Vec<String> {
         let log = String::from_utf8(self.0.lock().unwrap().clone()).unwrap();
         log.lines().filter(|line| line.contains(request_id)).map(str::to_owned).collect()

@@ -1,4 +1,4 @@
-//! The shared HTTP pieces, from outside: a real server on a free port, asked by a real client.
+//! Tests against a real server on a free port, with a real client.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,5 +1,3 @@
-//! Which websites may call.
-
 use reqwest::Method;
 
 use crate::server::{TestServer, problem};
@@ -84,7 +82,7 @@ async fn pages_of_the_same_host_and_callers_without_origin_may_call() {
     assert_eq!(own.send().await.unwrap().status(), 200);
 }
 
-/// What is refused is written into the log, and a log that strangers fill is no log.
+/// Refusals are logged, so a long origin could flood the log.
 #[tokio::test]
 async fn an_endless_origin_is_not_repeated() {
     let server = TestServer::start().await;

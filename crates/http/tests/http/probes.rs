@@ -1,5 +1,3 @@
-//! What strangers, supervisors and scrapers see.
-
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
@@ -24,13 +22,12 @@ fn broken_database() -> Dependency {
     })
 }
 
-/// What everybody reaches who reaches the service.
 async fn public(probes: &Probes) -> TestServer {
     let probes = probes.clone();
     TestServer::with(http_settings(&[]), move |routes| probes.configure(routes)).await
 }
 
-/// The same service, and the address of the listener for those who run it.
+/// Also returns the monitoring listener's URL.
 async fn monitored(probes: &Probes) -> (TestServer, String) {
     let server = public(probes).await;
     let settings = [("MONITORING_BIND".to_owned(), "127.0.0.1:0".to_owned())];

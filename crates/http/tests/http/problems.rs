@@ -1,4 +1,4 @@
-//! Every error has the same form, and tells no more than it should.
+//! Every error has the same format and leaks no internals.
 
 use serde_json::json;
 

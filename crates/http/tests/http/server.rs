@@ -23,7 +23,6 @@ pub struct TestServer {
 }
 
 impl TestServer {
-    /// The routes below with the default settings.
     pub async fn start() -> Self {
         Self::with(http_settings(&[]), routes).await
     }
@@ -68,7 +67,7 @@ pub fn listener(http: HttpSettings) -> Listener {
     }
 }
 
-/// Status and body of an answer that must be a problem.
+/// Asserts that the response is a problem; returns its status and body.
 pub async fn problem(response: Response) -> (u16, Value) {
     let status = response.status().as_u16();
     assert_eq!(response.headers()["content-type"], "application/problem+json");

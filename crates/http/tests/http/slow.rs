@@ -1,4 +1,4 @@
-//! Clients that send or read next to nothing: none holds a connection for long.
+//! Slow clients must not hold a connection for long.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -13,14 +13,14 @@ use tokio::time::timeout;
 
 use crate::server::{TestServer, http_settings, routes};
 
-/// How long the slowest machine may take for what is over in a second.
+/// Long enough for the slowest machine.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 async fn connect(server: &TestServer) -> TcpStream {
     TcpStream::connect(server.url.trim_start_matches("http://")).await.unwrap()
 }
 
-/// Sends a head and then a byte of the body now and again, until the connection is closed; returns what was answered.
+/// Sends `head`, then `piece` repeatedly until the connection closes; returns the response.
 async fn trickle(mut connection: TcpStream, head: &str, piece: &[u8]) -> String {
     let mut answer = Vec::new();
     connection.write_all(head.as_bytes()).await.unwrap();
@@ -29,7 +29,7 @@ async fn trickle(mut connection: TcpStream, head: &str, piece: &[u8]) -> String 
             match timeout(Duration::from_millis(20), connection.read_buf(&mut answer)).await {
                 Ok(Ok(1..)) => {}
                 Ok(_closed) => return,
-                // It may be closed while this is written.
+                // The connection may close during the write.
                 Err(_nothing_yet) => drop(connection.write_all(piece).await),
             }
         }
@@ -52,7 +52,7 @@ async fn a_body_that_trickles_in_ends_with_its_connection() {
     .await;
     for (request, status) in [
         ("POST /echo", "408"),
-        // These are answered without a look at the body.
+        // These are answered without reading the body.
         ("GET /items/1", "200"),
         ("POST /nowhere", "404"),
         ("DELETE /echo", "405"),
@@ -93,7 +93,7 @@ async fn a_chunked_body_that_is_read_keeps_its_connection() {
     }
 }
 
-/// Tells when it is dropped.
+/// Signals when it is dropped.
 #[cfg(target_os = "linux")]
 struct End(mpsc::UnboundedSender<()>);
 

@@ -1,4 +1,4 @@
-//! Frames on their way in, with the bounds on their size and number.
+//! Decodes incoming frames and limits their size and rate.
 
 use std::io;
 use std::mem::MaybeUninit;
@@ -16,18 +16,17 @@ use super::End;
 use crate::frame::CloseCode;
 use crate::registry::ConnectionGuard;
 
-/// Longest message, in bytes; as long as the body of a request.
+/// The same as the default limit for a request body.
 const MESSAGE_MAX_BYTES: usize = 64 * 1024;
-/// The longest head of a frame (RFC 6455 §5.2).
+/// The longest frame header (RFC 6455 §5.2).
 const HEAD_MAX_BYTES: usize = 14;
 /// Bytes read at once, on the stack.
 const READ_BYTES: usize = 4 * 1024;
-/// What one frame uses up of its connection's time: 20 in a second.
+/// Rate limit: 20 frames a second.
 const FRAME_COST: Duration = Duration::from_millis(50);
-/// How much of it may be used ahead: 100 frames at once.
+/// Burst: 100 frames.
 const FRAMES_AHEAD: Duration = Duration::from_secs(5);
 
-/// What came.
 #[derive(Debug)]
 pub(super) enum ReceivedFrame {
     Text(String),
@@ -39,7 +38,7 @@ pub(super) enum ReceivedFrame {
 pub(super) struct Incoming {
     codec: Codec,
     received: BytesMut,
-    /// The message whose fragments are coming in.
+    /// The fragmented message being reassembled.
     fragments: Option<BytesMut>,
     /// When the frame allowance is full again.
     charged_until: Instant,
@@ -55,7 +54,7 @@ impl Incoming {
         }
     }
 
-    /// Waits for the next frame that means something.
+    /// Skips pongs and incomplete messages.
     pub(super) fn poll_next<I: AsyncRead + Unpin>(
         &mut self,
         io: &mut I,
@@ -75,17 +74,16 @@ impl Incoming {
         }
     }
 
-    /// How many bytes it holds on to.
     #[cfg(test)]
     pub(super) fn kept(&self) -> usize {
         self.received.capacity() + self.fragments.as_ref().map_or(0, BytesMut::capacity)
     }
 
-    /// What the bytes so far hold; nothing when they end within a frame.
+    /// `None` if the buffer holds no complete message.
     fn take_frame(&mut self) -> Result<Option<ReceivedFrame>, CloseCode> {
         loop {
             let Some(frame) = self.codec.decode(&mut self.received).map_err(|error| code_of(&error))? else {
-                // The codec waits for the end of a frame however long it says it is.
+                // The codec buffers a whole frame, however long it claims to be.
                 let is_too_big = self.received.len() > MESSAGE_MAX_BYTES + HEAD_MAX_BYTES;
                 if self.received.is_empty() {
                     self.received = BytesMut::new();
@@ -146,7 +144,7 @@ impl Incoming {
     }
 }
 
-/// The text of a message; a copy, so that the buffer it came in goes.
+/// Copies the text, so that the receive buffer can be freed.
 fn text(bytes: &[u8]) -> Result<ReceivedFrame, CloseCode> {
     let text = std::str::from_utf8(bytes).map_err(|_| CloseCode::INVALID_TEXT)?;
     Ok(ReceivedFrame::Text(text.to_owned()))

@@ -1,5 +1,3 @@
-//! Frames on their way out.
-
 use std::collections::VecDeque;
 use std::io::{self, IoSlice};
 use std::pin::Pin;
@@ -10,7 +8,7 @@ use tokio::io::AsyncWrite;
 
 use crate::frame::Frame;
 
-/// Most frames in one system call.
+/// Frames per system call.
 const SLICES_MAX: usize = 32;
 
 #[derive(Debug, Default)]
@@ -29,18 +27,16 @@ impl Outgoing {
         self.frames.is_empty()
     }
 
-    /// How many bytes wait.
     pub(super) fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// How many places it holds on to.
     #[cfg(test)]
     pub(super) fn kept(&self) -> usize {
         self.frames.capacity()
     }
 
-    /// Sends as much as the client takes; ready when nothing waits any more.
+    /// Ready once the queue is empty.
     pub(super) fn poll_send<I: AsyncWrite + Unpin>(
         &mut self,
         io: &mut I,

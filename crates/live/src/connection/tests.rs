@@ -1,4 +1,4 @@
-//! A connection over a pipe in memory, whose registry beats when the test says so.
+//! Connections over an in-memory pipe, with the registry's heartbeat driven by hand.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,7 +19,6 @@ use crate::registry::{ConnectionLimits, ConnectionRegistry};
 const NETWORK: NetworkKey = NetworkKey::V6(1);
 const NO_LIMITS: ConnectionLimits = ConnectionLimits { connections: 0, of_one_network: 0 };
 
-/// The other end.
 struct Client {
     io: DuplexStream,
     codec: Codec,
@@ -69,7 +68,7 @@ fn text(event: Event) -> String {
     }
 }
 
-/// What a connection says at once, after so many seconds of the registry.
+/// Advances the registry by `seconds` and polls the connection once.
 async fn after_seconds(
     registry: &ConnectionRegistry,
     seconds: usize,
@@ -245,7 +244,6 @@ async fn an_idle_connection_holds_nothing() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
-    /// However the network cuts it, the same is understood.
     #[test]
     fn texts_arrive_whole_however_they_are_cut(
         texts in prop::collection::vec("\\PC{0,200}", 1..20),
@@ -275,7 +273,6 @@ proptest! {
         });
     }
 
-    /// Rubbish ends a connection and does nothing else.
     #[test]
     fn nothing_that_comes_in_brings_it_down(rubbish in prop::collection::vec(any::<u8>(), 0..2_000)) {
         run(async move {

@@ -1,5 +1,3 @@
-//! One conversation's room.
-
 use std::sync::Arc;
 
 use deskbell_domain::ConversationId;
@@ -15,24 +13,22 @@ use crate::mailbox::{Mail, Mailbox};
 pub(super) struct Room {
     id: ConversationId,
     pub(super) members: Vec<Arc<Mailbox>>,
-    /// The number up to which the members were told; `None` until the database was asked for the first time.
+    /// The last sequence number sent to the members; `None` until the first database read.
     last_seq: Option<i64>,
-    /// The highest number that was heard of.
+    /// The highest sequence number announced.
     expected_seq: i64,
     pub(super) state: ConversationState,
     seen_by_visitor: i64,
     seen_by_agent: i64,
-    /// Whether it may be out of date.
     pub(super) is_stale: bool,
-    /// Whether it waits to be read.
+    /// Whether it is queued for a database read.
     pub(super) is_queued: bool,
 }
 
-/// What to ask the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ReadPlan {
     pub(super) view: bool,
-    /// After which number there are messages to read.
+    /// Read the messages after this sequence number.
     pub(super) messages_after: Option<i64>,
 }
 
@@ -59,7 +55,7 @@ impl Room {
         (self.seen_by_visitor, self.seen_by_agent)
     }
 
-    /// Tells a message if it is the next one; otherwise remembers that there is one.
+    /// Sends the message if it is next in sequence; otherwise records the gap.
     pub(super) fn offer(&mut self, message: &Message, encoder: &FrameEncoder) {
         self.expect(message.seq);
         if self.last_seq.is_some_and(|last| message.seq == last + 1) {
@@ -67,14 +63,14 @@ impl Room {
         }
     }
 
-    /// Tells a message that the database has after those that are known.
+    /// Sends a message that follows the known ones in the database.
     pub(super) fn take(&mut self, message: &Message, encoder: &FrameEncoder) {
         if self.last_seq.is_none_or(|last| message.seq <= last) {
             return;
         }
         self.last_seq = Some(message.seq);
         self.tell(message.seq, RoomEvent::Message(message), encoder);
-        // Whoever answers has seen what stands before, and a message opens what was closed.
+        // An answer implies that the agent has seen earlier messages, and any message reopens the conversation.
         if message.author == Author::Agent {
             self.advance_seen(Author::Agent, message.seq, encoder);
         }
@@ -111,7 +107,7 @@ impl Room {
         self.tell(0, RoomEvent::Seen(author, seq), encoder);
     }
 
-    /// Takes what the database says: at first as it is, later as events.
+    /// The first view initialises the room; later ones emit events for what changed.
     pub(super) fn apply_view(&mut self, view: &LiveView, encoder: &FrameEncoder) {
         let state = ConversationState::of(view);
         if self.last_seq.is_none() {
@@ -140,7 +136,7 @@ impl Room {
         ReadPlan { view, messages_after }
     }
 
-    /// `seq` is the number of the message that the event is, or 0.
+    /// `seq` is 0 unless the event is a message.
     pub(super) fn tell(&self, seq: i64, event: RoomEvent<'_>, encoder: &FrameEncoder) {
         if let Some(frame) = encoder(self.id, event) {
             self.send(seq, &frame);

@@ -1,5 +1,3 @@
-//! What keeps a connection informed of one conversation; it ends when dropped.
-
 use std::sync::Arc;
 
 use deskbell_domain::ConversationId;
@@ -10,7 +8,7 @@ use super::{ConversationState, RoomEvent, Rooms};
 use crate::frame::Frame;
 use crate::mailbox::Mailbox;
 
-/// Has the events of one conversation come to a mailbox until it is dropped.
+/// Delivers one conversation's events to a mailbox until it is dropped.
 pub struct Subscription {
     rooms: Arc<Rooms>,
     id: ConversationId,
@@ -22,18 +20,16 @@ impl Subscription {
         Self { rooms, id, mailbox }
     }
 
-    /// The conversation.
     pub fn conversation_id(&self) -> ConversationId {
         self.id
     }
 
-    /// A message as the members are told it.
     pub(crate) fn encode(&self, message: &Message) -> Option<Frame> {
         (self.rooms.encoder)(self.id, RoomEvent::Message(message))
     }
 
-    /// Takes what the database said after the subscription began. Tells how it stands now: whatever is newer than its last
-    /// number comes to the mailbox, and what is not is to be read.
+    /// Takes a view read after subscribing and returns the current one. Messages after its `last_seq` arrive in the
+    /// mailbox; the caller must read earlier ones from the database.
     pub fn settle(&self, view: LiveView) -> (LiveView, ConversationState) {
         self.rooms.apply_view(&view);
         let mut settled = view;

@@ -1,4 +1,4 @@
-//! Whatever happens in whatever order, members are told every message once and in order.
+//! Under any interleaving, members get every message once and in order.
 
 use std::sync::Arc;
 use std::task::{Context, Waker};
@@ -18,7 +18,7 @@ use crate::mailbox::Mailbox;
 
 const CHAT: ConversationId = ConversationId::from_uuid(Uuid::nil());
 
-/// A conversation in a database, and those who follow it.
+/// A simulated conversation and its followers.
 struct World {
     rooms: Arc<Rooms>,
     to_read: mpsc::Receiver<ConversationId>,
@@ -30,25 +30,24 @@ struct World {
 struct Member {
     mailbox: Arc<Mailbox>,
     subscription: Subscription,
-    /// What it knows; nothing until it has read the database for the first time.
+    /// The last sequence number it has; `None` until its first database read.
     known: Option<i64>,
 }
 
 #[derive(Clone, Debug)]
 enum Step {
-    /// A message is committed; whether this process, another with a hint, or one whose hint is lost, did it.
+    /// A message is committed by this process, by another that sends a hint, or by one whose hint is lost.
     Commit(By),
-    /// A hint comes late, again, or of nothing.
+    /// A late, duplicate or spurious hint.
     Hint(i64),
-    /// The follower reads what is queued.
+    /// The updater reads the queued rooms.
     Read,
-    /// It looks at all rooms.
+    /// The updater refreshes all rooms.
     Look,
-    /// Somebody subscribes, and reads later.
+    /// A member subscribes, without reading yet.
     Enter,
-    /// Somebody who has sat down reads.
+    /// A subscribed member does its first read.
     Settle(usize),
-    /// Somebody leaves.
     Leave(usize),
 }
 
@@ -156,7 +155,7 @@ impl World {
         if let Some(member) = waiting {
             let (settled, _) = member.subscription.settle(view);
             assert!(settled.last_seq <= self.committed, "nobody is told of what is not there");
-            // It reads all of it from the database.
+            // The member reads these from the database.
             member.known = Some(settled.last_seq);
         }
     }
@@ -197,7 +196,7 @@ proptest! {
         for step in &steps {
             world.step(step);
         }
-        // In the end a look finds what no hint told of.
+        // A final refresh finds messages whose hints were lost.
         while world.members.iter().any(|member| member.known.is_none()) {
             world.step(&Step::Settle(0));
         }

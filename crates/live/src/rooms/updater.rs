@@ -1,5 +1,5 @@
-//! Keeps rooms at what the database says: reads what hints tell of, and looks at all of them from time to time in case
-//! hints got lost.
+//! Keeps rooms in sync with the database: reads what hints announce, and refreshes all rooms periodically in case
+//! hints were lost.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -20,22 +20,18 @@ use crate::frame::CloseCode;
 use crate::hint;
 use crate::registry::ConnectionRegistry;
 
-/// Most rooms that are read in one go.
 const BATCH_MAX: usize = 256;
-/// Most of them at once.
 const READS_AT_ONCE: usize = 8;
 const PAGE: u16 = 100;
-/// Most conversations in one query. Of thousands that are followed, never all are in memory a second time.
+/// Conversations per query, which bounds memory when thousands are followed.
 const VIEWS_MAX: usize = 500;
 
-/// See [`Rooms::open`].
 #[derive(Clone, Copy, Debug)]
 pub struct RoomsOptions {
-    /// How often all rooms are looked at, on average; the gaps vary by half of it.
+    /// The average time between refreshes of all rooms, with ±50% jitter.
     pub look_interval: Duration,
 }
 
-/// Runs beside the rooms.
 pub struct RoomUpdater {
     rooms: Arc<Rooms>,
     store: Store,
@@ -46,10 +42,7 @@ pub struct RoomUpdater {
 }
 
 impl Rooms {
-    /// No conversation is followed yet. `encoder` makes frames of events; connections are in the `registry`.
-    ///
-    /// # Errors
-    /// When the database does not tell its epoch.
+    /// Fails if the database's epoch cannot be read. The caller must run the returned updater.
     pub async fn open(
         store: Store,
         bus: &Bus,
@@ -67,7 +60,6 @@ impl Rooms {
 }
 
 impl RoomUpdater {
-    /// Runs until told to stop.
     pub async fn run(self, stop: CancellationToken) {
         let Self { rooms, store, registry, hints, to_read, options } = self;
         let reader = Reader { rooms: &rooms, store: &store, is_failing: AtomicBool::new(false) };
@@ -104,7 +96,6 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    /// Reads the rooms that ask for it.
     async fn read_queued(&self, mut to_read: mpsc::Receiver<ConversationId>) {
         let mut batch = Vec::new();
         while to_read.recv_many(&mut batch, BATCH_MAX).await > 0 {
@@ -125,11 +116,10 @@ impl Reader<'_> {
         }
     }
 
-    /// Looks at all rooms, now and then.
     async fn refresh_idle_rooms(&self, registry: &ConnectionRegistry, interval: Duration) {
         loop {
             let gap = interval.mul_f64(rand::rng().random_range(0.5..1.5));
-            // Either way it is time to look.
+            // Refresh on timeout and on request alike.
             let _woken = tokio::time::timeout(gap, self.rooms.refresh_all.notified()).await;
             self.report(self.look(registry).await);
         }
@@ -169,7 +159,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// What could not be read now is read at the next look.
+    /// Logs only the first of consecutive failures. The next refresh retries the read.
     fn report(&self, read: StoreResult<()>) {
         let was_failing = self.is_failing.swap(read.is_err(), Ordering::Relaxed);
         if let Err(error) = read

@@ -1,5 +1,3 @@
-//! The panel's people and sessions.
-
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
@@ -15,32 +13,29 @@ const PASSWORD_LENGTH_MIN: usize = 8;
 pub struct AdminSettings {
     /// The first admin's mail address, used when the database has no users yet.
     pub email: Option<String>,
-    /// The first admin's password; not set: the log shows a link with which whoever reads it makes the first admin.
+    /// The first admin's password. If unset, the log shows a link for creating the first admin.
     pub password: Option<SecretString>,
-    /// How long a session lives without being used.
+    /// A session's idle timeout.
     pub session_ttl_s: u64,
-    /// How long a session lives at most, however much it is used.
+    /// A session's absolute lifetime.
     pub session_lifetime_s: u64,
     /// Log-in attempts from one address in a minute; 0 sets no limit.
     pub logins_per_ip_per_minute: u32,
-    /// How long the link in an SMS opens its chat.
+    /// How long the link in an SMS is valid.
     pub link_ttl_s: u64,
     /// Test notifications in an hour, for all users together.
     pub test_notifications_per_hour: u32,
 }
 
 impl AdminSettings {
-    /// See `session_ttl_s`.
     pub fn session_ttl(&self) -> Duration {
         Duration::from_secs(self.session_ttl_s)
     }
 
-    /// See `session_lifetime_s`.
     pub fn session_lifetime(&self) -> Duration {
         Duration::from_secs(self.session_lifetime_s)
     }
 
-    /// See `link_ttl_s`.
     pub fn link_ttl(&self) -> Duration {
         Duration::from_secs(self.link_ttl_s)
     }

@@ -1,4 +1,4 @@
-//! What a section's values must satisfy beyond their types.
+//! Validation of settings beyond their types.
 
 use std::fmt::Display;
 
@@ -7,9 +7,7 @@ use url::Url;
 
 use super::layers::Layers;
 
-/// A group of settings that can judge its own values.
 pub(super) trait Section {
-    /// Reports each value that cannot be used.
     fn check(&self, check: &mut Check<'_>);
 }
 
@@ -31,18 +29,16 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// The value is one or more.
     pub(super) fn positive(&mut self, key: &str, value: u64) {
         self.expect(key, value > 0, "expected a whole number of at least 1, not 0");
     }
 
-    /// The value lies within these bounds.
     pub(super) fn within<T: Copy + PartialOrd + Display>(&mut self, key: &str, value: T, min: T, max: T) {
         let holds = min <= value && value <= max;
         self.expect(key, holds, format!("expected {min} to {max}, not {value}"));
     }
 
-    /// The secret URL has one of these schemes. Says nothing of the value but its scheme: the rest may be a password.
+    /// Reports only the URL's scheme, since the rest may hold a password.
     pub(super) fn scheme(&mut self, key: &str, url: &SecretString, expected: &[&str]) {
         let url = url.expose_secret();
         let holds = expected.iter().any(|scheme| url.starts_with(scheme));
@@ -59,7 +55,7 @@ impl<'a> Check<'a> {
         );
     }
 
-    /// The URL can have paths appended: http or https, no query, no fragment.
+    /// Requires a URL that paths can be appended to: http or https, no query, no fragment.
     pub(super) fn base_url(&mut self, key: &str, url: &Url) {
         let holds = matches!(url.scheme(), "http" | "https")
             && url.has_host()

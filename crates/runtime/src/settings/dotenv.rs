@@ -1,7 +1,6 @@
-//! `.env`, so that one file does for this process and for Docker Compose.
+//! Reads `.env`, so that one file serves both this process and Docker Compose.
 //!
-//! Compose, shells and the libraries for such files read a few characters differently. A value that would be another one
-//! elsewhere is refused instead of guessed at.
+//! Compose, shells and dotenv libraries treat a few characters differently. Ambiguous values are rejected.
 
 use dotenvor::{Entry, Error};
 
@@ -9,17 +8,13 @@ use super::error::{Origin, SettingProblem};
 use super::layers::SettingsFile;
 use super::names;
 
-/// A variable of the file.
 pub(super) struct Variable {
     pub(super) name: String,
     pub(super) value: String,
     pub(super) origin: Origin,
 }
 
-/// The variables in their order, also those of other programs.
-///
-/// # Errors
-/// What has to be mended in the file. The message shows no value: it may be a password.
+/// All variables in order, including other programs'. Errors omit values, which may be passwords.
 pub(super) fn read(file: &SettingsFile) -> Result<Vec<Variable>, Vec<SettingProblem>> {
     let entries = entries(file).map_err(|error| vec![unreadable(file, &error)])?;
     let is_ours = |entry: &Entry| names::key_of(&entry.key).is_some();
@@ -40,13 +35,12 @@ pub(super) fn read(file: &SettingsFile) -> Result<Vec<Variable>, Vec<SettingProb
     Err(ambiguous.into_iter().map(problem).collect())
 }
 
-/// One variable's value, if the file can be read and has it.
 pub(super) fn value_of(file: &SettingsFile, name: &str) -> Option<String> {
     entries(file).ok()?.into_iter().find(|entry| entry.key == name).map(|entry| entry.value)
 }
 
 fn entries(file: &SettingsFile) -> Result<Vec<Entry>, Error> {
-    // Windows' editor begins its files with this mark.
+    // Windows Notepad writes a byte order mark.
     dotenvor::parse_str(file.text.trim_start_matches('\u{feff}'))
 }
 
@@ -57,7 +51,7 @@ impl Variable {
     }
 }
 
-/// Without the quotation marks that word processors make of straight ones.
+/// Strips the typographic quotes that word processors insert.
 fn unquoted(value: &str) -> &str {
     const MARKS: [(char, char); 4] = [('“', '”'), ('„', '“'), ('‘', '’'), ('«', '»')];
     let bare = |(opening, closing)| value.strip_prefix(opening)?.strip_suffix(closing);
@@ -72,7 +66,7 @@ fn unreadable(file: &SettingsFile, error: &Error) -> SettingProblem {
     SettingProblem { name: file.name.clone(), origin: "settings file".to_owned(), detail }
 }
 
-/// Whether others would substitute a variable, or see a comment where there is none.
+/// Whether another parser would substitute a variable or see a comment.
 fn is_ambiguous(entry: &Entry, text: &str) -> bool {
     let line = usize::try_from(entry.line).unwrap_or_default().saturating_sub(1);
     let written = text.lines().nth(line).and_then(|line| line.split_once('=')).map_or("", |(_, value)| value);

@@ -1,5 +1,3 @@
-//! What is wrong with the settings, all of it at once, in words a person can act on.
-
 use std::fmt;
 
 use super::names::environment_name;
@@ -15,7 +13,7 @@ pub struct SettingProblem {
     pub detail: String,
 }
 
-/// Why the settings cannot be used. Holds at least one problem.
+/// Holds at least one problem.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsError {
     problems: Vec<SettingProblem>,
@@ -26,12 +24,12 @@ impl SettingsError {
         Self { problems }
     }
 
-    /// One problem of a setting which has no value yet.
+    /// For a setting that is not set.
     pub(super) fn missing(key: &str, detail: impl Into<String>) -> Self {
         Self::one(key, Origin::Default.to_string(), detail.into())
     }
 
-    /// One problem that showed after loading, when it is no longer known where the value came from.
+    /// For a problem found after loading, when the value's origin is no longer known.
     pub(super) fn about(key: &str, detail: impl Into<String>) -> Self {
         Self::one(key, key.to_owned(), detail.into())
     }
@@ -40,7 +38,7 @@ impl SettingsError {
         Self::new(vec![SettingProblem { name: environment_name(key).into_owned(), origin, detail }])
     }
 
-    /// Everything that has to be mended, in the order of the sections.
+    /// In section order.
     pub fn problems(&self) -> &[SettingProblem] {
         &self.problems
     }
@@ -61,19 +59,16 @@ impl fmt::Display for SettingsError {
     }
 }
 
-/// Where a value came from.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Origin {
-    /// Nobody set it.
     Default,
-    /// A settings file, by name.
     File(String),
-    /// A variable, by name: of the environment or of a file of variables.
+    /// `place` is the environment or a `.env` file.
     Variable { name: String, place: String },
 }
 
 impl Origin {
-    /// What a person has to look for in that place to find this key.
+    /// The key's name as written in this source.
     pub(super) fn name_of(&self, key: &str) -> String {
         match self {
             Self::Default => environment_name(key).into_owned(),

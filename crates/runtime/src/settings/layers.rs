@@ -1,6 +1,6 @@
-//! Lays defaults, file and environment over each other, remembering where each value came from.
+//! Merges defaults, files and the environment, tracking each value's origin.
 //!
-//! Only names are judged here (unknown keys); values are judged when the sections are read.
+//! Only key names are validated here; values are validated when the sections are read.
 
 use std::collections::BTreeMap;
 
@@ -14,23 +14,18 @@ use super::names;
 const DEFAULTS: &str = include_str!("defaults.toml");
 const SUGGESTION_SIMILARITY_MIN: f64 = 0.8;
 
-/// The text of a settings file and the name it is known by in messages.
 #[derive(Debug, Clone)]
 pub struct SettingsFile {
-    /// Shown in messages, so a person finds the place.
+    /// Shown in error messages.
     pub name: String,
-    /// What is written in it.
     pub text: String,
-    /// How it is written.
     pub format: SettingsFormat,
 }
 
-/// How a settings file is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SettingsFormat {
-    /// TOML: `[section]` and `key = value`.
     Toml,
-    /// `.env`: the names of the environment, `NAME=value`.
+    /// `NAME=value`, with the environment's names.
     DotEnv,
 }
 
@@ -44,22 +39,22 @@ pub(super) struct Layers {
     values: BTreeMap<String, (Origin, Value)>,
     known: Vec<String>,
     files: Vec<String>,
-    /// With the keys they were meant for.
+    /// Misspelt variables, with the keys they probably meant.
     strangers: Vec<(String, Misspelt)>,
     problems: Vec<SettingProblem>,
 }
 
-/// A variable that is no setting, though its name is nearly that of one.
+/// An unknown variable whose name is close to a setting's.
 #[derive(Debug, Clone)]
 pub(super) struct Misspelt {
     pub(super) name: String,
-    /// Where it stands: `environment`, or the file's name.
+    /// `environment`, or the file's name.
     pub(super) place: String,
     /// The name of the setting that was probably meant.
     pub(super) meant: String,
 }
 
-/// A flat list of values in the form in which the `config` crate takes a source.
+/// Adapts a flat map to the `config` crate.
 #[derive(Debug, Clone)]
 struct FlatSource(Map<String, Value>);
 
@@ -93,7 +88,6 @@ impl Layers {
         layers
     }
 
-    /// Lays a settings file over what is there.
     pub(super) fn add_file(&mut self, file: &SettingsFile) {
         self.files.push(file.name.clone());
         match file.format {
@@ -120,7 +114,6 @@ impl Layers {
         }
     }
 
-    /// Lays the environment over what is there.
     pub(super) fn add_environment(&mut self, variables: impl IntoIterator<Item = (String, String)>) {
         let variable = |(name, text): (String, String)| {
             let origin = Origin::Variable { name: name.clone(), place: "environment".to_owned() };
@@ -129,7 +122,7 @@ impl Layers {
         self.add_variables(variables.into_iter().map(variable).collect());
     }
 
-    /// Where a short and a long name say different things, the long one wins.
+    /// A long name overrides its short one.
     fn add_variables(&mut self, mut variables: Vec<Variable>) {
         variables.sort_by_key(|variable| variable.name.starts_with(names::PREFIX));
         for Variable { name, value, origin } in variables {
@@ -144,17 +137,15 @@ impl Layers {
         }
     }
 
-    /// The names of the files, in their order.
     pub(super) fn files(&self) -> &[String] {
         &self.files
     }
 
-    /// Whether nobody has set this key.
     pub(super) fn is_unset(&self, key: &str) -> bool {
         self.values.get(key).is_none_or(|(origin, _)| *origin == Origin::Default)
     }
 
-    /// Variables that were probably meant for settings which nobody has set.
+    /// Only those whose intended setting is unset.
     pub(super) fn misspelt(&self) -> Vec<Misspelt> {
         self.strangers
             .iter()
@@ -191,8 +182,7 @@ impl Layers {
         }
     }
 
-    /// One section as its struct. A value that cannot be read is remembered as a problem and its default takes its place,
-    /// so that the section's other problems come to light too.
+    /// An invalid value is reported and replaced by its default, so that the section's other problems are found too.
     pub(super) fn section<T: DeserializeOwned>(&mut self, section: &str) -> Option<T> {
         loop {
             let error = match self.read(section) {
@@ -224,7 +214,6 @@ impl Layers {
         self.values.extend(default.map(|default| (key.to_owned(), default)));
     }
 
-    /// Remembers that the value of this key will not do.
     pub(super) fn report(&mut self, key: &str, detail: impl Into<String>) {
         let origin = self.values.get(key).map_or(&Origin::Default, |(origin, _)| origin);
         let mut detail = detail.into();
@@ -235,7 +224,6 @@ impl Layers {
         self.problems.push(SettingProblem { name: origin.name_of(key), origin: origin.to_string(), detail });
     }
 
-    /// Ends the reading: an error when there was any problem.
     pub(super) fn finish(self) -> Result<(), SettingsError> {
         if self.problems.is_empty() { Ok(()) } else { Err(SettingsError::new(self.problems)) }
     }
@@ -254,7 +242,7 @@ fn explain(section: &str, error: &ConfigError) -> (String, String) {
     (key.map_or_else(|| section.to_owned(), |key| format!("{section}.{key}")), detail)
 }
 
-/// A parser's message without the lines that it quotes, which may hold a password.
+/// Strips the source lines that the parser quotes, which may hold a password.
 fn without_text(error: &str) -> String {
     let lines: Vec<&str> = error.lines().filter(|line| !line.contains('|')).collect();
     lines.join(": ")

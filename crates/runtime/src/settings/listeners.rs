@@ -35,21 +35,20 @@ impl FromStr for ForwardedHeader {
     }
 }
 
-/// `[http]`: what all listeners share.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HttpSettings {
-    /// Proxies that are believed about who the client is: addresses and networks. Empty believes nobody.
+    /// Addresses and networks of proxies trusted to report the client's address. Empty trusts none.
     #[serde(deserialize_with = "values::networks")]
     pub trusted_proxies: Vec<IpNet>,
-    /// The header those proxies write: `x-forwarded-for` or `forwarded`. The other one is the client's own and ignored.
+    /// The header those proxies write: `x-forwarded-for` or `forwarded`. The other is client-controlled and ignored.
     #[serde(deserialize_with = "values::parsed")]
     pub forwarded_header: ForwardedHeader,
     /// Largest JSON body that is read.
     pub body_limit_bytes: usize,
-    /// How long a client may take to send its request's head, and then its body.
+    /// How long a client may take to send the headers, and again the body.
     pub request_timeout_ms: u64,
-    /// How long an idle connection is kept open, also one whose client takes nothing of what it is sent.
+    /// How long a connection may be idle, or its client may stop reading.
     pub keep_alive_ms: u64,
     /// Open connections per HTTP worker, at most.
     pub max_connections: usize,
@@ -58,12 +57,10 @@ pub struct HttpSettings {
 }
 
 impl HttpSettings {
-    /// See `request_timeout_ms`.
     pub fn request_timeout(&self) -> Duration {
         Duration::from_millis(self.request_timeout_ms)
     }
 
-    /// See `keep_alive_ms`.
     pub fn keep_alive(&self) -> Duration {
         Duration::from_millis(self.keep_alive_ms)
     }
@@ -82,19 +79,19 @@ impl Section for HttpSettings {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PublicSettings {
-    /// The chat API, as the website's visitors reach it.
+    /// The chat API, as customers reach it.
     #[serde(deserialize_with = "values::url")]
     pub chat_url: Url,
     /// The panel, as the owner's phone reaches it: the base of the link in each SMS.
     #[serde(deserialize_with = "values::url")]
     pub admin_url: Url,
-    /// The notifier, as Twilio reaches it. Not set: Twilio does not call back and is asked how its messages stand.
+    /// The notifier, as Twilio reaches it. If unset, Twilio is polled for message status instead of calling back.
     #[serde(default, deserialize_with = "values::optional_url")]
     pub notifier_url: Option<Url>,
 }
 
 impl PublicSettings {
-    /// Where nobody has said under which address others reach a service, they reach it where it listens.
+    /// Derives unset public URLs from the bind addresses.
     pub(super) fn follow_listeners(
         &mut self,
         layers: &Layers,
@@ -105,7 +102,7 @@ impl PublicSettings {
             ("public.chat_url", &mut self.chat_url, chat_api.bind),
             ("public.admin_url", &mut self.admin_url, admin_api.bind),
         ] {
-            // Port 0 is another one at each start.
+            // Port 0 gives a different port at each start.
             if layers.is_unset(key) && bind.port() != 0 {
                 lead_to(url, bind);
             }
@@ -137,25 +134,24 @@ impl Section for PublicSettings {
     }
 }
 
-/// `[chat_api]`: the visitors' API.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChatApiSettings {
-    /// Where it listens. Port 0 takes a free one.
+    /// Port 0 picks a free one.
     #[serde(deserialize_with = "values::socket")]
     pub bind: SocketAddr,
-    /// HTTP workers; 0 takes one per core.
+    /// HTTP workers; 0 means one per core.
     pub workers: usize,
-    /// Websites whose pages may talk to it: `https://example.com`, or `https://*.example.com` for all names below. Empty
-    /// allows only its own pages and those that the panel lists, `*` all.
+    /// `https://example.com`, `https://*.example.com` for subdomains, or `*` for all. Empty allows only the API's own
+    /// pages and the websites listed in the panel.
     #[serde(deserialize_with = "values::list")]
     pub allowed_origins: Vec<String>,
     /// New conversations from one address in an hour; 0 sets no limit.
     pub conversations_per_ip_per_hour: u32,
-    /// Emergencies from one address in an hour, by an urgent word or by the visitor's mark; beyond them the mark does not count. 0
-    /// sets no limit. A wider network may raise 3 times as many.
+    /// Emergencies from one address in an hour, by urgent word or the customer's mark; further marks are ignored.
+    /// 0 sets no limit. A wider network may raise 3 times as many.
     pub urgent_marks_per_hour: u32,
-    /// Messages from one address in a minute, and 17 KB an hour for each of them; 0 sets no limit.
+    /// Messages from one address in a minute; also allows this number times 17 KB an hour. 0 sets no limit.
     pub messages_per_ip_per_minute: u32,
     /// Messages in one conversation in a minute; 0 sets no limit.
     pub messages_per_visitor_per_minute: u32,
@@ -165,23 +161,20 @@ pub struct ChatApiSettings {
     pub live_connections: usize,
     /// Open chat windows of one address; 0 sets no limit.
     pub live_connections_per_ip: usize,
-    /// How often open chats are read again, on average, in case a hint got lost.
+    /// The average interval at which open chats are reloaded, in case a hint was lost.
     pub live_look_interval_ms: u64,
-    /// How long the link in a text to a customer opens their chat.
+    /// How long the link in a text to a customer is valid.
     pub customer_link_ttl_s: u64,
     /// Whether `/demo` shows a page with the chat on it.
     #[serde(deserialize_with = "values::parsed")]
     pub demo: DemoPage,
 }
 
-/// Whether there is a demo page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DemoPage {
-    /// While `public.chat_url` is on this machine, where no customer sees it.
+    /// Shown while `public.chat_url` is on this machine, where no customer sees it.
     Auto,
-    /// Always.
     Shown,
-    /// Never.
     Hidden,
 }
 
@@ -199,12 +192,11 @@ impl FromStr for DemoPage {
 }
 
 impl ChatApiSettings {
-    /// See `live_look_interval_ms`.
     pub fn live_look_interval(&self) -> Duration {
         Duration::from_millis(self.live_look_interval_ms)
     }
 
-    /// See `allowed_origins`; as browsers write them.
+    /// Normalised to the form that browsers send.
     pub fn allowed_origins(&self) -> Vec<String> {
         let canonical = |text: &String| text.parse().map_or_else(|_| text.clone(), WebOrigin::into);
         self.allowed_origins.iter().map(canonical).collect()
@@ -225,14 +217,13 @@ impl Section for ChatApiSettings {
     }
 }
 
-/// `[admin_api]`: the panel's API.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AdminApiSettings {
-    /// Where it listens. Port 0 takes a free one.
+    /// Port 0 picks a free one.
     #[serde(deserialize_with = "values::socket")]
     pub bind: SocketAddr,
-    /// HTTP workers; 0 takes one per core.
+    /// HTTP workers; 0 means one per core.
     pub workers: usize,
     /// Requests from one address in a minute; 0 sets no limit.
     pub requests_per_ip_per_minute: u32,
@@ -244,11 +235,10 @@ impl Section for AdminApiSettings {
     }
 }
 
-/// `[monitoring]`: the listener for those who run Deskbell.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MonitoringSettings {
-    /// Where `/metrics`, and `/readyz` with its reasons, are served: an address that the internet does not reach. Not set: nowhere.
+    /// Serves `/metrics` and the detailed `/readyz`; must not be reachable from the internet. Off if unset.
     #[serde(default, deserialize_with = "values::optional_socket")]
     pub bind: Option<SocketAddr>,
 }
@@ -261,10 +251,10 @@ impl Section for MonitoringSettings {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SmsNotifierSettings {
-    /// Where it listens. Port 0 takes a free one.
+    /// Port 0 picks a free one.
     #[serde(deserialize_with = "values::socket")]
     pub bind: SocketAddr,
-    /// HTTP workers; 0 takes one per core.
+    /// HTTP workers; 0 means one per core.
     pub workers: usize,
 }
 

@@ -1,5 +1,3 @@
-//! The mail server.
-
 use deskbell_mail::{Account, Mailbox, Server};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
@@ -12,7 +10,7 @@ use super::check::{Check, Section};
 pub struct MailSettings {
     #[serde(default, deserialize_with = "server")]
     url: Option<Server>,
-    // Other programs have variables of these names too, so they are judged only beside a `url`.
+    // Other programs use these variable names too, so they are validated only if `url` is set.
     from: Option<String>,
     reply_to: Option<String>,
 }
@@ -39,7 +37,7 @@ impl Section for MailSettings {
     }
 }
 
-/// `office@example.com`, or `Miller & Sons, Inc. <office@example.com>`, which the standard would want in quotes.
+/// Accepts `office@example.com` or `Miller & Sons, Inc. <office@example.com>`, without the standard's quotes.
 fn mailbox(text: &str) -> Option<Mailbox> {
     let (name, address) = text.rsplit_once('<').unwrap_or(("", text));
     let name =

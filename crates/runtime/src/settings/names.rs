@@ -2,13 +2,11 @@
 
 use std::borrow::Cow;
 
-/// What the long form of every name begins with.
 pub(super) const PREFIX: &str = "DESKBELL__";
 
-/// From here on a name was probably meant: TWILIO_SID is, DATABASE_HOST is not.
+/// Chosen so that TWILIO_SID counts as a misspelling and DATABASE_HOST does not.
 const MEANT_SIMILARITY_MIN: f64 = 0.9;
 
-/// Names the settings file.
 pub(super) const FILE_VARIABLE: &str = "DESKBELL_CONFIG";
 
 /// Short environment names and the keys they stand for.
@@ -46,7 +44,7 @@ pub const SHORT_NAMES: &[(&str, &str)] = &[
     ("RUST_LOG", "telemetry.filter"),
 ];
 
-/// The name a person sets this key by in the environment: the short one where there is one.
+/// The key's environment variable: the short name if there is one.
 pub fn environment_name(key: &str) -> Cow<'static, str> {
     match SHORT_NAMES.iter().find(|(_, candidate)| *candidate == key) {
         Some((name, _)) => Cow::Borrowed(name),
@@ -58,7 +56,7 @@ fn long_name(key: &str) -> String {
     format!("{PREFIX}{}", key.replace('.', "__").to_uppercase())
 }
 
-/// The key that a variable was probably meant for which is none of ours: its name is nearly that of a setting.
+/// The key that an unknown variable is probably a misspelling of.
 pub(super) fn meant_by(variable: &str, keys: &[String]) -> Option<String> {
     let written = variable.to_uppercase();
     if written.starts_with("DESKBELL_") {
@@ -81,7 +79,7 @@ pub(super) fn meant_by(variable: &str, keys: &[String]) -> Option<String> {
         .map(|(_, key)| (*key).to_owned())
 }
 
-/// The key that an environment variable stands for; `None` when the variable is none of ours.
+/// `None` if the variable is not Deskbell's.
 pub(super) fn key_of(variable: &str) -> Option<Cow<'static, str>> {
     if let Some(long) = variable.strip_prefix(PREFIX) {
         return Some(Cow::Owned(long.to_lowercase().replace("__", ".")));

@@ -1,4 +1,4 @@
-//! Who is told about what. These are the first start's content of the database; then use the panel.
+//! These settings seed the database at the first start; later changes are made in the panel.
 
 use std::ops::RangeInclusive;
 
@@ -17,7 +17,6 @@ const DIGITS: RangeInclusive<usize> = 4..=15;
 const NUMBER_EXPECTED: &str = "expected a telephone number such as +1 415 555 2671";
 const NUMBERS_EXPECTED: &str = "expected telephone numbers such as +1 415 555 2671, separated by commas";
 
-/// `[notifications]`: the first start's recipients and choices.
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NotificationSettings {
@@ -36,28 +35,25 @@ pub struct NotificationSettings {
     /// The country of numbers written without `+`: two letters, ISO 3166.
     #[serde(default, deserialize_with = "values::optional_parsed")]
     default_country: Option<Country>,
-    /// The company's time zone: a name of the IANA database. For countries that have several.
+    /// The company's IANA time zone, for countries that have several.
     #[serde(default, deserialize_with = "values::optional_parsed")]
     pub time_zone: Option<NamedTimeZone>,
 }
 
-/// Whose numbers are put into an empty database.
+/// The numbers that seed an empty database.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FirstRecipients {
-    /// The owner's number, if one is set.
     pub owner: Option<PhoneNumber>,
-    /// The managers' numbers, in the order given.
     pub managers: Vec<PhoneNumber>,
 }
 
 impl NotificationSettings {
-    /// The country that is set. Only it is known to all services, so only it may decide what a number means that all of them use.
+    /// The explicitly configured country. Only this is known to all services, so use it to parse numbers they share.
     pub(super) const fn chosen_country(&self) -> Option<Country> {
         self.default_country
     }
 
-    /// The country of numbers written without `+`: the one that is set, or else that of the owner's number, or else the
-    /// United States.
+    /// The country of numbers written without `+`: the configured one, else that of the owner's number, else the US.
     pub fn default_country(&self) -> Country {
         let of_owner = || {
             let owner = self.owner_phone_number.as_deref().filter(|number| number.contains('+'))?;
@@ -66,11 +62,8 @@ impl NotificationSettings {
         self.default_country.or_else(of_owner).unwrap_or_default()
     }
 
-    /// The numbers, fully checked. Loading looks at their shape only: the world's numbering plans take long to read, and
-    /// only a first start needs them.
-    ///
-    /// # Errors
-    /// Names the setting whose number does not exist in any numbering plan or cannot be texted.
+    /// Fails if a number is in no numbering plan or cannot be texted. Loading the settings checks only their shape,
+    /// because the numbering plans are slow to load and only the first start needs them.
     pub fn first_recipients(&self) -> Result<FirstRecipients, SettingsError> {
         let country = self.default_country();
         let parse = |number: &String| PhoneNumber::parse(number, country);
@@ -90,7 +83,7 @@ impl NotificationSettings {
     }
 }
 
-/// Shows how many numbers there are, not which.
+/// Omits the phone numbers.
 impl std::fmt::Debug for NotificationSettings {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("NotificationSettings")
@@ -117,14 +110,13 @@ impl Section for NotificationSettings {
     }
 }
 
-/// Digits with what people put between them.
 fn looks_like_a_number(text: &str) -> bool {
     let text = plain_digits(text);
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     DIGITS.contains(&digits) && !text.contains(char::is_alphabetic)
 }
 
-/// Numbers are named by position: they do not belong into a log.
+/// Identifies a number by position, to keep it out of the log.
 fn nth_number(index: usize, detail: &str) -> String {
     format!("number {} of the list: {detail}", index + 1)
 }

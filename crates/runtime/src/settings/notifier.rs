@@ -6,33 +6,30 @@ use serde::Deserialize;
 
 use super::check::{Check, Section};
 
-/// `[notifier]`: sending.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NotifierSettings {
-    /// Requests to Twilio at once, in the ordinary lane.
+    /// Concurrent requests to Twilio in the ordinary lane.
     pub in_flight: usize,
-    /// Requests to Twilio at once, in the lane that only urgent notices use.
+    /// Concurrent requests to Twilio in the lane reserved for urgent notices.
     pub urgent_in_flight: usize,
     /// How long one process may hold a delivery before another may take it.
     pub lease_ms: u64,
-    /// How often due deliveries are looked for when nothing wakes the sender.
+    /// How often the sender polls for due deliveries when nothing wakes it.
     pub claim_poll_ms: u64,
     /// SMS segments a second from one sender. Carriers take 1 from a US long code, 3 from a toll-free number, about
     /// 100 from a short code.
     pub segments_per_second: f64,
-    /// New chats for which a phone rings at once within ten minutes, and as many reminders; what comes beyond them is one text
-    /// every two minutes. Emergencies have three times as many. 0 sends each by itself.
+    /// New chats texted immediately per ten minutes, and as many reminders; the rest are bundled into one text every
+    /// two minutes. Emergencies get three times as many. 0 turns this bundling off.
     pub chat_texts_per_10_min: usize,
-    /// Shortest wait before a refused request is tried again.
     pub retry_delay_min_ms: u64,
-    /// Longest wait before a refused request is tried again.
     pub retry_delay_max_ms: u64,
-    /// How long a send whose answer was lost is looked for at Twilio before it counts as not sent (urgent: 40 s at most).
+    /// How long to search Twilio for a send with a lost response before it counts as unsent (urgent: 40 s at most).
     pub reconcile_window_ms: u64,
     /// Whether a send that was never found is sent again, marked as a possible repeat; `false` leaves it unknown.
     pub resend_when_unresolved: bool,
-    /// How long Twilio's word about a message is waited for before it is asked; where it cannot call back, 15 s at most.
+    /// How long to wait for a status callback before polling Twilio; 15 s at most if it cannot call back.
     pub receipt_wait_ms: u64,
     /// How long sending pauses after an error in the account's configuration.
     pub circuit_open_ms: u64,
@@ -41,22 +38,18 @@ pub struct NotifierSettings {
 }
 
 impl NotifierSettings {
-    /// See `lease_ms`.
     pub fn lease(&self) -> Duration {
         Duration::from_millis(self.lease_ms)
     }
 
-    /// See `claim_poll_ms`.
     pub fn claim_poll(&self) -> Duration {
         Duration::from_millis(self.claim_poll_ms)
     }
 
-    /// See `receipt_wait_ms`.
     pub fn receipt_wait(&self) -> Duration {
         Duration::from_millis(self.receipt_wait_ms)
     }
 
-    /// See `reconcile_window_ms`.
     pub fn reconcile_window(&self) -> Duration {
         Duration::from_millis(self.reconcile_window_ms)
     }

@@ -1,5 +1,3 @@
-//! The process itself: threads, time limits, logs.
-
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -8,11 +6,10 @@ use serde::Deserialize;
 use super::check::{Check, Section};
 use super::values;
 
-/// `[process]`: threads and time limits.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProcessSettings {
-    /// Threads for everything but HTTP; 0 takes one per core.
+    /// Threads for everything but HTTP; 0 means one per core.
     pub worker_threads: usize,
     /// How long a starting process tries to reach its database and broker before it gives up.
     pub startup_timeout_ms: u64,
@@ -21,12 +18,10 @@ pub struct ProcessSettings {
 }
 
 impl ProcessSettings {
-    /// See `startup_timeout_ms`.
     pub fn startup_timeout(&self) -> Duration {
         Duration::from_millis(self.startup_timeout_ms)
     }
 
-    /// See `shutdown_timeout_ms`.
     pub fn shutdown_timeout(&self) -> Duration {
         Duration::from_millis(self.shutdown_timeout_ms)
     }
@@ -38,12 +33,10 @@ impl Section for ProcessSettings {
     }
 }
 
-/// How log lines are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogFormat {
-    /// For people.
     Text,
-    /// One JSON object a line, for machines.
+    /// One JSON object per line.
     Json,
 }
 
@@ -59,14 +52,12 @@ impl FromStr for LogFormat {
     }
 }
 
-/// `[telemetry]`: what is logged and how.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TelemetrySettings {
-    /// `text` or `json`.
     #[serde(deserialize_with = "values::parsed")]
     pub format: LogFormat,
-    /// Which lines are written, as `tracing` filters: `info`, `warn,deskbell_bus=debug`.
+    /// A `tracing` filter: `info`, `warn,deskbell_bus=debug`.
     pub filter: String,
 }
 

@@ -1,26 +1,21 @@
-//! From where an address can be reached.
-
 use std::net::{IpAddr, Ipv4Addr};
 
 use url::{Host, Url};
 
-/// Names that only a home's or an office's own network knows (RFC 6762, RFC 8375, and what ICANN and routers' makers have
-/// set aside).
+/// Suffixes of private networks (RFC 6762, RFC 8375, and names set aside by ICANN and router vendors).
 const LOCAL_NAMES: [&str; 5] = [".local", ".home.arpa", ".internal", ".lan", ".home"];
 
-/// From where an address can be reached, judged by itself; nobody is asked.
+/// From where an address is reachable, judged without any DNS lookup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reach {
     /// `localhost` (RFC 6761) and the loopback addresses.
     ThisMachine,
-    /// Private addresses, and names that no public name server knows.
+    /// Private addresses, and names that are not in public DNS.
     ThisNetwork,
-    /// All others.
     Everywhere,
 }
 
 impl Reach {
-    /// From where this address can be opened.
     pub fn of(url: &Url) -> Self {
         match url.host() {
             Some(Host::Domain(name)) => Self::of_name(name.trim_end_matches('.')),
@@ -40,7 +35,6 @@ impl Reach {
         }
     }
 
-    /// From where a machine with this address can be reached.
     pub fn of_address(address: IpAddr) -> Self {
         let address = address.to_canonical();
         let is_private = match address {
@@ -57,7 +51,7 @@ impl Reach {
     }
 }
 
-/// What providers and private networks over the internet give their customers (RFC 6598).
+/// Shared address space, used by carrier-grade NAT and VPNs (RFC 6598).
 fn is_shared(address: Ipv4Addr) -> bool {
     let [first, second, ..] = address.octets();
     first == 100 && (64..128).contains(&second)

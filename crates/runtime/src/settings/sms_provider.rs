@@ -12,23 +12,19 @@ use url::Url;
 use super::Settings;
 use super::layers::Layers;
 
-/// Digits of a short code, which a carrier has assigned; no telephone number.
 const SHORT_CODE_LENGTH: RangeInclusive<usize> = 3..=8;
-/// Most digits in such a name: what has more is a mistyped number.
+/// A sender ID with more digits is taken for a mistyped number.
 const SENDER_ID_DIGITS_MAX: usize = 6;
 const SENDER_EXPECTED: &str = "expected your Twilio number with + and country code such as +1 415 555 2671, a short code, or a \
                                name of at most 11 letters and digits";
-/// Longest name that a text can come from, in characters.
+/// In characters.
 const SENDER_ID_MAX: usize = 11;
 
-/// Which way SMS go.
 #[derive(Debug, Clone)]
 pub enum SmsProviderSettings {
-    /// Through Twilio.
     Twilio(Box<TwilioAccount>),
-    /// Into the log and the delivery log, with status `simulated`.
+    /// Texts go to the log and the delivery log, with status `simulated`.
     DryRun {
-        /// Why nothing is sent.
         reason: DryRunReason,
     },
 }
@@ -60,17 +56,14 @@ pub struct TwilioAccount {
     pub auth_token: SecretString,
     /// Used for requests instead of the token.
     pub api_key: Option<TwilioApiKey>,
-    /// Where SMS come from.
     pub sender: SmsSender,
-    /// Further numbers in E.164 form, without the sender's.
+    /// Additional numbers in E.164 form, excluding the sender's.
     pub chat_numbers: Vec<String>,
-    /// Where Twilio's API is.
     pub api_base_url: Url,
-    /// How long one request may take in all.
+    /// For a whole request.
     pub request_timeout: Duration,
 }
 
-/// An API key of the account.
 #[derive(Debug, Clone)]
 pub struct TwilioApiKey {
     /// `SK…`.
@@ -79,21 +72,19 @@ pub struct TwilioApiKey {
     pub secret: SecretString,
 }
 
-/// Where SMS come from.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SmsSender {
     /// One number in E.164 form, or a short code.
     PhoneNumber(String),
-    /// The company's name, which Twilio calls an alphanumeric sender ID. Nobody can answer it, and some countries, the
-    /// United States among them, have none.
+    /// An alphanumeric sender ID. It cannot receive replies, and some countries, including the US, do not allow it.
     SenderId(String),
     /// A Messaging Service, `MG…`; it takes precedence over a number.
     MessagingService(String),
 }
 
 impl SmsSender {
-    /// Reads `TWILIO_PHONE_NUMBER`. A number in E.164 form is taken as it is: Twilio may have one that is too new for the
-    /// numbering plans known here. One without `+` needs a country.
+    /// Parses `TWILIO_PHONE_NUMBER`. An E.164 number is accepted as it is, since it may be newer than the numbering
+    /// plans known here. One without `+` needs a country.
     fn read(written: &str, country: Option<Country>) -> Option<Self> {
         let text = plain_digits(written);
         let text = text.trim();
@@ -112,7 +103,7 @@ impl SmsSender {
     }
 }
 
-/// The characters are those that Twilio takes, one of them a letter.
+/// Twilio's character set, with at least one letter.
 fn is_sender_id(text: &str) -> bool {
     text.len() <= SENDER_ID_MAX
         && text.contains(|c: char| c.is_ascii_alphabetic())
@@ -120,7 +111,6 @@ fn is_sender_id(text: &str) -> bool {
         && text.chars().all(|c| c.is_ascii_alphanumeric() || " +-_&".contains(c))
 }
 
-/// A setting without which the others are of no use.
 pub(super) struct Missing {
     pub(super) key: &'static str,
     pub(super) detail: &'static str,

@@ -1,5 +1,3 @@
-//! Where state lives and how it moves: database, broker, outbox, retention.
-
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
@@ -7,12 +5,11 @@ use serde::Deserialize;
 
 use super::check::{Check, Section};
 
-/// `[database]`: the one place where everything is kept.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DatabaseSettings {
     /// `postgres://user:password@host/database` or `sqlite://path/to/file`. With TLS: `?sslmode=verify-full`, and
-    /// `&sslrootcert=/path/to/ca.pem` for an authority that the machine does not trust already.
+    /// `&sslrootcert=/path/to/ca.pem` for a CA that the machine does not already trust.
     pub url: SecretString,
     /// Connections kept open at most (PostgreSQL; SQLite has one writer and a few readers).
     pub pool_size: u32,
@@ -21,12 +18,10 @@ pub struct DatabaseSettings {
 }
 
 impl DatabaseSettings {
-    /// Whether this is the embedded database, which one process has to itself.
     pub fn is_sqlite(&self) -> bool {
         self.url.expose_secret().starts_with("sqlite:")
     }
 
-    /// See `connect_timeout_ms`.
     pub fn connect_timeout(&self) -> Duration {
         Duration::from_millis(self.connect_timeout_ms)
     }
@@ -40,25 +35,22 @@ impl Section for DatabaseSettings {
     }
 }
 
-/// `[bus]`: the way between the services.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BusSettings {
     /// `amqp://user:password@host:5672/%2f`, or `memory:` within one process.
     pub url: SecretString,
-    /// Events a consumer holds unacknowledged at most.
+    /// Maximum unacknowledged events per consumer.
     pub prefetch: u16,
     /// How long a publish waits for the broker's confirm before it counts as failed.
     pub publish_timeout_ms: u64,
 }
 
 impl BusSettings {
-    /// Whether this is the in-process bus.
     pub fn is_memory(&self) -> bool {
         self.url.expose_secret().starts_with("memory:")
     }
 
-    /// See `publish_timeout_ms`.
     pub fn publish_timeout(&self) -> Duration {
         Duration::from_millis(self.publish_timeout_ms)
     }
@@ -76,9 +68,9 @@ impl Section for BusSettings {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OutboxSettings {
-    /// Events on their way to the broker at once, at most.
+    /// Maximum events in flight to the broker.
     pub relay_in_flight: usize,
-    /// How often events that were left behind (a crash, a broker that was down) are looked for.
+    /// How often the outbox is swept for events left by a crash or a broker outage.
     pub sweep_interval_ms: u64,
     /// When a published event that no consumer has recorded is published again.
     pub republish_after_ms: u64,
@@ -87,17 +79,14 @@ pub struct OutboxSettings {
 }
 
 impl OutboxSettings {
-    /// See `sweep_interval_ms`.
     pub fn sweep_interval(&self) -> Duration {
         Duration::from_millis(self.sweep_interval_ms)
     }
 
-    /// See `republish_after_ms`.
     pub fn republish_after(&self) -> Duration {
         Duration::from_millis(self.republish_after_ms)
     }
 
-    /// See `lease_ms`.
     pub fn lease(&self) -> Duration {
         Duration::from_millis(self.lease_ms)
     }
@@ -120,11 +109,9 @@ pub struct RetentionSettings {
     pub conversations_days: u32,
     /// The delivery log.
     pub deliveries_days: u32,
-    /// The audit log.
     pub audit_days: u32,
     /// Events that were published and consumed.
     pub events_days: u32,
-    /// How often old data is looked for.
     pub sweep_interval_ms: u64,
 }
 

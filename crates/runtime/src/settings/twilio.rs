@@ -11,34 +11,31 @@ use super::values;
 
 const SID_LENGTH: usize = 34;
 
-/// `[twilio]`: credentials and sender.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TwilioSettings {
     /// The account: `AC` and 32 hexadecimal digits.
     pub account_sid: Option<String>,
-    /// The account's token. Callbacks are signed with it, so it is needed beside an API key too.
+    /// Callbacks are signed with this token, so it is needed even with an API key.
     pub auth_token: Option<SecretString>,
     /// Where SMS come from: a number, a short code, or the company's name. See [`SmsSender`](super::SmsSender).
     pub phone_number: Option<String>,
-    /// Further numbers, so that each chat is a thread of its own on a recipient's phone.
+    /// Additional numbers, so that each chat gets its own thread on a recipient's phone.
     #[serde(deserialize_with = "values::list")]
     pub chat_numbers: Vec<String>,
     /// A Messaging Service to send through instead of one number: `MG` and 32 hexadecimal digits.
     pub messaging_service_sid: Option<String>,
     /// An API key to send with instead of the token: `SK` and 32 hexadecimal digits.
     pub api_key_sid: Option<String>,
-    /// The API key's secret.
     pub api_key_secret: Option<SecretString>,
-    /// Where Twilio's API is; another address for a stand-in.
+    /// Overridden to use a mock.
     #[serde(deserialize_with = "values::url")]
     pub api_base_url: Url,
-    /// How long one request may take in all. Must be shorter than `notifier.lease_ms`.
+    /// For a whole request. Must be shorter than `notifier.lease_ms`.
     pub request_timeout_ms: u64,
 }
 
 impl TwilioSettings {
-    /// See `request_timeout_ms`.
     pub fn request_timeout(&self) -> Duration {
         Duration::from_millis(self.request_timeout_ms)
     }
@@ -54,7 +51,6 @@ impl Section for TwilioSettings {
     }
 }
 
-/// Twilio's identifiers: two letters and 32 hexadecimal digits.
 fn sid(check: &mut Check<'_>, key: &str, prefix: &str, value: Option<&str>) {
     let Some(value) = value else { return };
     let digits = value.strip_prefix(prefix).unwrap_or_default();

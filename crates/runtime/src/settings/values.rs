@@ -1,4 +1,4 @@
-//! Readers for values that are more than a number or a text: lists, addresses, networks.
+//! Deserializers for lists, addresses and networks.
 
 use std::fmt::Display;
 use std::net::IpAddr;
@@ -8,7 +8,7 @@ use ipnet::IpNet;
 use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use url::Url;
 
-/// A list of texts: `["a", "b"]` in a file, `a,b` in the environment. Blanks around items and empty items are dropped.
+/// `["a", "b"]` in a file, `a,b` in the environment. Items are trimmed and empty ones dropped.
 pub(super) fn list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     struct List;
 
@@ -55,7 +55,6 @@ pub(super) fn networks<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec
         .collect()
 }
 
-/// A listener's address: `127.0.0.1:8080`, `[::]:8080`.
 pub(super) fn socket<'de, D: Deserializer<'de>>(deserializer: D) -> Result<std::net::SocketAddr, D::Error> {
     let text = String::deserialize(deserializer)?;
     text.parse().map_err(|_| {
@@ -63,14 +62,12 @@ pub(super) fn socket<'de, D: Deserializer<'de>>(deserializer: D) -> Result<std::
     })
 }
 
-/// The same for a setting that may be missing.
 pub(super) fn optional_socket<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<std::net::SocketAddr>, D::Error> {
     socket(deserializer).map(Some)
 }
 
-/// A full address: `https://chat.example.com`.
 pub(super) fn url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Url, D::Error> {
     let text = String::deserialize(deserializer)?;
     text.parse().map_err(|_| {
@@ -78,12 +75,10 @@ pub(super) fn url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Url, D::
     })
 }
 
-/// The same for a setting that may be missing.
 pub(super) fn optional_url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Url>, D::Error> {
     url(deserializer).map(Some)
 }
 
-/// A text that one of the domain's types reads.
 pub(super) fn parsed<'de, D: Deserializer<'de>, T>(deserializer: D) -> Result<T, D::Error>
 where
     T: FromStr,
@@ -93,7 +88,6 @@ where
     text.parse().map_err(|error| D::Error::custom(format!("{error}, not {text:?}")))
 }
 
-/// The same for a setting that may be missing.
 pub(super) fn optional_parsed<'de, D: Deserializer<'de>, T>(deserializer: D) -> Result<Option<T>, D::Error>
 where
     T: FromStr,
@@ -102,7 +96,6 @@ where
     parsed(deserializer).map(Some)
 }
 
-/// A list of such texts.
 pub(super) fn parsed_list<'de, D: Deserializer<'de>, T>(deserializer: D) -> Result<Vec<T>, D::Error>
 where
     T: FromStr,

@@ -1,4 +1,4 @@
-//! Settings that can be used as they stand, and will disappoint somebody all the same.
+//! Settings that are valid but probably a mistake.
 
 use std::fmt;
 
@@ -6,21 +6,18 @@ use super::layers::Misspelt;
 use super::reach::Reach;
 use super::{Settings, SmsProviderSettings, SmsSender, TwilioAccount};
 
-/// What is probably not meant that way. Displays as two sentences for the log.
+/// Displays as two sentences for the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsWarning {
-    /// What it is about.
     pub topic: WarningTopic,
     /// What was found, without a full stop.
     pub finding: String,
-    /// What to do about it.
     pub remedy: String,
 }
 
-/// What a warning is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WarningTopic {
-    /// A variable whose name is nearly that of a setting.
+    /// A misspelt variable.
     Names,
     /// The links in texts.
     Links,
@@ -37,14 +34,14 @@ impl fmt::Display for SettingsWarning {
 }
 
 impl Settings {
-    /// Writes the warnings into the log, for processes that serve; the commands of `deskbell` show them where they matter.
+    /// For the services; the commands of `deskbell` show warnings where they apply.
     pub fn log_warnings(&self) {
         for warning in self.warnings() {
             tracing::warn!("{warning}");
         }
     }
 
-    /// Whatever a person should hear of at the start, the worst first.
+    /// Most serious first.
     pub fn warnings(&self) -> Vec<SettingsWarning> {
         let account = match self.sms_provider() {
             Ok(SmsProviderSettings::Twilio(account)) => Some(account),
@@ -58,7 +55,7 @@ impl Settings {
 
     fn links(&self, account: &TwilioAccount) -> Option<SettingsWarning> {
         if Reach::of(&account.api_base_url) == Reach::ThisMachine {
-            // A stand-in, whose phones are here as well.
+            // A mock provider, whose phones are on this machine too.
             return None;
         }
         let url = &self.public.admin_url;
@@ -75,7 +72,7 @@ impl Settings {
         })
     }
 
-    /// No process of ours speaks https itself.
+    /// Deskbell never terminates TLS itself, so https implies a proxy.
     fn proxies(&self) -> Option<SettingsWarning> {
         let is_proxied =
             [&self.public.chat_url, &self.public.admin_url].iter().any(|url| url.scheme() == "https");
