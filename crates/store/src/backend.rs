@@ -1,4 +1,4 @@
-//! Opening a database, and choosing between the two.
+//! Opens a database and dispatches queries to PostgreSQL or SQLite.
 
 use std::path::Path;
 use std::sync::{Arc, Mutex};
@@ -10,29 +10,26 @@ use diesel_async::pooled_connection::deadpool::PoolError as GetError;
 use crate::error::{StoreError, StoreResult};
 use crate::{pg, sqlite};
 
-/// How to open a database.
 #[derive(Clone, Debug)]
 pub struct StoreOptions {
-    /// `postgres://…` or `sqlite://path` (`sqlite::memory:` for one that is gone when closed).
+    /// `postgres://…`, `sqlite://path` or `sqlite::memory:`.
     pub url: String,
-    /// Most connections to PostgreSQL; SQLite has one writer and as many readers.
+    /// Maximum connections to PostgreSQL. SQLite ignores it.
     pub pool_size: usize,
-    /// How long to wait for a connection.
     pub connect_timeout: Duration,
 }
 
 impl StoreOptions {
-    /// The defaults for a URL.
     pub fn new(url: impl Into<String>) -> Self {
         Self { url: url.into(), pool_size: 8, connect_timeout: Duration::from_secs(5) }
     }
 }
 
-/// The database. Cheap to clone.
+/// Cheap to clone.
 #[derive(Clone)]
 pub struct Store {
     pub(crate) backend: Backend,
-    /// Why the latest beat was not written.
+    /// The error of the latest heartbeat, if it failed.
     pub(crate) refusal: Arc<Mutex<Option<String>>>,
 }
 
@@ -52,7 +49,7 @@ impl std::fmt::Debug for Store {
 }
 
 impl Store {
-    /// Prepares the pool; connections are made when they are needed.
+    /// Creates the pool; connections are opened lazily.
     pub fn open(options: &StoreOptions) -> StoreResult<Self> {
         let backend = match options.url.split_once(':').map(|(scheme, _)| scheme) {
             Some("postgres" | "postgresql") => Backend::Pg(pg::open(options)?),
@@ -66,7 +63,7 @@ impl Store {
         Ok(Self { backend, refusal: Arc::default() })
     }
 
-    /// The file that it is kept in, if that is one file on this machine.
+    /// The SQLite file; `None` for PostgreSQL and in-memory databases.
     pub fn file(&self) -> Option<&Path> {
         match &self.backend {
             Backend::Pg(_) => None,
@@ -74,7 +71,7 @@ impl Store {
         }
     }
 
-    /// Brings the schema up to date; safe to call from several processes at once.
+    /// Safe to call from several processes at once.
     pub async fn migrate(&self) -> StoreResult<Vec<String>> {
         match &self.backend {
             Backend::Pg(pool) => pg::migrate(pool).await,
@@ -82,7 +79,7 @@ impl Store {
         }
     }
 
-    /// Checks that the schema is one this release can work with.
+    /// Checks that the schema is compatible with this release.
     pub async fn check_schema(&self) -> StoreResult<()> {
         let (applied, known) = match &self.backend {
             Backend::Pg(pool) => pg::versions(pool).await?,
@@ -93,8 +90,8 @@ impl Store {
                 "the database lacks the migration {missing}: run `deskbell migrate` with the same DATABASE_URL"
             )));
         }
-        // A later release may have added to the schema; only what it has taken away matters here. Such a migration says
-        // so in the part of its name that is its version: `2027-01-31-000001-contract_drop_names`.
+        // A later release may have extended the schema; only removals matter here. Such a migration has "contract"
+        // in the version part of its name: `2027-01-31-000001-contract_drop_names`.
         match applied.iter().find(|version| !known.contains(version) && version.contains("contract")) {
             Some(newer) => Err(StoreError::Schema(format!(
                 "the database has the migration {newer}, which this release does not know: run a newer release"
@@ -103,7 +100,6 @@ impl Store {
         }
     }
 
-    /// Asks the database for a sign of life.
     pub async fn ping(&self) -> StoreResult<()> {
         read!(self, |conn, queries| queries::admin::ping(conn))
     }
@@ -119,7 +115,7 @@ impl From<GetError> for StoreError {
     }
 }
 
-/// Runs a query of `queries/` on whichever database this is; `read!` may use a connection that cannot write.
+/// Runs a query from `queries/` on either backend, possibly on a read-only connection.
 macro_rules! read {
     ($store:expr, |$conn:ident, $queries:ident| $body:expr) => {
         match &$store.backend {
@@ -141,7 +137,7 @@ macro_rules! read {
     };
 }
 
-/// Runs a query of `queries/` that writes.
+/// Like `read!`, for queries that write.
 macro_rules! change {
     ($store:expr, |$conn:ident, $queries:ident| $body:expr) => {
         match &$store.backend {

@@ -1,5 +1,3 @@
-//! Conversations and messages, as visitors and agents read and change them.
-
 use deskbell_domain::ConversationId;
 use deskbell_domain::token::TokenHash;
 
@@ -8,22 +6,19 @@ use crate::error::StoreResult;
 use crate::model::conversation::{Conversation, MessagePage, NewReply, Replied};
 
 impl Store {
-    /// A conversation.
     pub async fn conversation(&self, id: ConversationId) -> StoreResult<Option<Conversation>> {
         read!(self, |conn, queries| queries::chats::find(conn, id))
     }
 
-    /// Whether the token with this hash opens the conversation.
     pub async fn visitor_may_read(&self, id: ConversationId, token: TokenHash) -> StoreResult<bool> {
         read!(self, |conn, queries| queries::chats::token_fits(conn, id, token))
     }
 
-    /// Messages after a number, in order.
     pub async fn messages(&self, id: ConversationId, after_seq: i64, limit: u16) -> StoreResult<MessagePage> {
         read!(self, |conn, queries| queries::chats::messages(conn, id, after_seq, limit))
     }
 
-    /// Stores an answer of the company; it opens the conversation and ends the wait.
+    /// Also opens the conversation and ends the wait.
     pub async fn reply(&self, reply: &NewReply) -> StoreResult<Replied> {
         change!(self, |conn, queries| queries::chats::reply(conn, reply))
     }

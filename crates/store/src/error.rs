@@ -1,40 +1,32 @@
-//! How the store fails.
-
-/// Why the store could not do what was asked. Callers branch on whether it is worth trying again.
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
-    /// The URL names no database that this product knows.
     #[error("DATABASE_URL must begin with postgres:// or sqlite://, not with {0:?}")]
     UnknownScheme(String),
-    /// The URL cannot be read.
     #[error("DATABASE_URL: {0}")]
     BadUrl(String),
-    /// The database cannot be reached, or the connection broke: worth trying again.
     #[error("the database cannot be reached: {0}")]
     Unavailable(String),
-    /// The database answers and writes nothing down: worth trying again.
+    /// The database is reachable but rejects writes.
     #[error("the database takes nothing new: {0}")]
     Refuses(String),
-    /// The schema is not the one this release works with, or what holds it is damaged.
+    /// The schema does not match this release, or the database file is damaged.
     #[error("{0}")]
     Schema(String),
-    /// A statement failed.
     #[error("database: {0}")]
     Query(#[source] diesel::result::Error),
 }
 
 impl StoreError {
-    /// Whether the same call may succeed later.
+    /// Whether a retry may succeed.
     pub const fn is_transient(&self) -> bool {
         matches!(self, Self::Unavailable(_) | Self::Refuses(_))
     }
 
-    /// Whether the server only answers questions, as a copy of another one does.
+    /// Whether the server is read-only, such as a replica.
     pub(crate) fn is_read_only(&self) -> bool {
         matches!(self, Self::Unavailable(message) if message.contains("read-only transaction"))
     }
 
-    /// Whether somebody else held for too long what the call needed.
     pub fn is_lock_timeout(&self) -> bool {
         matches!(self, Self::Unavailable(message) if message.contains("lock timeout"))
     }
@@ -68,7 +60,7 @@ impl From<diesel::result::Error> for StoreError {
 const DAMAGED: &str = "the SQLite file is damaged, or a copy was put beside the -wal file of another one: stop Deskbell, delete \
     the files that end with -wal and -shm, and put the copy in place again";
 
-/// Failures that the databases report without a code of their own: shutting down, starting up, cut off, locked, full.
+/// Transient failures that have no error kind of their own: shutdown, startup, lost connection, locks, full disk.
 fn is_transient_message(message: &str) -> bool {
     const PASSING: [&str; 12] = [
         "canceling statement due to",
@@ -87,5 +79,4 @@ fn is_transient_message(message: &str) -> bool {
     PASSING.iter().any(|known| message.contains(known))
 }
 
-/// The result type of all store methods.
 pub type StoreResult<T> = Result<T, StoreError>;

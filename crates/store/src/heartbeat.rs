@@ -1,5 +1,5 @@
-//! Whether the database takes anything, which only trying shows: with a full disk, or as a mere copy since a failover, it still
-//! answers every question.
+//! Detects whether the database accepts writes. Only a write shows that: with a full disk, or as a replica after
+//! a failover, it still serves reads.
 
 use std::sync::PoisonError;
 use std::time::Duration;
@@ -9,11 +9,11 @@ use deskbell_domain::Timestamp;
 use crate::backend::{Backend, Store, change, read};
 use crate::error::{StoreError, StoreResult};
 
-/// How long a beat may take; visitors wait no longer either.
+/// Customers' requests wait no longer than this either.
 const BEAT_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Store {
-    /// Writes a service's sign of life. Whether that worked is what [`Self::check_writes`] tells from now on.
+    /// Writes a service's heartbeat and remembers the result for [`Self::check_writes`].
     pub async fn beat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
         let beat = async { change!(self, |conn, queries| queries::heartbeats::beat(conn, service, now)) };
         let beat = tokio::time::timeout(BEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
@@ -22,7 +22,7 @@ impl Store {
         if let (Backend::Pg(pool), Err(error)) = (&self.backend, &beat)
             && error.is_read_only()
         {
-            // These lead to a server that others write to no more. New ones look for the one that takes writes.
+            // The pooled connections point to a former primary. New ones will find the writable server.
             pool.retain(|_, _| false);
         }
         let refusal = beat.as_ref().err().map(|error| match error {
@@ -33,18 +33,16 @@ impl Store {
         beat
     }
 
-    /// What time it is on the database's machine.
+    /// The database server's clock.
     pub async fn time(&self) -> StoreResult<Timestamp> {
         read!(self, |conn, queries| queries::heartbeats::time(conn))
     }
 
-    /// When each service was last able to write.
     pub async fn heartbeats(&self) -> StoreResult<Vec<(String, Timestamp)>> {
         read!(self, |conn, queries| queries::heartbeats::list(conn))
     }
 
-    /// # Errors
-    /// With what the latest beat of this process ran into.
+    /// Returns the error of this process's latest heartbeat, if it failed.
     pub fn check_writes(&self) -> StoreResult<()> {
         match &*self.refusal.lock().unwrap_or_else(PoisonError::into_inner) {
             Some(refusal) => Err(StoreError::Refuses(refusal.clone())),

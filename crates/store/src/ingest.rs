@@ -1,7 +1,7 @@
-//! Visitors' messages on their way in: stored with their events in one transaction, acknowledged after COMMIT.
+//! Stores customers' messages with their events in one transaction and acknowledges them after COMMIT.
 //!
 //! Concurrent requests share transactions. The writer waits for one command, takes whatever else has queued up, and
-//! commits all of it at once: throughput grows with load, and a lone message waits for nobody.
+//! commits all of it at once: throughput grows with load, and a lone message is not delayed.
 
 mod command;
 mod writer;

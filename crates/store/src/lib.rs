@@ -1,11 +1,11 @@
-//! Everything Deskbell remembers, in PostgreSQL or in SQLite; the URL's scheme chooses.
+//! Deskbell's storage, in PostgreSQL or SQLite depending on the URL's scheme.
 //!
-//! Every ordinary query is written once, in `queries/`, and compiled for both databases against the alias `Conn`. What
-//! truly differs stands in `pg/` and `sqlite/`: how a batch is written, how due work is claimed without waiting, how a
-//! connection is set up. Rows and types are defined outside of `queries/`, once.
+//! Ordinary queries are written once, in `queries/`, and compiled for both databases against the alias `Conn`.
+//! The differences live in `pg/` and `sqlite/`: batch writes, non-blocking claims and connection setup. Rows and
+//! types are defined once, outside `queries/`.
 //!
-//! The store decides nothing: rules about chats, people and money come from `deskbell_domain`, handed in as functions
-//! where they have to run inside a transaction.
+//! Business rules come from `deskbell_domain`, and are passed in as functions where they have to run inside a
+//! transaction.
 
 mod audited;
 mod backend;

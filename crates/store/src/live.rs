@@ -1,4 +1,4 @@
-//! What open chat windows read and change, beside the messages themselves.
+//! Presence, read marks and other live state of open chat windows.
 
 use std::collections::HashMap;
 
@@ -11,16 +11,16 @@ use crate::error::StoreResult;
 use crate::model::live::{FirstAnswer, LiveView};
 use crate::types::SqlUuid;
 
-/// Most conversations in one query; a list of more is asked for in parts.
+/// Maximum conversations per query; longer lists are chunked.
 const VIEWS_MAX: usize = 5_000;
 
 impl Store {
-    /// The conversation that the token with this hash opens.
+    /// `None` unless the token opens the conversation.
     pub async fn live_view(&self, id: ConversationId, token: TokenHash) -> StoreResult<Option<LiveView>> {
         read!(self, |conn, queries| queries::live::opened_by(conn, id, token))
     }
 
-    /// Those of the conversations that there are.
+    /// Unknown ids are skipped.
     pub async fn live_views(&self, ids: &[ConversationId]) -> StoreResult<Vec<LiveView>> {
         let mut views = Vec::with_capacity(ids.len());
         for part in ids.chunks(VIEWS_MAX) {
@@ -30,7 +30,6 @@ impl Store {
         Ok(views)
     }
 
-    /// Notes until when visitors are known to have these chats open.
     pub async fn set_visitors_online_until(
         &self,
         ids: &[ConversationId],
@@ -43,7 +42,7 @@ impl Store {
         Ok(())
     }
 
-    /// Notes when visitors left whose chats were known to be open until then; not of those whom another process has seen since.
+    /// Skips customers whom another process has since marked online past `noted_until`.
     pub async fn note_visitors_left(
         &self,
         ids: &[ConversationId],
@@ -57,7 +56,7 @@ impl Store {
         Ok(())
     }
 
-    /// Until when visitors are known to have their chats open; those are missing who never had or left long ago.
+    /// Omits customers who never had the chat open or left long ago.
     pub async fn visitors_online_until(
         &self,
         ids: &[ConversationId],
@@ -66,17 +65,17 @@ impl Store {
         read!(self, |conn, queries| queries::presence::online_until(conn, keys))
     }
 
-    /// Notes that one side has seen the messages up to a number; false when that was known, or there is no such message.
+    /// Returns false if the message was already seen or does not exist.
     pub async fn mark_seen(&self, id: ConversationId, by: Author, seq: i64) -> StoreResult<bool> {
         change!(self, |conn, queries| queries::live::mark_seen(conn, id, by, seq))
     }
 
-    /// The latest first answers since an instant, the last one first.
+    /// Newest first.
     pub async fn first_answers(&self, since: Timestamp, limit: u16) -> StoreResult<Vec<FirstAnswer>> {
         read!(self, |conn, queries| queries::live::first_answers(conn, since, limit))
     }
 
-    /// The epoch of this database's numbers: another one means that an older state was brought back.
+    /// Epoch of the sequence numbers. A different one means that a backup was restored.
     pub async fn epoch(&self) -> StoreResult<String> {
         read!(self, |conn, queries| queries::live::epoch(conn))
     }

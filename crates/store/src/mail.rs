@@ -1,5 +1,3 @@
-//! Whether mails can be sent, and whether they get out.
-
 use deskbell_domain::Timestamp;
 use deskbell_domain::reaching::MailAudience;
 
@@ -8,18 +6,18 @@ use crate::error::StoreResult;
 use crate::model::delivery::Delivery;
 
 impl Store {
-    /// Says whom a notifier can mail, which each does every few seconds. Tells whether any of them can; if not, the mails that
-    /// wait are given up.
+    /// Each notifier calls this every few seconds with whom it can mail. Returns whether any notifier can; if
+    /// none can, pending mails are given up.
     pub async fn announce_mail(&self, audience: Option<MailAudience>, now: Timestamp) -> StoreResult<bool> {
         change!(self, |conn, queries| queries::mail::announce(conn, audience, now))
     }
 
-    /// Makes due what was refused under a notifier's earlier settings.
+    /// Reschedules mails that were refused under a notifier's earlier configuration.
     pub async fn retry_refused_mails(&self, now: Timestamp) -> StoreResult<()> {
         change!(self, |conn, queries| queries::mail::retry_refused(conn, now))
     }
 
-    /// The oldest mail that still waits, to a recipient if there is one, with the server's last words about it.
+    /// The oldest pending mail, preferring those to recipients, with the server's last response.
     pub async fn late_mail(&self, due_before: Timestamp) -> StoreResult<Option<(Delivery, Option<String>)>> {
         read!(self, |conn, queries| queries::mail::late(conn, due_before))
     }

@@ -1,4 +1,4 @@
-//! What the store hands out: one file for each thing, a struct a row.
+//! The types that the store accepts and returns.
 
 pub mod admin;
 pub mod conversation;

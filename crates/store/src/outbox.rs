@@ -1,4 +1,4 @@
-//! The outbox: what was committed is published, and published again until a consumer has recorded it.
+//! The outbox: committed events are published repeatedly until a consumer has recorded them.
 
 use std::time::Duration;
 
@@ -10,7 +10,6 @@ use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::retention::forget;
 
 impl Store {
-    /// Takes unpublished events whose lease has run out, and leases them.
     pub async fn take_outbox(
         &self,
         now: Timestamp,
@@ -20,7 +19,7 @@ impl Store {
         change!(self, |conn, queries| queries::due::take_outbox(conn, now, lease_until, limit))
     }
 
-    /// Writes an event unless it is there already; tells whether it was written.
+    /// Returns false if the event already exists.
     pub async fn write_once(
         &self,
         event: &OutboxEvent,
@@ -30,51 +29,44 @@ impl Store {
         change!(self, |conn, queries| queries::events::write_once(conn, event, now, lease_until))
     }
 
-    /// Takes back everything that a process which is gone was working on: leases of events and attempts, and events that
-    /// were published to a bus which lived in that process. Only for a process that has the database to itself.
+    /// Recovers a dead process's work: leases on events and attempts, and events published to its in-process
+    /// bus. Only for a process that has the database to itself.
     pub async fn reclaim(&self, now: Timestamp) -> StoreResult<()> {
         change!(self, |conn, queries| queries::events::reclaim(conn, now))
     }
 
-    /// Marks events as taken by the broker.
     pub async fn mark_published(&self, ids: &[EventId], now: Timestamp) -> StoreResult<()> {
         change!(self, |conn, queries| queries::mark_published(conn, ids, now))
     }
 
-    /// Lets sweepers take these events from an instant on.
+    /// Lets sweepers take these events from `lease_until` on.
     pub async fn release_outbox(&self, ids: &[EventId], lease_until: Timestamp) -> StoreResult<()> {
         change!(self, |conn, queries| queries::events::release(conn, ids, lease_until)).map(|_| ())
     }
 
-    /// Makes events that were published and never recorded due for publication again; tells how many. The first time
-    /// after `patience`, then each time after as long again as the event was old.
     pub async fn republish_unrecorded(&self, patience: Duration, now: Timestamp) -> StoreResult<usize> {
         change!(self, |conn, queries| queries::events::republish_unrecorded(conn, patience, now))
     }
 
-    /// Forgets events that were recorded, and records of them that are older than `inbox_before`.
+    /// Deletes recorded events older than `before`, and inbox rows older than `inbox_before`.
     pub async fn forget_events(&self, before: Timestamp, inbox_before: Timestamp) -> StoreResult<usize> {
         let events = forget!(self, |conn, queries| queries::events::forget_recorded(conn, before))?;
         let records = forget!(self, |conn, queries| queries::events::forget_inbox(conn, inbox_before))?;
         Ok(events + records)
     }
 
-    /// When the oldest event was written that no consumer has recorded yet; only those that are older than `before` count.
     pub async fn oldest_unrecorded(&self, before: Timestamp) -> StoreResult<Option<Timestamp>> {
         read!(self, |conn, queries| queries::events::oldest_unrecorded(conn, before))
     }
 
-    /// Dead letters that were not replayed, the newest first.
     pub async fn dead_letters(&self, limit: i64) -> StoreResult<Vec<DeadLetter>> {
         read!(self, |conn, queries| queries::events::dead_letters(conn, limit))
     }
 
-    /// A dead letter.
     pub async fn dead_letter(&self, id: DeadLetterId) -> StoreResult<Option<DeadLetter>> {
         read!(self, |conn, queries| queries::events::dead_letter(conn, id))
     }
 
-    /// The name of an event that is still remembered.
     pub async fn event_name(&self, id: EventId) -> StoreResult<Option<String>> {
         read!(self, |conn, queries| queries::events::name_of(conn, id))
     }

@@ -1,4 +1,4 @@
-//! What the panel reads and changes: settings, recipients, users, sessions, links, logs.
+//! Queries for the panel: settings, recipients, users, sessions, links, logs.
 
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::token::TokenHash;
@@ -13,37 +13,33 @@ use crate::model::user::{Session, User};
 use crate::types::SqlUuid;
 
 impl Store {
-    /// The settings in force.
     pub async fn settings(&self) -> StoreResult<VersionedSettings> {
         read!(self, |conn, queries| queries::admin::settings(conn))
     }
 
-    /// All recipients, the owner first.
+    /// The owner comes first.
     pub async fn recipients(&self) -> StoreResult<Vec<Recipient>> {
         read!(self, |conn, queries| queries::recipients::list(conn))
     }
 
-    /// How many users there are.
     pub async fn count_users(&self) -> StoreResult<i64> {
         read!(self, |conn, queries| queries::users::count(conn))
     }
 
-    /// Users, the first one first.
+    /// Oldest first.
     pub async fn users(&self, limit: i64) -> StoreResult<Vec<User>> {
         read!(self, |conn, queries| queries::users::list(conn, limit))
     }
 
-    /// The user with a mail address (in lower case).
+    /// `email` must be lower case.
     pub async fn user_by_email(&self, email: &str) -> StoreResult<Option<User>> {
         read!(self, |conn, queries| queries::users::by_email(conn, email))
     }
 
-    /// A user.
     pub async fn user(&self, id: UserId) -> StoreResult<Option<User>> {
         read!(self, |conn, queries| queries::users::by_id(conn, id))
     }
 
-    /// Begins a session.
     pub async fn add_session(
         &self,
         token: TokenHash,
@@ -53,37 +49,31 @@ impl Store {
         change!(self, |conn, queries| queries::people::begin_session(conn, token, session, entry))
     }
 
-    /// Writes a line of the audit log about something that has changed nothing.
+    /// For actions that change nothing else.
     pub async fn write_audit(&self, entry: &AuditEntry) -> StoreResult<()> {
         change!(self, |conn, queries| queries::admin::write_audit(conn, entry))
     }
 
-    /// A session that is still good, with its user.
     pub async fn session(&self, token: TokenHash, now: Timestamp) -> StoreResult<Option<(Session, User)>> {
         read!(self, |conn, queries| queries::users::session(conn, token, now))
     }
 
-    /// Ends a session.
     pub async fn end_session(&self, token: TokenHash) -> StoreResult<()> {
         change!(self, |conn, queries| queries::users::delete_session(conn, token)).map(|_| ())
     }
 
-    /// Forgets sessions that ended before an instant.
     pub async fn forget_sessions(&self, before: Timestamp) -> StoreResult<usize> {
         change!(self, |conn, queries| queries::users::forget_sessions(conn, before))
     }
 
-    /// A link, without using it.
     pub async fn peek_link(&self, token: TokenHash) -> StoreResult<Option<Link>> {
         read!(self, |conn, queries| queries::links::peek(conn, token))
     }
 
-    /// The chats that a link opens beside its own; none unless its text was about several customers.
     pub async fn other_chats_of_link(&self, token: TokenHash) -> StoreResult<Vec<ConversationId>> {
         read!(self, |conn, queries| queries::links::other_chats(conn, token))
     }
 
-    /// How many of these chats a browser has opened by links to a recipient, and may still read.
     pub async fn count_opened_chats(
         &self,
         browser: TokenHash,
@@ -96,7 +86,6 @@ impl Store {
         Ok(usize::try_from(count).unwrap_or(0))
     }
 
-    /// A chat, if a browser has opened it by a link and may still read it.
     pub async fn opened_chat(
         &self,
         browser: TokenHash,
@@ -106,17 +95,14 @@ impl Store {
         read!(self, |conn, queries| queries::links::opened_one(conn, browser, id, now))
     }
 
-    /// The latest chats that a browser has opened by links, and may still read: up to 100.
     pub async fn opened_chats(&self, browser: TokenHash, now: Timestamp) -> StoreResult<Vec<OpenedChat>> {
         read!(self, |conn, queries| queries::links::opened(conn, browser, now))
     }
 
-    /// The log of deliveries, newest first.
     pub async fn deliveries(&self, filter: &DeliveryFilter, limit: i64) -> StoreResult<Vec<Delivery>> {
         read!(self, |conn, queries| queries::deliveries::list(conn, filter, limit))
     }
 
-    /// What was planned about a conversation, oldest first.
     pub async fn deliveries_of_conversation(
         &self,
         id: ConversationId,
@@ -125,38 +111,32 @@ impl Store {
         read!(self, |conn, queries| queries::deliveries::of_conversation(conn, id, limit))
     }
 
-    /// The attempts of deliveries, in the order of deliveries and attempts.
     pub async fn attempts_of(&self, deliveries: &[Delivery]) -> StoreResult<Vec<Attempt>> {
         let ids: Vec<SqlUuid> = deliveries.iter().map(|delivery| delivery.id.into()).collect();
         read!(self, |conn, queries| queries::deliveries::attempts_of(conn, &ids))
     }
 
-    /// The audit log, newest first.
+    /// Newest first.
     pub async fn audit_log(&self, before: Option<AuditId>, limit: i64) -> StoreResult<Vec<AuditEntry>> {
         read!(self, |conn, queries| queries::admin::audit_log(conn, before, limit))
     }
 
-    /// What was done to one thing, oldest first.
     pub async fn audit_of(&self, target: &str, limit: i64) -> StoreResult<Vec<AuditEntry>> {
         read!(self, |conn, queries| queries::admin::audit_of(conn, target, limit))
     }
 
-    /// What proves that a browser is known to a user, whatever password they have now; none for nobody.
     pub async fn browser_key(&self, id: UserId) -> StoreResult<Option<String>> {
         read!(self, |conn, queries| queries::users::browser_key(conn, id))
     }
 
-    /// Notes that a session's user has shown again who they are.
     pub async fn confirm_session(&self, token: TokenHash, now: Timestamp) -> StoreResult<()> {
         change!(self, |conn, queries| queries::users::confirm_session(conn, token, now)).map(drop)
     }
 
-    /// Lets a session that is in use live longer.
     pub async fn extend_session(&self, token: TokenHash, until: Timestamp) -> StoreResult<()> {
         change!(self, |conn, queries| queries::users::extend_session(conn, token, until)).map(|_| ())
     }
 
-    /// What was planned for an event.
     pub async fn deliveries_of_event(&self, event: EventId, limit: i64) -> StoreResult<Vec<Delivery>> {
         read!(self, |conn, queries| queries::deliveries::of_event(conn, event, limit))
     }

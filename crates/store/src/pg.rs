@@ -20,7 +20,6 @@ use diesel_migrations::{EmbeddedMigrations, MigrationHarness as _, embed_migrati
 use crate::backend::StoreOptions;
 use crate::error::{StoreError, StoreResult};
 
-/// What the queries run on.
 pub(crate) type Conn = AsyncPgConnection;
 pub(crate) type Db = diesel::pg::Pg;
 pub(crate) type PgPool = Pool<AsyncPgConnection>;
@@ -31,8 +30,8 @@ macro_rules! in_transaction {
     };
 }
 
-/// Runs queries none of which needs the answer of another: all are sent before the first is answered, and PostgreSQL works on
-/// them in this order, each with what it sees when its turn comes.
+/// Pipelines independent queries: all are sent before the first result arrives. PostgreSQL runs them in this
+/// order, each with its own snapshot.
 macro_rules! run_all {
     ($conn:ident, $($query:expr),+ $(,)?) => {{
         let shared = &*$conn;
@@ -50,14 +49,14 @@ macro_rules! locked {
     };
 }
 
-/// The same for those that nobody else has locked; the others are left out.
+/// Like `locked!`, but skips rows that are already locked.
 macro_rules! locked_if_free {
     ($query:expr) => {
         $query.for_update().skip_locked()
     };
 }
 
-/// Inserts rows that are not there yet; tells the keys of those that were inserted.
+/// Inserts rows, ignoring conflicts. Returns the keys of the inserted rows.
 macro_rules! insert_rows {
     ($conn:expr, $table:path, $rows:expr, $key:path) => {
         diesel_async::RunQueryDsl::get_results::<$crate::types::SqlUuid>(
@@ -68,10 +67,10 @@ macro_rules! insert_rows {
     };
 }
 
-/// Whether a text, written before it, matches a pattern.
+/// The infix operator for pattern matching.
 pub(crate) const MATCHES_SQL: &str = "~";
 
-/// The pattern of texts that contain one of each of these characters, in a row.
+/// A pattern that matches consecutive characters, one from each set, anywhere in a text.
 pub(crate) fn containing(letters: &[Vec<char>]) -> String {
     let escaped = |c: &char| if c.is_ascii_punctuation() { format!("\\{c}") } else { c.to_string() };
     letters
@@ -80,26 +79,25 @@ pub(crate) fn containing(letters: &[Vec<char>]) -> String {
         .collect()
 }
 
-/// Conversations in which all words of a text were written, the last of them perhaps not to its end; around the text.
+/// SQL before and after the search text. Matches conversations with all its words, the last one as a prefix.
 pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = Some((
     "conversations.id IN (SELECT conversation_id FROM messages WHERE to_tsvector('simple', body) \
      @@ to_tsquery('simple', nullif(plainto_tsquery('simple', ",
     ")::text, '') || ':*'))",
 ));
 
-/// Takes room on the database's disk for a moment: a sort that does not fit into its memory. A row that is written again needs none.
+/// Briefly uses disk space, with a sort that exceeds `work_mem`. Rewriting a row alone may need none.
 pub(crate) const NEED_ROOM_SQL: &[&str] = &[
     "SET LOCAL work_mem = '64kB'",
     "SELECT max(x) FROM (SELECT repeat(n::text, 400) AS x FROM generate_series(1, 500) AS n ORDER BY random()) AS room",
 ];
 
-/// What time it is on the database's machine.
 pub(crate) const NOW_SQL: &str = "clock_timestamp()";
 
-/// Whether a payload holds some bytes; around these.
+/// SQL before and after the bytes to find in a payload.
 pub(crate) const PAYLOAD_CONTAINS_SQL: (&str, &str) = ("position(", " IN payload) > 0");
 
-/// The quarter of an hour in which an attempt was started, counted from 1970-01-01.
+/// An attempt's start in quarter hours since 1970-01-01.
 pub(crate) const QUARTER_HOUR_OF_ATTEMPT: &str =
     "CAST(floor(extract(epoch FROM attempts.started_at) / 900) AS bigint)";
 
@@ -108,7 +106,7 @@ pub(crate) const QUARTER_HOUR_OF_ATTEMPT: &str =
 pub(crate) mod queries;
 
 const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/postgres");
-/// Any number that no other program takes a lock on in this database.
+/// An arbitrary advisory lock key that no other program uses.
 const MIGRATION_LOCK: i64 = 0x6465_736b_6265_6c6c;
 
 pub(crate) fn open(options: &StoreOptions) -> StoreResult<PgPool> {
@@ -120,7 +118,7 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<PgPool> {
     };
     Pool::builder(manager)
         .max_size(options.pool_size)
-        // The connection that was used last has prepared the most statements, and is in the processor's cache.
+        // The most recently used connection has the most prepared statements and is warm in the CPU cache.
         .queue_mode(deadpool::managed::QueueMode::Lifo)
         .timeouts(timeout(options.connect_timeout))
         .runtime(deadpool::Runtime::Tokio1)
@@ -148,7 +146,6 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     applied
 }
 
-/// The migrations that the database has, and those that this release knows.
 pub(crate) async fn versions(pool: &PgPool) -> StoreResult<(Vec<String>, Vec<String>)> {
     let mut connection = pool.get().await?;
     let applied = queries::admin::applied_migrations(&mut connection).await?;

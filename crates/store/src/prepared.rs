@@ -1,11 +1,9 @@
-//! Changes that are prepared once.
-
 use diesel::QueryResult;
 use diesel::backend::Backend;
 use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 
-/// A change that is worded in few ways, whatever its values are. Diesel cannot know that of an `UPDATE` and prepares each anew, which
-/// takes a round trip of its own.
+/// Lets Diesel cache a statement whose SQL has few variants. Diesel otherwise prepares every `UPDATE` again,
+/// which costs a round trip.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Prepared<Change>(pub(crate) Change);
 
@@ -19,7 +17,7 @@ impl<DB: Backend, Change: QueryFragment<DB>> QueryFragment<DB> for Prepared<Chan
     }
 }
 
-/// Found again by its text.
+/// Cached by its SQL text.
 impl<Change> QueryId for Prepared<Change> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;

@@ -1,4 +1,4 @@
-//! Answers that follow customers, and the ways by which customers come back. The rules are `deskbell_domain::reaching`.
+//! Sends unseen answers to customers, and handles their texts and links.
 
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::SenderKind;
@@ -15,7 +15,7 @@ use crate::model::reach::{
 };
 
 impl Store {
-    /// Says what a sender can do for customers. With `is_alone`, whatever other senders have said no longer counts.
+    /// Records what a sender can do for customers. `is_alone` clears what other senders have announced.
     pub async fn announce_sender(
         &self,
         sender: &str,
@@ -25,18 +25,17 @@ impl Store {
         change!(self, |conn, queries| queries::budgets::announce(conn, sender, kind, is_alone))
     }
 
-    /// What the notifier can do for customers; none if it cannot text them.
+    /// `None` if the notifier cannot text customers.
     pub async fn sender_kind(&self) -> StoreResult<Option<SenderKind>> {
         read!(self, |conn, queries| queries::budgets::announced(conn))
     }
 
-    /// The number that customers can text, in E.164 form. Those of a Messaging Service are not known.
+    /// The number that customers can text, in E.164 form. Unknown for a Messaging Service.
     pub async fn company_number(&self) -> StoreResult<Option<String>> {
         let sender: StoreResult<_> = read!(self, |conn, queries| queries::budgets::two_way_sender(conn));
         Ok(sender?.filter(|sender| sender.starts_with('+')))
     }
 
-    /// Whether and how far answers follow the customers of these chats, in their order.
     pub async fn reach_of(
         &self,
         chats: &[Conversation],
@@ -45,13 +44,12 @@ impl Store {
         read!(self, |conn, queries| queries::reach::of(conn, chats, default_country))
     }
 
-    /// Chats whose answers are to be looked at.
     pub async fn unseen_answers_due(&self, now: Timestamp, limit: i64) -> StoreResult<Vec<ConversationId>> {
         read!(self, |conn, queries| queries::unseen_answers::due(conn, now, limit))
     }
 
-    /// Sends a chat's unseen answers after its customer if it is time, or if somebody says so (`send_now`). Otherwise tells
-    /// when they are looked at again.
+    /// Sends a chat's unseen answers if they are due or `send_now` is set. Otherwise returns the time of the next
+    /// check.
     pub async fn look_at_unseen_answers(
         &self,
         id: ConversationId,
@@ -68,12 +66,12 @@ impl Store {
         ))
     }
 
-    /// Texts to customers that came to nothing and were not followed up yet.
+    /// Failed texts to customers that have not been followed up yet.
     pub async fn missed_customers(&self, limit: i64) -> StoreResult<Vec<Delivery>> {
         read!(self, |conn, queries| queries::unreached::missed(conn, limit))
     }
 
-    /// Marks the chat of such a text as not reached and plans who is told, once.
+    /// Falls back to mail, or marks the chat as unreached and plans the notices. Idempotent.
     pub async fn follow_up_missed(
         &self,
         text: &Delivery,
@@ -83,7 +81,7 @@ impl Store {
         change!(self, |conn, queries| queries::unreached::follow_up(conn, text, clock, default_country))
     }
 
-    /// Makes `key` a visitor token of the chat that a link leads to; none if the link is not good.
+    /// Makes `key` a visitor token for the link's chat. `None` if the link is invalid.
     pub async fn open_customer_link(
         &self,
         link: TokenHash,
@@ -93,7 +91,7 @@ impl Store {
         change!(self, |conn, queries| queries::visitor_keys::open_link(conn, link, key, now))
     }
 
-    /// Ends texts to the number that got a link; none if the link is not good.
+    /// Opts out the number or address that got the link. `None` if the link is invalid.
     pub async fn decline_customer_link(
         &self,
         link: TokenHash,
@@ -103,7 +101,7 @@ impl Store {
         change!(self, |conn, queries| queries::visitor_keys::decline_link(conn, link, silence, now))
     }
 
-    /// The chat's first token, which is the one that the writer of messages knows, for a key that a link gave.
+    /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
     pub async fn first_token_for(
         &self,
         id: ConversationId,
@@ -112,7 +110,7 @@ impl Store {
         read!(self, |conn, queries| queries::visitor_keys::first_token(conn, id, key))
     }
 
-    /// Takes what a visitor says of themselves. Whether the chat is theirs is for the caller to check.
+    /// The caller must check that the chat belongs to the customer.
     pub async fn change_own_contact(
         &self,
         id: ConversationId,
@@ -122,7 +120,7 @@ impl Store {
         change!(self, |conn, queries| queries::contacts::change_by_visitor(conn, id, contact, author))
     }
 
-    /// Corrects a customer's details; none if there is no such chat.
+    /// `None` if there is no such chat.
     pub async fn edit_contact(
         &self,
         id: ConversationId,
@@ -132,22 +130,21 @@ impl Store {
         change!(self, |conn, queries| queries::contacts::change_by_company(conn, id, contact, entry))
     }
 
-    /// Texts of customers that stand in no chat yet, the oldest first.
+    /// Customers' texts not yet added to a chat, oldest first.
     pub async fn inbound_texts(&self, limit: i64) -> StoreResult<Vec<InboundText>> {
         read!(self, |conn, queries| queries::customer_texts::waiting(conn, limit))
     }
 
-    /// The chat that the sender of a text is talking in, or else was last texted about.
+    /// The chat that the sender is active in, or else the one they were last texted about.
     pub async fn chat_of_text(&self, text: &InboundText) -> StoreResult<Option<TextedChat>> {
         read!(self, |conn, queries| queries::customer_texts::chat_of(conn, text))
     }
 
-    /// Forgets a text that is to stand in no chat.
     pub async fn discard_text(&self, text: &InboundText) -> StoreResult<()> {
         change!(self, |conn, queries| queries::customer_texts::discard(conn, text))
     }
 
-    /// Notes that a text stands in a chat.
+    /// Records that a text was added to a chat.
     pub async fn settle_text(
         &self,
         text: &InboundText,

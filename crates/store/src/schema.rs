@@ -1,4 +1,4 @@
-//! The tables, as both databases have them. Kept equal to the migrations by a test.
+//! The tables, identical in both databases. A test checks them against the migrations.
 
 mod accounts;
 mod reach;
@@ -334,7 +334,6 @@ diesel::allow_tables_to_appear_in_same_query! {
     installations, setup_codes, invitations, totp, recovery_codes, passkeys, passkey_challenges, customer_reach,
 }
 
-// Diesel's own.
 diesel::table! {
     __diesel_schema_migrations (version) {
         version -> Text,

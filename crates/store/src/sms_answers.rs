@@ -1,4 +1,4 @@
-//! What recipients answer by SMS: kept when it comes in, settled by the rules of `deskbell_domain::sms_answer`.
+//! Recipients' answers by SMS: stored on arrival, then settled by the domain's rules.
 
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
@@ -9,34 +9,31 @@ use crate::model::admin::AuditEntry;
 use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::SmsAnswer;
 
-/// Makes the event that tells the sender what became of their SMS, and the line of the audit log, where there is one.
+/// Builds the event that tells the sender the outcome of their SMS, and the audit entry, if any.
 pub type DescribeAnswer<'a> =
     dyn Fn(&SmsAnswer) -> (Option<OutboxEvent>, Option<AuditEntry>) + Send + Sync + 'a;
 
-/// How to settle an SMS.
 pub struct SettleAnswer<'a> {
-    /// The clock.
     pub clock: &'a dyn Clock,
-    /// For a company that has not said where it is.
+    /// Used if the company has not set a country.
     pub default_country: Country,
-    /// Until when the event is leased to whoever settles it.
+    /// End of the caller's lease on the event.
     pub lease_until: Timestamp,
-    /// What follows.
     pub describe: &'a DescribeAnswer<'a>,
 }
 
 impl Store {
-    /// Chats' own numbers from which a text failed that the main number then got through, with the provider's codes; latest first.
+    /// Chat numbers whose text failed but then got through from the main number, with error codes; newest first.
     pub async fn chat_number_failures(&self, since: Timestamp) -> StoreResult<Vec<(String, i32)>> {
         read!(self, |conn, queries| queries::chat_numbers::failures(conn, since))
     }
 
-    /// The ids of the first SMS that nobody has looked at yet.
+    /// Ids of the oldest unprocessed SMS.
     pub async fn new_sms_answers(&self, limit: i64) -> StoreResult<Vec<String>> {
         read!(self, |conn, queries| queries::sms_answers::new(conn, limit))
     }
 
-    /// Does what an SMS asks for, in one transaction with what follows; `None` when somebody has done so already.
+    /// Acts on an SMS in one transaction with its effects. `None` if it is already settled.
     pub async fn settle_sms_answer(
         &self,
         sid: &str,
@@ -45,7 +42,7 @@ impl Store {
         change!(self, |conn, queries| queries::sms_answers::settle(conn, sid, how))
     }
 
-    /// Forgets what came in before: its sender has not said for whom it was, or it cannot come again.
+    /// Deletes settled SMS and those still held for a choice; never unprocessed ones.
     pub async fn forget_sms_answers(&self, before: Timestamp) -> StoreResult<usize> {
         change!(self, |conn, queries| queries::sms_answers::forget(conn, before))
     }

@@ -1,4 +1,4 @@
-//! SQLite: one writer, several readers, write-ahead log, every commit on the disk before it is acknowledged.
+//! SQLite: one writer, several readers, write-ahead log. Every commit is synced before it is acknowledged.
 
 mod connection;
 mod ingest;
@@ -30,13 +30,12 @@ use crate::backend::StoreOptions;
 use crate::error::{StoreError, StoreResult};
 use crate::pg::known_versions;
 
-/// The writer and the readers of one database file.
 #[derive(Clone)]
 pub(crate) struct SqlitePools {
     pub(crate) writer: Pool<Conn>,
     pub(crate) reader: Pool<Conn>,
     path: String,
-    /// A database in memory is there as long as it has a connection.
+    /// Keeps an in-memory database alive; it vanishes with its last connection.
     _anchor: Option<Arc<Mutex<SqliteConnection>>>,
 }
 
@@ -55,7 +54,7 @@ macro_rules! run_all {
     };
 }
 
-/// There is nothing to lock: a transaction that writes is the only one.
+/// No-op: there is only one write transaction at a time.
 macro_rules! locked {
     ($query:expr) => {
         $query
@@ -69,8 +68,8 @@ macro_rules! locked_if_free {
     };
 }
 
-/// Inserts rows that are not there yet; tells the keys of those that were inserted. One at a time: diesel-async has no
-/// statement of several rows for SQLite, and without a network between there is little to gain.
+/// Inserts rows, ignoring conflicts, and returns the inserted keys. Row by row: diesel-async has no multi-row
+/// insert for SQLite, and without a network there is little to gain.
 macro_rules! insert_rows {
     ($conn:expr, $table:path, $rows:expr, $key:path) => {{
         let mut inserted = Vec::new();
@@ -83,10 +82,10 @@ macro_rules! insert_rows {
     }};
 }
 
-/// Whether a text, written before it, matches a pattern.
+/// The infix operator for pattern matching.
 pub(crate) const MATCHES_SQL: &str = "GLOB";
 
-/// The pattern of texts that contain one of each of these characters, in a row.
+/// A pattern that matches consecutive characters, one from each set, anywhere in a text.
 pub(crate) fn containing(letters: &[Vec<char>]) -> String {
     let class = |any: &Vec<char>| match any[..] {
         // In brackets it would mean "none of".
@@ -96,19 +95,18 @@ pub(crate) fn containing(letters: &[Vec<char>]) -> String {
     format!("*{}*", letters.iter().map(class).collect::<String>())
 }
 
-/// There is no index of words.
+/// SQLite has no word index.
 pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = None;
 
-/// Every change needs room for its log.
+/// Not needed: every write takes disk space for the log.
 pub(crate) const NEED_ROOM_SQL: &[&str] = &[];
 
-/// What time it is, on this machine.
 pub(crate) const NOW_SQL: &str = "CAST(unixepoch('subsec') * 1000000 AS INTEGER)";
 
-/// Whether a payload holds some bytes; around these.
+/// SQL before and after the bytes to find in a payload.
 pub(crate) const PAYLOAD_CONTAINS_SQL: (&str, &str) = ("instr(payload, ", ") > 0");
 
-/// The quarter of an hour in which an attempt was started, counted from 1970-01-01.
+/// An attempt's start in quarter hours since 1970-01-01.
 pub(crate) const QUARTER_HOUR_OF_ATTEMPT: &str = "attempts.started_at / 900000000";
 
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]
@@ -117,11 +115,11 @@ pub(crate) mod queries;
 
 const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/sqlite");
 const READERS: usize = 4;
-/// `synchronous=FULL`: a commit is on the disk before it returns, also when the power fails (SQLite, PRAGMA synchronous).
+/// `synchronous=FULL`: a commit survives a power failure (SQLite, PRAGMA synchronous).
 const SET_UP: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
                       PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -8000;";
 
-/// How long a connection tries to be set up, and how long it waits between two tries.
+/// Time limit and retry interval for setting up a connection.
 const SET_UP_TIMEOUT: Duration = Duration::from_secs(5);
 const SET_UP_GAP: Duration = Duration::from_millis(10);
 
@@ -151,7 +149,7 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
     Ok(SqlitePools { writer, reader, path, _anchor: anchor.map(|anchor| Arc::new(Mutex::new(anchor))) })
 }
 
-/// `sqlite://data/x.sqlite` and `sqlite:///var/x.sqlite` name a file, `sqlite::memory:` a database of this process.
+/// `sqlite://data/x.sqlite` and `sqlite:///var/x.sqlite` name a file, `sqlite::memory:` an in-memory database.
 fn file_of(url: &str) -> StoreResult<String> {
     static IN_MEMORY: AtomicU64 = AtomicU64::new(0);
     if url == "sqlite::memory:" {
@@ -173,11 +171,11 @@ fn file_of(url: &str) -> StoreResult<String> {
     Ok(path.to_owned())
 }
 
-/// Makes a new file so that only its owner may read what customers write; SQLite gives the files beside it the same rights.
-/// Of one that others may read it is only said: a backup may depend on that.
+/// Creates the file readable by its owner only; SQLite gives the `-wal` and `-shm` files the same mode. An
+/// existing world-readable file only gets a warning, since a backup may depend on it.
 fn make_private(path: &Path) {
     let created = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path);
-    // Why a file cannot be made is said by SQLite, which tries next.
+    // If the file cannot be created, SQLite reports why when it tries next.
     let is_public = || std::fs::metadata(path).is_ok_and(|file| file.is_file() && file.mode() & 0o004 != 0);
     if created.is_err() && is_public() {
         tracing::warn!(
@@ -187,13 +185,11 @@ fn make_private(path: &Path) {
     }
 }
 
-/// Whether [`file_of`] has named a database of this process.
 fn in_memory(path: &str) -> bool {
     path.starts_with("file:")
 }
 
 impl SqlitePools {
-    /// The database's file, if it has one.
     pub(crate) fn file(&self) -> Option<&Path> {
         (!in_memory(&self.path)).then(|| Path::new(&self.path))
     }
@@ -209,8 +205,8 @@ async fn connect(path: String) -> Result<Conn, ConnectionError> {
     loop {
         match connection.batch_execute(SET_UP).await {
             Ok(()) => return Ok(connection),
-            // Of those that give a new file its write-ahead log at once each holds what the others need, so SQLite has
-            // all but one fail without waiting, whatever the `busy_timeout` (SQLite, `sqlite3_busy_handler`).
+            // Connections that switch a new file to WAL at the same time would deadlock, so SQLite fails all but
+            // one at once, regardless of `busy_timeout` (SQLite, `sqlite3_busy_handler`).
             Err(error) if error.to_string().contains("database is locked") && Instant::now() < give_up_at => {
                 sleep(SET_UP_GAP).await;
             }
@@ -220,7 +216,7 @@ async fn connect(path: String) -> Result<Conn, ConnectionError> {
 }
 
 pub(crate) async fn migrate(pools: &SqlitePools) -> StoreResult<Vec<String>> {
-    // Held while migrating, so that nobody of this process writes at the same time.
+    // Hold the writer, so that nothing else in this process writes during the migration.
     let writer = PooledConnection::take(&pools.writer).await?;
     let path = pools.path.clone();
     let work = tokio::task::spawn_blocking(move || run_migrations(&path));
@@ -229,8 +225,8 @@ pub(crate) async fn migrate(pools: &SqlitePools) -> StoreResult<Vec<String>> {
     applied.map_err(|error| StoreError::Schema(format!("a migration failed: {error}")))
 }
 
-/// All of them in one transaction, which waits for that of any other process. Foreign keys are off, since SQLite empties
-/// a table before it drops it, and a migration that builds a table anew must not take its children along.
+/// Runs all migrations in one transaction, which waits for other processes. Foreign keys are off: SQLite empties
+/// a table before dropping it, and rebuilding a table must not cascade to its children.
 fn run_migrations(path: &str) -> Result<Vec<String>, Box<dyn std::error::Error + Send + Sync>> {
     let mut connection = SqliteConnection::establish(path)?;
     connection.batch_execute(SET_UP)?;
@@ -241,7 +237,6 @@ fn run_migrations(path: &str) -> Result<Vec<String>, Box<dyn std::error::Error +
     })
 }
 
-/// The migrations that the database has, and those that this release knows.
 pub(crate) async fn versions(pools: &SqlitePools) -> StoreResult<(Vec<String>, Vec<String>)> {
     let mut lease = PooledConnection::take(&pools.writer).await?;
     let applied = queries::admin::applied_migrations(&mut lease).await;

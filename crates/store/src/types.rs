@@ -1,4 +1,4 @@
-//! How values stand in the two databases: one custom SQL type each for id, instant and JSON document.
+//! Custom SQL types for ids, instants and JSON documents that work on both databases.
 //!
 //! PostgreSQL keeps them as `uuid`, `timestamptz` and `jsonb`; SQLite as 16 bytes, microseconds and text. Enums are
 //! text with a CHECK in both. A value that cannot be decoded is an error, never a default.
@@ -21,13 +21,11 @@ use diesel::sql_types::{BigInt, Binary, Nullable, Text};
 use diesel::sqlite::{Sqlite, SqliteValue};
 use uuid::Uuid;
 
-/// The SQL types, as `table!` names them.
 pub mod sql {
     use diesel::query_builder::QueryId;
     pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};
     use diesel::sql_types::{SqlOrd, SqlType};
 
-    /// A UUID.
     #[derive(Clone, Copy, Debug, QueryId, SqlType)]
     #[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
     pub struct Id;
@@ -37,20 +35,18 @@ pub mod sql {
     #[diesel(postgres_type(oid = 1184, array_oid = 1185), sqlite_type(name = "Long"))]
     pub struct Instant;
 
-    /// A JSON document.
     #[derive(Clone, Copy, Debug, QueryId, SqlType)]
     #[diesel(postgres_type(oid = 3802, array_oid = 3807), sqlite_type(name = "Text"))]
     pub struct Json;
 
     #[diesel::declare_sql_function]
     extern "SQL" {
-        /// The value, or the other one where there is none.
         fn coalesce(
             value: diesel::sql_types::Nullable<diesel::sql_types::Text>,
             otherwise: diesel::sql_types::Text,
         ) -> diesel::sql_types::Text;
 
-        /// A part of a text: `length` characters from the one with the number `first` on, which counts from 1.
+        /// `first` counts from 1; both arguments are in characters.
         fn substr(
             text: diesel::sql_types::Text,
             first: diesel::sql_types::Integer,
@@ -62,34 +58,28 @@ pub mod sql {
     impl SqlOrd for Id {}
 }
 
-/// An id in a row or a query.
 #[derive(AsExpression, Clone, Copy, Debug, FromSqlRow, PartialEq, Eq, Hash)]
 #[diesel(sql_type = sql::Id)]
 pub struct SqlUuid(pub Uuid);
 
-/// An instant in a row or a query.
 #[derive(AsExpression, Clone, Copy, Debug, FromSqlRow, PartialEq, Eq)]
 #[diesel(sql_type = sql::Instant)]
 pub struct SqlTimestamp(pub Timestamp);
 
-/// A JSON document in a row or a query.
 #[derive(AsExpression, Clone, Debug, FromSqlRow, PartialEq)]
 #[diesel(sql_type = sql::Json)]
 pub struct SqlJson(pub serde_json::Value);
 
-/// An optional id in a row.
 #[derive(Clone, Copy, Debug)]
 pub struct MaybeSqlUuid(Option<SqlUuid>);
 
-/// An optional instant in a row.
 #[derive(Clone, Copy, Debug)]
 pub struct MaybeSqlTimestamp(Option<SqlTimestamp>);
 
-/// The stable name of an enum's value in a row.
+/// An enum value's stable name.
 #[derive(Debug)]
 pub struct SqlEnum(pub String);
 
-/// An optional name in a row.
 #[derive(Debug)]
 pub struct MaybeSqlEnum(Option<String>);
 
@@ -144,7 +134,7 @@ where
 }
 
 impl SqlEnum {
-    /// The value, where a query's result is taken apart by hand.
+    /// For results that are destructured by hand.
     pub(crate) fn read<T: FromStr<Err = NameError>>(self) -> QueryResult<T> {
         self.0.parse().map_err(|error: NameError| DeserializationError(error.into()))
     }
@@ -250,7 +240,7 @@ impl ToSql<sql::Id, Sqlite> for SqlUuid {
     }
 }
 
-/// Microseconds between the Unix epoch and 2000-01-01, where PostgreSQL begins to count.
+/// Microseconds from the Unix epoch to PostgreSQL's, 2000-01-01.
 const PG_EPOCH_US: i64 = 946_684_800 * 1_000_000;
 
 impl FromSql<sql::Instant, Pg> for SqlTimestamp {

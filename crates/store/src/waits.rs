@@ -1,5 +1,3 @@
-//! Customers who wait for an answer, as they are looked at.
-
 use deskbell_domain::Timestamp;
 use deskbell_domain::waiting::added::AddedLook;
 
@@ -8,15 +6,14 @@ use crate::error::StoreResult;
 use crate::model::conversation::{AddedMessages, WaitingCustomer};
 use crate::model::event::OutboxEvent;
 
-/// Makes the event for a customer who waits, `None` when nobody is to be told, and says when to look again.
+/// Returns the event for a waiting customer (`None` if nobody is to be notified) and the time of the next check.
 pub type WaitPlan<'a> =
     dyn Fn(&WaitingCustomer) -> (Option<OutboxEvent>, Option<Timestamp>) + Send + Sync + 'a;
-/// The same for what a customer has added that nobody has been told.
+/// Like [`WaitPlan`], for added messages that no notice has covered.
 pub type AddedPlan<'a> = dyn Fn(&AddedMessages) -> (Option<OutboxEvent>, AddedLook) + Send + Sync + 'a;
 
 impl Store {
-    /// Looks at the waits that are due: `plan` makes the event and tells when to look again. Tells the events that were
-    /// written, leased until `lease_until`.
+    /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
     pub async fn look_at_waits(
         &self,
         now: Timestamp,
@@ -27,7 +24,7 @@ impl Store {
         change!(self, |conn, queries| queries::waits::look(conn, now, lease_until, limit, plan))
     }
 
-    /// Looks at what customers have added while they wait, in the same way.
+    /// Like [`Self::look_at_waits`], for messages added during a wait.
     pub async fn look_at_added(
         &self,
         now: Timestamp,

@@ -1,5 +1,3 @@
-//! What can be ingested, and what becomes of it.
-
 use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
@@ -16,17 +14,14 @@ use crate::model::event::OutboxEvent;
 use crate::schema::conversations;
 use crate::types::{MaybeSqlTimestamp, SqlEnum, SqlTimestamp, SqlUuid};
 
-/// Makes an event's bytes once the number of its message is known.
+/// Encodes an event once its message's sequence number is known.
 pub type EncodeEvent = Arc<dyn Fn(i64) -> Vec<u8> + Send + Sync>;
 
-/// An event to be written together with the message that raises it.
+/// An event written together with the message that raises it.
 #[derive(Clone)]
 pub struct PendingEvent {
-    /// The event's id.
     pub event_id: EventId,
-    /// The event's name.
     pub name: &'static str,
-    /// Its bytes, from the message's number.
     pub encode: EncodeEvent,
 }
 
@@ -45,93 +40,73 @@ impl PendingEvent {
     }
 }
 
-/// What a visitor says of themselves. Checked before it comes here.
+/// The customer's own details, already validated.
 #[derive(Clone, Debug, Default)]
 pub struct Visitor {
-    /// Name.
     pub name: Option<String>,
-    /// Mail address.
     pub email: Option<String>,
-    /// Phone, as text.
     pub phone: Option<String>,
-    /// The page they write from.
     pub page_url: Option<String>,
-    /// Language tag.
     pub locale: Option<String>,
 }
 
-/// A first message.
 #[derive(Clone, Debug)]
 pub struct StartConversation {
-    /// Id of the conversation, if it is new.
+    /// Used only if the conversation is new.
     pub conversation_id: ConversationId,
-    /// Id of the message, if it is new.
+    /// Used only if the message is new.
     pub message_id: MessageId,
-    /// The id the client chose: the same one again is the same conversation.
+    /// Idempotency key, chosen by the client.
     pub client_message_id: ClientMessageId,
-    /// Hash of the visitor's token.
     pub token_hash: TokenHash,
-    /// The text.
     pub body: String,
-    /// Who writes.
     pub visitor: Visitor,
-    /// When it came in.
     pub now: Timestamp,
-    /// When people are to be reminded of it, if they want to be.
+    /// When the reminder is due, if reminders are on.
     pub unassigned_due_at: Option<Timestamp>,
-    /// Whether it is urgent.
     pub urgent: bool,
-    /// What it raises.
     pub raise: PendingEvent,
 }
 
-/// A message to a conversation that exists.
 #[derive(Clone, Debug)]
 pub struct AppendMessage {
-    /// The conversation.
     pub conversation_id: ConversationId,
-    /// Id of the message, if it is new.
+    /// Used only if the message is new.
     pub message_id: MessageId,
-    /// The id the client chose: the same one again is the same message.
+    /// Idempotency key, chosen by the client.
     pub client_message_id: ClientMessageId,
-    /// Hash of the visitor's token.
     pub token_hash: TokenHash,
-    /// The text.
     pub body: String,
-    /// When it came in.
     pub now: Timestamp,
     /// Set if it came by SMS.
     pub by_text: Option<TextPrivacy>,
-    /// Whether somebody should answer it. "Thank you" begins no wait, and opens no conversation again.
+    /// False for messages like "Thank you", which neither start a wait nor reopen a conversation.
     pub needs_answer: bool,
-    /// Whether an emergency is over with it.
+    /// Whether the message ends an emergency.
     pub is_over: bool,
-    /// What it raises if it is urgent, unless the conversation has rung as urgent shortly before.
+    /// Set for an urgent message. Not raised if the conversation recently rang as urgent.
     pub raise_urgent: Option<PendingEvent>,
 }
 
-/// What became of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ingested {
-    /// Stored.
     Created(Message),
-    /// It had been stored before; nothing changed.
+    /// Already stored; nothing changed.
     Repeated(Message),
 }
 
-/// Why a message was not stored. None of these loses anything: the client still has it.
+/// None of these loses the message: the client still has it.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IngestError {
-    /// The client's id was used before, for another text or by another visitor.
+    /// The client id was already used for another text or by another customer.
     #[error("the client message id was used for something else")]
     Conflict,
-    /// There is no such conversation, or the token is not its own.
+    /// No such conversation, or the token does not match.
     #[error("no such conversation for this token")]
     NotFound,
-    /// More messages are waiting than the writer may hold.
     #[error("too many messages are waiting to be stored")]
     Overloaded,
-    /// The database did not answer; the message may or may not be stored, and sending it again is safe.
+    /// The database did not answer. The message may or may not be stored; retrying is safe.
     #[error("the message could not be stored: {0}")]
     Unavailable(String),
 }
@@ -142,10 +117,9 @@ impl From<StoreError> for IngestError {
     }
 }
 
-/// The result for each command of a batch, in order.
 pub(crate) type Outcome = Result<Ingested, IngestError>;
 
-/// A conversation as it stands under its row lock.
+/// A conversation as read under its row lock.
 #[derive(Clone, Copy, Debug, Queryable, Selectable)]
 #[diesel(table_name = conversations)]
 pub(crate) struct ConversationState {
@@ -169,14 +143,13 @@ pub(crate) struct ConversationState {
     pub(crate) is_blocked: bool,
 }
 
-/// An append with its place in the batch.
+/// An append with its index in the batch.
 #[derive(Clone, Debug)]
 pub(crate) struct Append {
     pub(crate) index: usize,
     pub(crate) command: AppendMessage,
 }
 
-/// What a batch of appends writes.
 #[derive(Debug, Default)]
 pub(crate) struct AppendPlan {
     pub(crate) messages: Vec<Message>,
@@ -186,7 +159,7 @@ pub(crate) struct AppendPlan {
     pub(crate) created_at: Timestamp,
 }
 
-/// Decides a batch under the conversations' row locks: numbers without gaps, a repeated message is itself again.
+/// Plans a batch under the conversations' row locks. Sequence numbers have no gaps; repeats are idempotent.
 pub(crate) fn decide_appends(
     appends: Vec<Append>,
     locked: Vec<ConversationState>,
@@ -238,7 +211,7 @@ fn decide_append(
         by_text: command.by_text,
     };
     state.last_message_at = state.last_message_at.max(command.now);
-    // Of one that nobody has looked after people hear all the same.
+    // An emergency that nobody has taken is still reported.
     let is_over = command.is_over && state.status == ConversationStatus::Open;
     state.urgent_since = state.urgent_since.filter(|_| !is_over);
     let added_before = state.added_due_at;
@@ -251,7 +224,7 @@ fn decide_append(
     {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
-        // Everybody is told of this message by itself.
+        // This message gets a notice of its own.
         state.added_due_at = added_before;
         plan.events.push(raise.into_event(message.seq));
     }
@@ -260,11 +233,11 @@ fn decide_append(
     Ok(Ingested::Created(message))
 }
 
-/// The customer waits from now on, unless they did already, and the wait is looked at; a closed conversation is opened again.
+/// Starts a wait, or schedules a check of the running one. Reopens a closed conversation.
 fn wait(state: &mut ConversationState, now: Timestamp) {
     if state.status == ConversationStatus::Closed {
         state.status = ConversationStatus::Waiting;
-        // What it was like when it was closed is settled.
+        // Discard the wait and urgency from before it was closed.
         (state.waiting_since, state.urgent_since) = (None, None);
     }
     if state.waiting_since.is_none() {
@@ -272,7 +245,7 @@ fn wait(state: &mut ConversationState, now: Timestamp) {
         state.waiting_since = Some(now);
         state.unassigned_due_at = Some(now);
     } else if state.status == ConversationStatus::Open || state.unassigned_due_at.is_none() {
-        // Somebody has it, or nobody will be reminded: what is added may have to be told by itself.
+        // The chat is taken or no reminder is due, so the added message may need its own notice.
         state.added_due_at.get_or_insert(now);
     }
 }
@@ -282,7 +255,6 @@ impl StartConversation {
         (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
     }
 
-    /// The message as it is stored.
     pub(crate) fn first_message(&self) -> Message {
         Message {
             conversation_id: self.conversation_id,

@@ -1,4 +1,4 @@
-//! The one task that writes visitors' messages.
+//! The single task that writes customers' messages.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -16,25 +16,24 @@ use crate::backend::change;
 use crate::error::StoreResult;
 use crate::model::event::OutboxEvent;
 
-/// For how long a batch holds up the next one. One that takes longer waits for somebody who holds a conversation, or for a
-/// connection that is dead; it goes on by itself.
+/// How long a batch may delay the next one. A slower batch, stuck on a row lock or a dead connection, continues
+/// in a task of its own.
 const PATIENCE: Duration = Duration::from_millis(250);
-/// Most such batches at once. Each may have a connection to the database.
+/// Maximum concurrent slow batches. Each may hold a database connection.
 const SLOW_MAX: usize = 8;
-/// How often it is looked whether a conversation is free again that somebody else held, and for how long.
+/// Retry interval and time limit for a conversation that another transaction has locked.
 const HELD_PAUSE: Duration = Duration::from_millis(50);
 const HELD_MAX: Duration = Duration::from_secs(3);
-/// Most messages that are stored alone at once, after the database has refused them together.
+/// Concurrency for storing messages one by one after their batch failed.
 const ALONE_MAX: usize = 4;
 
-/// Bounds of the writer.
 #[derive(Clone, Copy, Debug)]
 pub struct IngestLimits {
-    /// Most messages in one transaction.
+    /// Maximum messages per transaction.
     pub batch_max: usize,
-    /// Most messages waiting; more are refused.
+    /// Maximum queued messages; more are refused.
     pub queue_max: usize,
-    /// How long the one that writes also leases the events' first publication, before a sweeper may take them.
+    /// How long the writer leases the events' first publication before a sweeper may take them.
     pub publish_lease: Duration,
 }
 
@@ -55,7 +54,7 @@ struct Job {
     done: oneshot::Sender<Outcome>,
 }
 
-/// A handle of the writer. The writer ends when the last handle is dropped, with everything written.
+/// The writer drains its queue and stops when the last handle is dropped.
 #[derive(Clone, Debug)]
 pub struct IngestWriter {
     queue: mpsc::Sender<Job>,
@@ -68,8 +67,7 @@ impl std::fmt::Debug for Job {
 }
 
 impl IngestWriter {
-    /// Starts the writer. Events go to `published` as soon as they are committed; when that is full, the sweeper of the
-    /// outbox brings them.
+    /// Committed events are sent to `committed`; if that channel is full, the outbox sweeper publishes them.
     pub fn spawn(
         store: Store,
         limits: IngestLimits,
@@ -80,12 +78,10 @@ impl IngestWriter {
         (Self { queue }, task)
     }
 
-    /// Stores a first message.
     pub async fn start(&self, command: StartConversation) -> Outcome {
         self.submit(Command::Start(Box::new(command))).await
     }
 
-    /// Stores a further message.
     pub async fn append(&self, command: AppendMessage) -> Outcome {
         self.submit(Command::Append(Box::new(command))).await
     }
@@ -127,7 +123,7 @@ async fn run(
     }
 }
 
-/// Whoever watches over the writer has to know.
+/// Propagates a batch's panic to the writer's supervisor.
 fn pass_on_panic(ended: Result<(), JoinError>) {
     if let Err(Ok(panic)) = ended.map_err(JoinError::try_into_panic) {
         std::panic::resume_unwind(panic);
@@ -142,9 +138,8 @@ struct Writing {
 }
 
 impl Writing {
-    /// Stores a batch and tells everybody in it. What keeps one of several from being stored must not take the others down: who
-    /// writes to a conversation that somebody holds is tried again until `give_up`, and each alone if the database will not
-    /// have them together.
+    /// Stores a batch and answers its callers. One message must not fail the others: appends to a locked
+    /// conversation are retried until `give_up`, and a rejected batch is retried one message at a time.
     async fn write(self, jobs: Vec<Job>, give_up: Instant) {
         let count = jobs.len();
         let commands = jobs.iter().map(|job| job.command.clone()).collect();
@@ -181,13 +176,13 @@ impl Writing {
     }
 }
 
-/// Tells what became of the messages; gives back those of which that is not known yet.
+/// Sends the outcomes and returns the jobs that have none yet.
 fn answer(jobs: Vec<Job>, outcomes: Vec<(usize, Outcome)>) -> Vec<Job> {
     let mut outcomes: HashMap<usize, Outcome> = outcomes.into_iter().collect();
     let mut left = Vec::new();
     for (index, job) in jobs.into_iter().enumerate() {
         match outcomes.remove(&index) {
-            // A client that has gone needs no answer; its message is stored.
+            // The client may have disconnected; its message is stored anyway.
             Some(outcome) => drop(job.done.send(outcome)),
             None => left.push(job),
         }
@@ -201,7 +196,7 @@ fn refuse(jobs: Vec<Job>, error: &IngestError) {
     }
 }
 
-/// A batch, sorted into its two kinds, each command with its place.
+/// Commands split by kind, each with its index in the batch.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
     pub(crate) starts: Vec<(usize, StartConversation)>,
@@ -209,7 +204,6 @@ pub(crate) struct Batch {
     pub(crate) lease_until: Timestamp,
 }
 
-/// What a committed batch came to.
 #[derive(Debug, Default)]
 pub(crate) struct Committed {
     pub(crate) outcomes: Vec<(usize, Outcome)>,
@@ -247,14 +241,12 @@ impl Store {
     }
 }
 
-/// A convenience for tests and tools that write one message at a time.
+/// For tests and tools: one message per transaction.
 impl Store {
-    /// Stores one first message in a transaction of its own.
     pub async fn start_conversation(&self, command: StartConversation) -> Outcome {
         self.ingest(Command::Start(Box::new(command))).await
     }
 
-    /// Stores one further message in a transaction of its own.
     pub async fn append_message(&self, command: AppendMessage) -> Outcome {
         self.ingest(Command::Append(Box::new(command))).await
     }

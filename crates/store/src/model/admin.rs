@@ -1,5 +1,3 @@
-//! Settings with their version, and the audit log.
-
 use deskbell_domain::quick_reply::QuickReplies;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AuditId, Clock, Timestamp, UserId};
@@ -9,42 +7,33 @@ use serde_json::Value;
 use crate::schema::audit;
 use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
 
-/// The settings in force.
 #[derive(Clone, Debug, PartialEq)]
 pub struct VersionedSettings {
-    /// The settings.
     pub settings: NotificationSettings,
     /// Counts changes, from 1; 0 while nothing has been stored yet.
     pub version: i64,
 }
 
-/// The quick replies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionedReplies {
-    /// The replies.
     pub replies: QuickReplies,
     /// Counts changes, from 1.
     pub version: i64,
 }
 
-/// A line of the audit log.
 #[derive(Clone, Debug, PartialEq, Queryable, Selectable)]
 #[diesel(table_name = audit)]
 pub struct AuditEntry {
-    /// Its id.
     #[diesel(deserialize_as = SqlUuid)]
     pub id: AuditId,
-    /// When.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub at: Timestamp,
-    /// Who, if it was a user.
     #[diesel(deserialize_as = MaybeSqlUuid)]
     pub actor_id: Option<UserId>,
-    /// Who, in words.
+    /// The actor's display name.
     pub actor: String,
-    /// What was done, as a stable word (`settings.update`).
+    /// A stable identifier such as `settings.update`.
     pub action: String,
-    /// To what.
     pub target: String,
     /// What changed; never a secret.
     #[diesel(deserialize_as = SqlJson)]
@@ -52,7 +41,7 @@ pub struct AuditEntry {
 }
 
 impl AuditEntry {
-    /// A line about somebody who is no user of the panel, told in words.
+    /// An entry for an actor who is not a user.
     pub fn new(clock: &dyn Clock, actor: impl Into<String>, action: impl Into<String>) -> Self {
         Self {
             id: AuditId::mint(clock),

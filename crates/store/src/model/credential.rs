@@ -1,4 +1,4 @@
-//! How users log in besides passwords: TOTP and passkeys.
+//! TOTP and passkeys.
 
 use deskbell_domain::{PasskeyId, Timestamp, UserId};
 use diesel::prelude::*;
@@ -7,16 +7,14 @@ use serde_json::Value;
 use crate::schema::{passkeys, totp};
 use crate::types::{MaybeSqlTimestamp, SqlJson, SqlTimestamp, SqlUuid};
 
-/// What an authenticator app and the server know of a user.
 #[derive(Clone, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = totp)]
 pub struct Totp {
-    /// The shared secret.
     pub secret: Vec<u8>,
-    /// Since when it is asked for; not yet while the user has not shown that the app works.
+    /// `None` until the user has entered a valid code; login asks for codes only after that.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub confirmed_at: Option<Timestamp>,
-    /// The time step of the last code that was taken.
+    /// The time step of the last accepted code.
     pub last_step: i64,
 }
 
@@ -26,38 +24,28 @@ impl std::fmt::Debug for Totp {
     }
 }
 
-/// A passkey.
 #[derive(Clone, Debug, PartialEq, Queryable, Selectable)]
 #[diesel(table_name = passkeys)]
 pub struct Passkey {
-    /// Its id.
     #[diesel(deserialize_as = SqlUuid)]
     pub id: PasskeyId,
-    /// Whose it is.
     #[diesel(deserialize_as = SqlUuid)]
     pub user_id: UserId,
-    /// The authenticator's own id of it.
     pub credential_id: Vec<u8>,
-    /// Its public key and counters, as the WebAuthn library writes them.
+    /// Public key and counters, as serialized by the WebAuthn library.
     #[diesel(deserialize_as = SqlJson)]
     pub credential: Value,
-    /// What its user calls it.
     pub name: String,
-    /// When it was added.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
-    /// When somebody last logged in with it.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub last_used_at: Option<Timestamp>,
 }
 
-/// What became of a new passkey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PasskeyAdded {
-    /// It can be logged in with.
     Done,
-    /// Somebody has it already.
+    /// The credential is already registered.
     Known,
-    /// The user has as many as they may.
     TooMany,
 }

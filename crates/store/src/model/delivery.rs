@@ -1,5 +1,3 @@
-//! Deliveries and attempts.
-
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Progress, Resend};
 use deskbell_domain::notice::{NoticeFacts, NoticeKind};
 use deskbell_domain::recipient::{Recipient, RecipientRole};
@@ -13,74 +11,61 @@ use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlJs
 pub(crate) const URGENT_BELOW: i32 = 2;
 /// Texts to customers go after all others.
 const CUSTOMER_PRIORITY: i32 = 4;
-/// The role of whoever gets such a text.
 pub(crate) const CUSTOMER_ROLE: &str = "customer";
 
-/// A delivery as it stands in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = deliveries)]
 pub struct Delivery {
-    /// Its id.
     #[diesel(deserialize_as = SqlUuid)]
     pub id: DeliveryId,
-    /// The event it tells of.
     #[diesel(deserialize_as = SqlUuid)]
     pub event_id: EventId,
-    /// The conversation it is about; none for a test.
+    /// `None` for a test.
     #[diesel(deserialize_as = MaybeSqlUuid)]
     pub conversation_id: Option<ConversationId>,
-    /// Who is told; none when there was nobody.
+    /// `None` if there was no recipient.
     #[diesel(deserialize_as = MaybeSqlUuid)]
     pub recipient_id: Option<RecipientId>,
-    /// The recipient's name at that time.
+    /// As it was when the delivery was planned.
     pub recipient_name: String,
-    /// Their role at that time; empty when there was nobody.
+    /// As it was when the delivery was planned; empty if there was no recipient.
     pub recipient_role: String,
-    /// The number (E.164) or mail address; empty when there was nobody.
+    /// The number (E.164) or mail address; empty if there was no recipient.
     pub phone: String,
-    /// The provider: `twilio`, `dry_run` or `mail`.
+    /// `twilio`, `dry_run` or `mail`.
     pub provider: String,
-    /// What it is about.
     #[diesel(deserialize_as = SqlEnum)]
     pub kind: NoticeKind,
-    /// What the text is made from.
     #[diesel(deserialize_as = SqlJson)]
     pub facts: DeliveryFacts,
-    /// Where it stands.
     #[diesel(deserialize_as = SqlEnum)]
     pub state: DeliveryState,
-    /// Why it stands there, unless all is well.
+    /// Why it is in this state; `None` if all is well.
     #[diesel(deserialize_as = MaybeSqlEnum)]
     pub reason: Option<DeliveryReason>,
-    /// The provider's error code, where there is one for the reason.
+    /// The provider's error code, if any.
     pub code: Option<i32>,
-    /// Why it was sent once more.
     #[diesel(deserialize_as = MaybeSqlEnum)]
     pub resend: Option<Resend>,
-    /// Attempts so far.
     pub attempts: i32,
-    /// When it became due.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub due_at: Timestamp,
-    /// When it is next looked at.
+    /// When it is next processed.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub next_at: Option<Timestamp>,
-    /// When it was planned.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
-    /// When it last changed.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub updated_at: Timestamp,
-    /// The delivery whose text told of it, too.
+    /// The delivery whose bundle included this notice.
     #[diesel(deserialize_as = MaybeSqlUuid)]
     pub told_with: Option<DeliveryId>,
-    /// When somebody has seen to it, since nobody knew whether it arrived.
+    /// When somebody followed up on a delivery that may not have arrived.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub acknowledged_at: Option<Timestamp>,
 }
 
 impl Delivery {
-    /// A delivery that is not written yet.
     pub(crate) fn planned(planned: NewDelivery, now: Timestamp) -> Self {
         let (recipient_id, recipient_name, recipient_role, phone) = match planned.recipient {
             Some(DeliveryRecipient { id, name, role, phone }) => (Some(id), name, role.as_str(), phone),
@@ -115,7 +100,7 @@ impl Delivery {
         }
     }
 
-    /// Urgent before all else, then the owner before managers.
+    /// Lower goes first: urgent notices, then the owner before managers.
     pub(crate) fn priority(&self) -> i32 {
         if self.is_to_customer() {
             return CUSTOMER_PRIORITY;
@@ -124,12 +109,11 @@ impl Delivery {
         urgent + i32::from(self.recipient_role != RecipientRole::Owner.as_str())
     }
 
-    /// Whether it goes to a customer, and not to somebody of the company.
     pub fn is_to_customer(&self) -> bool {
         NoticeKind::TO_CUSTOMERS.contains(&self.kind)
     }
 
-    /// Whether it is certain that nobody has got it, or will.
+    /// Whether it is certain that the delivery has not arrived and never will.
     pub fn has_reached_nobody(&self) -> bool {
         match self.state {
             DeliveryState::Suppressed => self.attempts == 0,
@@ -140,17 +124,16 @@ impl Delivery {
         }
     }
 
-    /// Mails and texts are counted and compared apart.
+    /// Mails and texts are counted and compared separately.
     pub fn is_mail(&self) -> bool {
         self.provider == MAIL
     }
 
-    /// The number of the last answer that it brings to a customer, or of which it tells; 0 for other kinds.
+    /// Sequence number of the last answer that it carries or refers to; 0 for other kinds.
     pub(crate) fn answer_seq(&self) -> i64 {
         self.facts.0.answer.as_ref().map_or(0, |answer| answer.seq)
     }
 
-    /// What decides about its next move.
     pub fn progress(&self) -> Progress {
         Progress {
             state: self.state,
@@ -162,7 +145,6 @@ impl Delivery {
     }
 }
 
-/// [`NoticeFacts`], as they stand in a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryFacts(pub NoticeFacts);
 
@@ -174,31 +156,23 @@ impl TryFrom<SqlJson> for DeliveryFacts {
     }
 }
 
-/// A delivery to be written.
 #[derive(Clone, Debug)]
 pub struct NewDelivery {
-    /// Its id.
     pub id: DeliveryId,
-    /// The event it tells of.
     pub event_id: EventId,
-    /// The conversation it is about.
     pub conversation_id: Option<ConversationId>,
-    /// Who is told.
     pub recipient: Option<DeliveryRecipient>,
-    /// The provider: `twilio`, `dry_run` or `mail`.
+    /// `twilio`, `dry_run` or `mail`.
     pub provider: &'static str,
-    /// What it is about.
     pub kind: NoticeKind,
-    /// What the text is made from.
     pub facts: NoticeFacts,
-    /// Ready, or suppressed for a reason.
+    /// `None` if it is ready to send.
     pub suppressed: Option<DeliveryReason>,
-    /// When it becomes due.
     pub due_at: Timestamp,
 }
 
 impl NewDelivery {
-    /// Makes of a text to somebody the mail that they want beside it, if they do.
+    /// Turns a text into its accompanying mail, if the recipient wants one.
     pub fn into_mail(self, person: &Recipient) -> Option<Self> {
         let delay =
             person.mail_delay(self.kind, self.provider != DRY_RUN).filter(|_| self.suppressed.is_none())?;
@@ -207,16 +181,13 @@ impl NewDelivery {
     }
 }
 
-/// The recipient of a delivery, as known when it was planned.
+/// A snapshot of the recipient at planning time.
 #[derive(Clone, Debug)]
 pub struct DeliveryRecipient {
-    /// Their id.
     pub id: RecipientId,
-    /// Their name.
     pub name: String,
-    /// Their role.
     pub role: RecipientRole,
-    /// Their number, E.164.
+    /// E.164.
     pub phone: String,
 }
 
@@ -230,110 +201,94 @@ impl From<&Recipient> for DeliveryRecipient {
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = attempts)]
 pub struct Attempt {
-    /// Its id; stands in its callback URL.
+    /// Part of the callback URL.
     #[diesel(deserialize_as = SqlUuid)]
     pub id: AttemptId,
-    /// The delivery it serves.
     #[diesel(deserialize_as = SqlUuid)]
     pub delivery_id: DeliveryId,
-    /// 1 for the first, and so on.
+    /// Counts from 1.
     pub number: i32,
-    /// The text, without what opens the chat.
+    /// The text without the link's token.
     pub body: String,
-    /// What tells this attempt's text from all others.
+    /// Distinguishes this attempt's text from all others.
     pub reference: String,
-    /// How many segments the text takes.
     pub segments: i32,
-    /// When its request was about to start.
+    /// Set just before the request starts.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub started_at: Timestamp,
-    /// When the request ended, as far as known.
+    /// When the request ended, if known.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub ended_at: Option<Timestamp>,
-    /// How it ended.
     #[diesel(deserialize_as = MaybeSqlEnum)]
     pub outcome: Option<AttemptOutcome>,
-    /// The provider's id.
     pub sid: Option<String>,
-    /// The provider's last word.
+    /// The provider's latest status.
     pub status: Option<String>,
-    /// The provider's error code.
     pub code: Option<i32>,
-    /// The number that it comes from, unless that is the main one.
+    /// The sending number; `None` for the main one.
     pub chat_number: Option<String>,
 }
 
-/// An attempt to be written.
 #[derive(Clone, Debug)]
 pub struct NewAttempt {
-    /// Its id.
     pub id: AttemptId,
-    /// The text, which is not stored: its link opens the chat.
+    /// The full text. Never stored, because its link opens the chat.
     pub body: String,
-    /// The text without what opens the chat.
+    /// The text without the link's token.
     pub stored_body: String,
-    /// What tells this attempt's text from all others; see
+    /// Distinguishes this attempt's text from all others; see
     /// [`LinkToken::reference`](deskbell_domain::token::LinkToken::reference).
     pub reference: String,
-    /// How many segments the text takes.
     pub segments: u32,
     /// SHA-256 of the link's token, when the text has a link.
     pub link_hash: Option<[u8; 32]>,
-    /// Until when the link is good.
     pub link_expires_at: Timestamp,
-    /// The number that it comes from, unless that is the main one.
+    /// The sending number; `None` for the main one.
     pub chat_number: Option<String>,
 }
 
-/// What to look for in the log of deliveries.
 #[derive(Clone, Debug, Default)]
 pub struct DeliveryFilter {
-    /// Only those about this conversation.
     pub conversation_id: Option<ConversationId>,
-    /// Only those to this recipient.
     pub recipient_id: Option<RecipientId>,
-    /// Only those of this kind.
     pub kind: Option<NoticeKind>,
-    /// Only those that stand at one of these; empty: wherever they stand.
+    /// Empty matches any state.
     pub states: Vec<DeliveryState>,
-    /// Only those planned before this one.
+    /// Pagination cursor: only deliveries planned before this one.
     pub before: Option<DeliveryId>,
 }
 
 /// The provider of notices that are shown instead of sent.
 pub const DRY_RUN: &str = "dry_run";
-/// The provider of texts that are sent.
 pub const TWILIO: &str = "twilio";
-/// The provider of mails, and their sender.
+/// Both the provider and the sender name of mails.
 pub const MAIL: &str = "mail";
 
-/// How the notices stand, at one glance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NoticeHealth {
-    /// When the oldest mail became due that is not settled yet.
+    /// Due time of the oldest unsettled mail.
     pub oldest_mail_due_at: Option<Timestamp>,
-    /// When the oldest text became due that is not settled yet.
+    /// Due time of the oldest unsettled text.
     pub oldest_due_at: Option<Timestamp>,
-    /// How many are due and not settled.
     pub unsettled: i64,
-    /// How many wait for the next day, as the daily cap is reached.
+    /// Deliveries held until the next day by the daily cap.
     pub over_cap: i64,
-    /// How many ended unknown, and nobody has seen to them.
+    /// Deliveries that ended as unknown and are not acknowledged.
     pub unknown: i64,
     /// Dead letters that were not replayed.
     pub dead_letters: i64,
-    /// Events written and not confirmed by the broker yet.
+    /// Events not yet confirmed by the broker.
     pub unpublished: i64,
-    /// Until when nothing is sent because the configuration is not right.
+    /// Sending is paused until then because of a configuration error.
     pub circuit_until: Option<Timestamp>,
-    /// The provider's code for what is not right.
+    /// The provider's code for that error.
     pub circuit_code: Option<i32>,
     /// The provider's code for the latest text to a recipient, if that failed.
     pub failure_code: Option<i32>,
-    /// How many recipients texts do not reach any more: they answered STOP, or nothing arrives.
+    /// Recipients who answered STOP or whose texts keep failing.
     pub unreachable: i64,
     /// Whether texting is switched on and nobody can be texted.
     pub is_nobody_reachable: bool,
-    /// Whether the latest notice was only shown, since there is no provider to send it with.
+    /// Whether the latest notice was only shown, because no provider is configured.
     pub is_dry_run: bool,
 }

@@ -1,4 +1,4 @@
-//! Documents that another release may have written.
+//! JSON settings that another release may have written.
 
 use std::sync::Once;
 
@@ -6,8 +6,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// Reads settings. What this release cannot read in them is as if nobody had set it: during an update the release before goes on
-/// working when somebody has saved something new.
+/// Fields that this release cannot parse fall back to their defaults, so that the old release keeps working
+/// during an update.
 pub(crate) fn read_settings<T: Default + Serialize + DeserializeOwned>(document: Value) -> T {
     if let Ok(settings) = T::deserialize(&document) {
         return settings;
@@ -25,8 +25,8 @@ pub(crate) fn read_settings<T: Default + Serialize + DeserializeOwned>(document:
     settings
 }
 
-/// The settings as they are to be stored in place of others. What nobody has changed stays as it is: another release may have put
-/// more into it than this one can read.
+/// Merges `settings` into the stored document. Unchanged fields keep their stored JSON, which may hold more than
+/// this release can read.
 pub(crate) fn update_settings<T: Default + Serialize + DeserializeOwned>(
     stored: Value,
     settings: &T,
@@ -42,7 +42,7 @@ pub(crate) fn update_settings<T: Default + Serialize + DeserializeOwned>(
     document
 }
 
-/// Settings are read all the time.
+/// Logs only once, because settings are read constantly.
 fn say_once(name: &str, error: &serde_json::Error) {
     static SAID: Once = Once::new();
     SAID.call_once(|| {

@@ -1,25 +1,19 @@
-//! SMS that somebody sent to us, and what they ask for.
-
-/// What a word asks for that the provider knows: whoever sends it means no customer.
+/// A keyword that the provider recognizes. It is not meant for a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmsWish {
-    /// No more texts.
     Stop,
-    /// Texts again.
     Start,
-    /// "Yes" does the same for whoever has stopped them. From anybody else it is an answer.
+    /// Acts as `Start` for a sender who has opted out. From anybody else it is an answer.
     Yes,
-    /// What these texts are.
     Help,
 }
 
-/// What an SMS came to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TakenIn {
-    /// Nothing: it was taken in before, is of nobody on the list, or asks for what is so already.
+    /// A duplicate, from an unknown number, or a keyword that changes nothing.
     Nothing,
-    /// Its sender gets no more texts, or gets them again.
+    /// The sender was opted out or in.
     Heeded,
-    /// It is kept for a chat: as an answer, or as a customer's message.
+    /// Stored for a chat, as an answer or as a customer's message.
     Kept,
 }

@@ -1,4 +1,4 @@
-//! Rows that are inserted many at a time: SQLite takes them one by one, PostgreSQL as one array for each column.
+//! Rows for bulk inserts: SQLite takes them one by one, PostgreSQL as one array per column.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::DeliveryReason;
@@ -13,23 +13,21 @@ use crate::schema::{attempts, deliveries, inbox, link_chats, links, visitor_pres
 use crate::types::sql::{Binary, Id, Instant, Integer, Json, Nullable, Text};
 use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
 
-/// A row that can stand among others.
 pub(crate) trait Row: Sized {
     type Columns: Columns;
 
     fn columns(rows: Vec<Self>) -> Self::Columns;
 }
 
-/// Rows, turned round.
+/// Rows transposed into one array per column.
 pub(crate) trait Columns: Send {
     /// The table and its columns, as SQL.
     const PLACE: &'static str;
 
-    /// Binds one array for each column.
     fn bind<'b>(&'b self, out: &mut AstPass<'_, 'b, Pg>) -> QueryResult<()>;
 }
 
-/// A row, with the SQL type of each of its columns, and the same turned round.
+/// Defines a row struct, with the SQL type of each column, and its transposed `Columns` struct.
 macro_rules! row {
     (
         $(#[$about:meta])*
@@ -85,7 +83,6 @@ macro_rules! row {
 }
 
 row! {
-    /// An event that a consumer has recorded.
     InboxInsert<'a>, InboxColumns in inbox {
         consumer: &'a str as Text,
         event_id: SqlUuid as Id,
@@ -94,7 +91,6 @@ row! {
 }
 
 row! {
-    /// Until when a visitor has their chat open.
     PresenceInsert, PresenceColumns in visitor_presence {
         conversation_id: SqlUuid as Id,
         online_until: SqlTimestamp as Instant,
@@ -102,7 +98,6 @@ row! {
 }
 
 row! {
-    /// A delivery that is not written yet.
     DeliveryInsert<'a>, DeliveryColumns in deliveries {
         id: SqlUuid as Id,
         event_id: SqlUuid as Id,
@@ -152,7 +147,6 @@ impl<'a> DeliveryInsert<'a> {
 }
 
 row! {
-    /// An attempt, before its request.
     AttemptInsert<'a>, AttemptColumns in attempts {
         id: SqlUuid as Id,
         delivery_id: SqlUuid as Id,
@@ -166,7 +160,7 @@ row! {
 }
 
 impl<'a> AttemptInsert<'a> {
-    /// The latest attempt of a delivery, which counts it already.
+    /// `delivery.attempts` must already count this attempt.
     pub(crate) fn new(delivery: &Delivery, attempt: &'a NewAttempt, now: Timestamp) -> Self {
         Self {
             id: attempt.id.into(),
@@ -182,7 +176,7 @@ impl<'a> AttemptInsert<'a> {
 }
 
 row! {
-    /// Another chat that an attempt's link opens.
+    /// An additional chat that a bundle's link opens.
     LinkChatInsert<'a>, LinkChatColumns in link_chats {
         token_hash: &'a [u8] as Binary,
         conversation_id: SqlUuid as Id,
@@ -190,7 +184,7 @@ row! {
 }
 
 impl<'a> LinkChatInsert<'a> {
-    /// None when the text has no link, or the delivery is about no chat.
+    /// `None` if the text has no link or the delivery has no chat.
     pub(crate) fn new(other: &Delivery, attempt: &'a NewAttempt) -> Option<Self> {
         let token_hash = attempt.link_hash.as_ref()?;
         Some(Self { token_hash, conversation_id: other.conversation_id?.into() })
@@ -198,7 +192,6 @@ impl<'a> LinkChatInsert<'a> {
 }
 
 row! {
-    /// The link in an attempt's text.
     LinkInsert<'a>, LinkColumns in links {
         token_hash: &'a [u8] as Binary,
         attempt_id: SqlUuid as Id,
@@ -209,7 +202,7 @@ row! {
 }
 
 impl<'a> LinkInsert<'a> {
-    /// None when the text has no link, or nothing to open.
+    /// `None` if the text has no link, or the delivery has no chat or recipient.
     pub(crate) fn new(delivery: &Delivery, attempt: &'a NewAttempt) -> Option<Self> {
         Some(Self {
             token_hash: attempt.link_hash.as_ref()?,

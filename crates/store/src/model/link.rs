@@ -1,5 +1,3 @@
-//! The link in a text message.
-
 use deskbell_domain::{AttemptId, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
@@ -10,22 +8,16 @@ use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = links)]
 pub struct Link {
-    /// The attempt that carried it.
     #[diesel(deserialize_as = SqlUuid)]
     pub attempt_id: AttemptId,
-    /// The conversation it opens.
     #[diesel(deserialize_as = SqlUuid)]
     pub conversation_id: ConversationId,
-    /// Whom it was sent to.
     #[diesel(deserialize_as = SqlUuid)]
     pub recipient_id: RecipientId,
-    /// Until when it is good.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub expires_at: Timestamp,
-    /// When it was used.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub spent_at: Option<Timestamp>,
-    /// When it was withdrawn.
     #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub revoked_at: Option<Timestamp>,
 }
@@ -34,28 +26,20 @@ pub struct Link {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = opened_chats)]
 pub struct OpenedChat {
-    /// The conversation.
     #[diesel(deserialize_as = SqlUuid)]
     pub conversation_id: ConversationId,
-    /// Whose link it was.
     #[diesel(deserialize_as = SqlUuid)]
     pub recipient_id: RecipientId,
-    /// Until when it is open there.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub expires_at: Timestamp,
 }
 
-/// What became of a link that somebody tried.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkUse {
-    /// It was good, and is spent now.
+    /// The link was valid and is now spent.
     Spent(Link),
-    /// There is no such link.
     Unknown,
-    /// It is too old.
     Expired,
-    /// It was used before.
     AlreadySpent,
-    /// It was withdrawn.
     Revoked,
 }

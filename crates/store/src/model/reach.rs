@@ -1,4 +1,4 @@
-//! How answers follow customers, and how customers come back.
+//! Sending unseen answers to customers by text or mail, and receiving their texts.
 
 use deskbell_domain::conversation::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
@@ -38,7 +38,7 @@ pub(crate) struct ReachRow {
     pub(crate) corrections: i32,
 }
 
-/// What a [`Texting`] borrows, as it stands in one transaction.
+/// The data that a [`Texting`] borrows, read in one transaction.
 pub(crate) struct TextingSetup {
     pub(crate) settings: NotificationSettings,
     pub(crate) default_country: Country,
@@ -61,82 +61,76 @@ impl TextingSetup {
     }
 }
 
-/// Whether and how far answers follow a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reach {
     /// How an unseen answer would be sent, or why it would not.
     pub way: Result<Via, DeliveryReason>,
-    /// None if there is no answer that the customer has not seen.
+    /// `None` if the customer has seen every answer.
     pub progress: Option<ReachProgress>,
 }
 
-/// How far unseen answers have come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReachProgress {
-    /// They are looked at again then.
+    /// Holds the time of the next check.
     Waiting(Timestamp),
-    /// Where their text or mail stands, and since when.
+    /// The state of the text or mail, and when it last changed.
     Sent(Via, DeliveryState, Timestamp),
-    /// Somebody has to reach the customer in another way.
+    /// Somebody has to contact the customer in another way.
     Unreached(DeliveryReason),
 }
 
 /// Why a number gets no texts, or an address no mails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Silence {
-    /// Its owner wants none.
+    /// Its owner opted out.
     Stopped,
-    /// Somebody else has typed it.
+    /// Its owner says that somebody else entered it.
     NotTheirs,
 }
 
 deskbell_domain::stable_names!(Silence { Stopped = "stopped", NotTheirs = "not_theirs" });
 
-/// A customer's details from now on. `None` leaves one as it is, `Some(None)` removes it.
+/// `None` leaves a field unchanged, `Some(None)` clears it.
 #[derive(Clone, Debug, Default)]
 pub struct ContactChange {
-    /// What they are called.
     pub name: Option<Option<String>>,
-    /// Their number, as it was typed.
+    /// As typed.
     pub phone: Option<Option<String>>,
-    /// Their mail address, as it was typed.
+    /// As typed.
     pub email: Option<Option<String>>,
-    /// Where numbers without a country are.
+    /// For numbers without a country code.
     pub country: Country,
 }
 
-/// A visitor who changes their own details.
+/// A customer changing their own details.
 #[derive(Clone, Copy, Debug)]
 pub struct ContactAuthor {
-    /// The token that they have shown; it stays good.
+    /// The token they presented; it stays valid.
     pub token: TokenHash,
-    /// The name of the sentence about texts that stood under the number, if one did.
+    /// Name of the SMS consent sentence shown under the phone field, if any.
     pub consent: Option<&'static str>,
-    /// The time of that consent.
+    /// Recorded as the time of consent.
     pub now: Timestamp,
 }
 
-/// What became of such a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ContactChanged {
-    /// The conversation as it is now.
     Done(Box<Conversation>),
-    /// The visitor has corrected as much as they may, or would replace a number that has texted.
+    /// The customer has used up their corrections, or would replace a number that has texted.
     TooOften,
-    /// There is no such conversation.
     NotFound,
 }
 
-/// An SMS of somebody who is not on the list of recipients.
+/// An SMS from a number that is not a recipient's.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = customer_texts)]
 pub struct InboundText {
-    /// Makes it one message, however often it is brought into its chat.
+    /// Idempotency key for adding it to its chat.
     #[diesel(deserialize_as = SqlUuid)]
     pub id: ClientMessageId,
     /// E.164.
     pub phone: String,
-    /// Fit to be a message.
+    /// Already valid as a message body.
     pub body: String,
     /// When the provider received it.
     #[diesel(deserialize_as = SqlTimestamp)]
@@ -146,12 +140,11 @@ pub struct InboundText {
 /// The chat to which a number's texts belong.
 #[derive(Clone, Copy, Debug)]
 pub struct TextedChat {
-    /// The conversation.
     pub id: ConversationId,
-    /// What the writer of messages asks for.
+    /// The conversation's token hash, which the ingest writer requires.
     pub token_hash: TokenHash,
-    /// Whether its window may show them.
+    /// Whether the chat window may show the texts.
     pub privacy: TextPrivacy,
-    /// When the number was last texted about it, or began it.
+    /// When the number was last texted about the chat, or started it.
     pub texted_at: Timestamp,
 }

@@ -1,5 +1,3 @@
-//! Recipients.
-
 use std::collections::BTreeSet;
 
 use deskbell_domain::notice::{NoticeType, known_types};
@@ -14,7 +12,6 @@ use serde::de::DeserializeOwned;
 use crate::schema::recipients;
 use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlJson, SqlTimestamp, SqlUuid};
 
-/// A recipient's row.
 #[derive(Clone, Debug, Queryable, Selectable)]
 #[diesel(table_name = recipients)]
 pub(crate) struct RecipientRow {
@@ -42,12 +39,12 @@ pub(crate) struct RecipientRow {
     created_at: Timestamp,
 }
 
-/// Types of notice, whichever release has stored them.
+/// Skips notice types that this release does not know.
 #[derive(Clone, Debug, Deserialize)]
 struct Types(#[serde(deserialize_with = "known_types")] BTreeSet<NoticeType>);
 
-/// What a document stands for; nothing, if another release has written it and this one cannot read it: one setting of one person
-/// must not keep all others from being told.
+/// A JSON column; `None` if this release cannot parse it. One recipient's unreadable setting must not block
+/// notices to everybody else.
 #[derive(Clone, Debug)]
 struct Stored<T>(Option<T>);
 

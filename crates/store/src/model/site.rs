@@ -1,5 +1,3 @@
-//! The company's websites: what the owner decides about them, and where the chat was seen.
-
 use deskbell_domain::Timestamp;
 use deskbell_domain::site::{SiteSettings, WebOrigin};
 use diesel::prelude::*;
@@ -9,31 +7,25 @@ use crate::model::admin::AuditEntry;
 use crate::schema::installations;
 use crate::types::SqlTimestamp;
 
-/// The chat on websites, with the company's name, which stands in the notification settings.
+/// Site settings plus the business name, which is stored in the notification settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionedSite {
-    /// The company's name.
     pub business_name: String,
-    /// The rest.
     pub site: SiteSettings,
-    /// Grows with every change of the site and of the notification settings.
+    /// Increases with every change to the site or the notification settings.
     pub version: i64,
 }
 
-/// New site settings, with audit entry and event.
 #[derive(Clone, Copy, Debug)]
 pub struct SiteChange<'a> {
-    /// The company's name.
     pub business_name: &'a str,
-    /// The rest.
     pub site: &'a SiteSettings,
-    /// The version that they replace.
+    /// The version being replaced.
     pub version: i64,
-    /// The line of the audit log.
     pub entry: &'a AuditEntry,
-    /// Tells those who keep a copy.
+    /// Notifies the services that cache the settings.
     pub event: &'a OutboxEvent,
-    /// How long the event's first publication is leased.
+    /// End of the lease on the event's first publication.
     pub lease_until: Timestamp,
 }
 
@@ -41,25 +33,19 @@ pub struct SiteChange<'a> {
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = installations)]
 pub struct Installation {
-    /// The website.
     pub origin: String,
-    /// Whether its pages could use the chat then.
+    /// Whether it was allowed to use the chat when last seen.
     pub allowed: bool,
-    /// When it was first seen.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub first_seen_at: Timestamp,
-    /// When it was last seen, to the minute.
+    /// Accurate to the minute.
     #[diesel(deserialize_as = SqlTimestamp)]
     pub last_seen_at: Timestamp,
 }
 
-/// A website that loads the chat now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WidgetLoad {
-    /// The website.
     pub origin: WebOrigin,
-    /// Whether its pages may use the chat.
     pub allowed: bool,
-    /// When.
     pub at: Timestamp,
 }

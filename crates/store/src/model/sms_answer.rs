@@ -1,4 +1,4 @@
-//! What recipients answer by SMS.
+//! Recipients' answers by SMS.
 
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
@@ -8,24 +8,21 @@ use super::conversation::{Assignee, Conversation, Message};
 use crate::schema::sms_answers;
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// An SMS that came in.
 #[derive(Clone, Debug)]
 pub struct InboundSms<'a> {
-    /// The provider's id; the same id is the same SMS.
+    /// The provider's id, used for deduplication.
     pub sid: &'a str,
-    /// The number it came from, in E.164.
+    /// E.164.
     pub from: &'a str,
-    /// The number it came to, unless that is the main one.
+    /// `None` for the main number.
     pub to: Option<&'a str>,
-    /// The text; may be empty. Without NUL, which PostgreSQL refuses.
+    /// May be empty. Must not contain NUL, which PostgreSQL rejects.
     pub body: &'a str,
-    /// Whether it has attachments.
     pub has_picture: bool,
-    /// When it came.
     pub received_at: Timestamp,
 }
 
-/// An SMS of a recipient that is not settled.
+/// A recipient's SMS that is not settled yet.
 #[derive(Clone, Debug, Queryable, Selectable)]
 #[diesel(table_name = sms_answers)]
 pub(crate) struct SmsAnswerRow {
@@ -39,72 +36,64 @@ pub(crate) struct SmsAnswerRow {
     pub(crate) chat_number: Option<String>,
 }
 
-/// What became of an SMS of a recipient.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettledAnswer {
-    /// Nothing: it was for nobody, or waits until its sender says for whom it is.
+    /// It was meant for no customer, or is held until the sender picks one.
     Quiet,
-    /// A customer reads it, or all that waited for a choice.
+    /// It was added to a chat, or the texts held for a choice were.
     Sent {
-        /// Who reads it.
         customer: TextedCustomer,
-        /// What was added to their chat.
         messages: Vec<Message>,
-        /// Whether its sender is to know who reads it.
+        /// Whether to confirm to the sender which customer got it.
         is_confirmed: bool,
-        /// What a colleague has answered just before.
+        /// A colleague's answer just before this one.
         before: Option<Message>,
-        /// The morning for which the text to the customer waits, unless its sender was told of that just now.
+        /// The morning until which the text to the customer is held, unless the sender was just told.
         held_until: Option<Timestamp>,
     },
-    /// Its sender has the chat now, or somebody else had it before.
+    /// The sender took the chat, or somebody else already had it.
     Taken {
-        /// Whose chat it is.
         customer: TextedCustomer,
-        /// Who else has it.
+        /// Set if somebody else has it.
         by: Option<Assignee>,
     },
-    /// Its sender is to say who is meant.
+    /// The sender is asked which customer is meant.
     Asked {
-        /// The customers who may be, each with the number that chooses them, in the order in which they are shown.
+        /// The candidates in display order, each with the number that selects them.
         offered: Vec<(usize, TextedCustomer)>,
-        /// Whether words wait for the choice.
+        /// Whether a text is held for the choice.
         has_words: bool,
-        /// Whether its sender has written something else than a number.
+        /// Whether the sender replied with something other than a number.
         wants_number_alone: bool,
-        /// Whether nobody will get what that was.
+        /// Whether that reply is discarded.
         is_dropped: bool,
     },
-    /// Its sender has said that what waited is for nobody.
+    /// The sender said that the held text is for no customer.
     Refused,
-    /// There is nobody for whom it could be.
+    /// There is no chat it could belong to.
     NoChat,
-    /// It has a picture, which no chat can show; nobody got it.
+    /// It has a picture, which chats cannot show, and was discarded.
     Picture,
 }
 
-/// A customer of whom a phone was told, and what tells them from the others.
+/// A customer whom a recipient was notified about, with what identifies them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextedCustomer {
-    /// Their chat.
     pub conversation: Conversation,
-    /// The last of their words that the phone was told, and when they were written.
+    /// The customer's last message that the recipient was sent, and when it was written.
     pub last_words: Option<(String, Timestamp)>,
-    /// Whether their name does not tell them: the phone was never told it, or of somebody else who has it too.
+    /// Whether the name is not enough: the recipient was never sent it, or another customer shares it.
     pub needs_words: bool,
 }
 
-/// An SMS of a recipient, with what became of it.
 #[derive(Clone, Debug)]
 pub struct SmsAnswer {
-    /// Who sent it.
     pub sender: Recipient,
-    /// What became of it.
     pub settled: SettledAnswer,
-    /// How many earlier ones waited for a choice that was not made; nobody gets them.
+    /// Number of earlier texts discarded because no customer was chosen for them.
     pub left: usize,
     /// Whether it came to a chat's own number.
     pub is_in_thread: bool,
-    /// Whether so many came lately that the next ones get no reply.
+    /// Whether the rate limit is reached, so that the next texts get no reply.
     pub is_last_answered: bool,
 }

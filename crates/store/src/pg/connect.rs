@@ -1,4 +1,4 @@
-//! How connections to PostgreSQL are made: encrypted when the URL says so, and none waits for ever.
+//! PostgreSQL connections: TLS if the URL asks for it, and timeouts on everything.
 
 use std::path::Path;
 use std::time::Duration;
@@ -18,25 +18,25 @@ use url::form_urlencoded;
 
 use crate::error::{StoreError, StoreResult};
 
-/// No statement of ours takes seconds; one that does holds locks that others wait for. The last bound frees the locks of
-/// a process that was stopped in the middle of a transaction.
+/// None of our statements should take seconds; one that does blocks others on its locks. The last timeout frees
+/// the locks of a process that was stopped in mid-transaction.
 pub(super) const LIMITS: &str =
     "SET statement_timeout = '30s'; SET lock_timeout = '3s'; SET idle_in_transaction_session_timeout = '30s'";
 /// For migrations, which may take as long as they need.
 pub(super) const NO_LIMITS: &str =
     "SET statement_timeout = 0; SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0";
-/// What PostgreSQL's manual advises for disks without moving heads. By the default, statements that were planned on an empty table go
-/// on reading it from end to end until its next `ANALYZE`, while a busy first minute fills it.
+/// The PostgreSQL manual's advice for SSDs. With the default, statements planned on an empty table keep using
+/// sequential scans until the next `ANALYZE`, while a busy first minute fills the table.
 const CHEAP_INDEXES: &str = "SET random_page_cost = 1.1";
-/// When a server that no longer answers on the network counts as gone.
+/// TCP user timeout, after which an unresponsive server counts as gone.
 const SILENT_FOR: Duration = Duration::from_secs(20);
 
-/// Says nothing of the URL: where a password is not written properly, any part of it may be the password.
+/// Does not quote the URL: if the password is not escaped properly, any part of the URL may belong to it.
 const UNREADABLE: &str = "expected postgres://user:password@host:5432/database, with @ / ? # % in a password written as \
                           %40 %2F %3F %23 %25";
 
-/// What the pool makes connections with. A connection's own task runs where the pool was opened, whoever asks for the
-/// connection first: it outlives a worker of the web server, and the tasks beside it reach it without another thread.
+/// Connection tasks run on the runtime that opened the pool, not on the caller's. That way they outlive a web
+/// server worker, and tasks on that runtime reach them without a thread switch.
 pub(super) fn manager(url: &str) -> StoreResult<AsyncDieselConnectionManager<AsyncPgConnection>> {
     let (mut settings, roots) = read(url)?;
     tracing::info!("the database is {}", place(&settings));
@@ -70,7 +70,7 @@ fn read(url: &str) -> StoreResult<(Config, Option<String>)> {
     let (plain, roots) = take_tls(url);
     match plain.parse::<Config>() {
         Ok(settings) => Ok((settings, roots)),
-        // The error names an option of the query, unless that is the rest of a password.
+        // The error quotes a query option, so show it only if that cannot be part of a password.
         Err(error) if address.contains('@') && !query.contains('@') && !query.contains("password=") => {
             Err(StoreError::BadUrl(format!("{error}{}", reason(std::error::Error::source(&error)))))
         }
@@ -78,7 +78,7 @@ fn read(url: &str) -> StoreResult<(Config, Option<String>)> {
     }
 }
 
-/// Which database it is, for the log.
+/// Describes the database for the log.
 fn place(settings: &Config) -> String {
     let host = |host: &Host| match host {
         Host::Tcp(name) => name.clone(),
@@ -95,8 +95,8 @@ fn flattened(
     connected.unwrap_or_else(|ended| Err(ConnectionError::BadConnection(ended.to_string())))
 }
 
-/// To the server that takes writes, also after several have changed their parts. Where there is none, to one that answers: what can be
-/// read is read, and [`Store::beat`](crate::Store::beat) gives such a connection up.
+/// Connects to the writable server, also after a failover. Falls back to a read-only one so that reads still
+/// work; [`Store::beat`](crate::Store::beat) drops such connections.
 async fn connect_for_writing(
     mut settings: Config,
     tls: Option<MakeRustlsConnect>,
@@ -127,8 +127,8 @@ async fn connect(settings: &Config, tls: Option<MakeRustlsConnect>) -> Connectio
     Ok(connection)
 }
 
-/// Takes out of a URL what libpq knows and the driver does not: `sslmode=verify-full`, which is what `require` means here,
-/// and `sslrootcert`, the file of the authorities to trust.
+/// Strips the libpq options that the driver lacks: `sslmode=verify-full`, which is what `require` means here,
+/// and `sslrootcert`, the CA file.
 fn take_tls(url: &str) -> (String, Option<String>) {
     let Some((address, query)) = url.split_once('?') else { return (url.to_owned(), None) };
     let mut roots = None;
@@ -143,7 +143,7 @@ fn take_tls(url: &str) -> (String, Option<String>) {
     (format!("{address}?{}", kept.finish().replace('+', "%20")), roots)
 }
 
-/// The server must prove its name with a certificate of an authority from `file`, or of one that this machine trusts.
+/// Verifies the server's name and certificate against the CAs in `file`, or else the system's.
 fn tls(file: Option<&str>) -> StoreResult<MakeRustlsConnect> {
     let found = match file {
         Some(file) => rustls_native_certs::load_certs_from_paths(Some(Path::new(file)), None),
@@ -171,7 +171,6 @@ fn refused(error: &tokio_postgres::Error) -> ConnectionError {
     ConnectionError::BadConnection(format!("{error}{}", reason(std::error::Error::source(error))))
 }
 
-/// What lies below an error, in words.
 fn reason(source: Option<&(dyn std::error::Error + 'static)>) -> String {
     source.map(|source| format!(": {source}")).unwrap_or_default()
 }

@@ -1,7 +1,7 @@
-//! A batch of messages in as few statements as there are kinds of it.
+//! Writes a batch of messages with one statement per kind of command.
 //!
-//! The rows travel as arrays, one a column, and `unnest` turns them into rows again: the statement's text does not depend
-//! on the number of rows, so that PostgreSQL parses and plans it once for each connection.
+//! Rows are sent as one array per column and expanded by `unnest`. The SQL text is thus independent of the row
+//! count, and PostgreSQL parses and plans it once per connection.
 
 mod statement;
 
@@ -20,10 +20,10 @@ use crate::model::event::OutboxEvent;
 use crate::schema::{conversations, messages};
 use crate::types::SqlUuid;
 
-/// Conversation, message and event are one statement, which is a transaction by itself.
+/// Conversation, message and event are written by one statement, so no explicit transaction is needed.
 pub(crate) const STARTS_ARE_ONE_STATEMENT: bool = true;
 
-/// Inserts conversations that are new, with their first messages and events; tells which ones were.
+/// Inserts new conversations with their first messages and events. Returns those that were new.
 pub(crate) async fn insert_starts(
     conn: &mut Conn,
     starts: &[&StartConversation],
@@ -42,8 +42,7 @@ pub(crate) async fn insert_starts(
     Ok((fresh, events))
 }
 
-/// Locks conversations, in the order of their ids, so that two batches never wait for each other in a circle. Without waiting
-/// only those that nobody else holds.
+/// Locks conversations in id order, so that two batches cannot deadlock. Unless `waits`, skips locked rows.
 pub(crate) async fn lock_conversations(
     conn: &mut &Conn,
     ids: &[SqlUuid],
@@ -57,7 +56,6 @@ pub(crate) async fn lock_conversations(
     if waits { wanted.load(conn).await } else { wanted.skip_locked().load(conn).await }
 }
 
-/// Writes what was decided under the locks.
 pub(crate) async fn write_appends(
     conn: &mut Conn,
     plan: &AppendPlan,
@@ -66,12 +64,11 @@ pub(crate) async fn write_appends(
     InsertAppends::new(plan, None, lease_until).execute(conn).await.map(drop)
 }
 
-/// Stores a message to a conversation that nobody else changes, without a transaction that is held open between reading
-/// and writing: two round trips instead of four. None when somebody did change it, and then nothing is written.
+/// Appends a message with optimistic locking: two round trips instead of four. Returns `None` and writes
+/// nothing if the conversation changed concurrently.
 ///
-/// PostgreSQL tells the version of a row by the transaction that wrote it. What was decided on a version is written only
-/// if the row still has it; everything that adds to a conversation changes its row, so a message that another writer has
-/// stored meanwhile is never overlooked.
+/// The write requires the row's `xmin` to be unchanged. Every append updates the conversation's row, so a
+/// concurrent message is never missed.
 pub(crate) async fn append_optimistically(
     conn: &mut Conn,
     append: &Append,

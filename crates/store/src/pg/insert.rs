@@ -1,4 +1,4 @@
-//! Inserts many rows in one statement, whose text does not depend on how many there are.
+//! Bulk insert whose SQL does not depend on the row count.
 
 use diesel::QueryResult;
 use diesel::pg::Pg;
@@ -7,7 +7,7 @@ use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 use crate::model::insert::{Columns, Row};
 use crate::types::sql::Id;
 
-/// Inserts rows that are not there yet; tells the keys of those that were inserted. The rows travel as one array for each column.
+/// Inserts rows, sent as one array per column, ignoring conflicts. Returns the keys of the inserted rows.
 pub(crate) struct InsertRows<C> {
     columns: C,
     key: &'static str,
@@ -30,7 +30,7 @@ impl<C: Columns> QueryFragment<Pg> for InsertRows<C> {
     }
 }
 
-/// Found again by its text.
+/// Cached by its SQL text.
 impl<C> QueryId for InsertRows<C> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;

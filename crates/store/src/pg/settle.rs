@@ -1,4 +1,4 @@
-//! Updates many deliveries or events in one statement, whose text does not depend on how many there are.
+//! Bulk updates of deliveries, attempts and events whose SQL does not depend on the row count.
 
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, Resend};
 use deskbell_domain::{EventId, Timestamp};
@@ -14,7 +14,6 @@ use crate::model::delivery::{Attempt, Delivery};
 use crate::types::sql::{Id, Instant};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Writes how attempts stand.
 pub(crate) async fn write_attempts(conn: &mut impl Link, attempts: &[&Attempt]) -> QueryResult<()> {
     fn texts<'a>(
         attempts: &[&'a Attempt],
@@ -35,7 +34,6 @@ pub(crate) async fn write_attempts(conn: &mut impl Link, attempts: &[&Attempt]) 
     .map(|_| ())
 }
 
-/// Writes where deliveries stand.
 pub(crate) async fn write_deliveries(conn: &mut impl Link, deliveries: &[&Delivery]) -> QueryResult<()> {
     if deliveries.is_empty() {
         return Ok(());
@@ -58,8 +56,8 @@ pub(crate) async fn write_deliveries(conn: &mut impl Link, deliveries: &[&Delive
     .map(|_| ())
 }
 
-/// Marks events as taken by the broker. Does not wait for the disk: what a crash of the database takes back is published
-/// once more, and its consumers know it.
+/// Commits asynchronously. If a database crash loses the mark, the event is published again and its consumers
+/// deduplicate it.
 pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {
     let ids = ids.iter().copied().map(SqlUuid::from).collect();
     MarkPublished { ids, now: SqlTimestamp(now) }.execute(conn).await.map(|_| ())

@@ -1,4 +1,4 @@
-//! Settings, audit log, and the database's own affairs.
+//! Settings, the audit log and migration versions.
 
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AuditId, Timestamp};
@@ -21,7 +21,7 @@ pub(crate) async fn ping(conn: &mut Conn) -> QueryResult<()> {
     diesel::sql_query("SELECT 1").execute(conn).await.map(|_| ())
 }
 
-/// Versions of the migrations that were applied; none when the table itself is missing.
+/// Empty if the migrations table is missing.
 pub(crate) async fn applied_migrations(conn: &mut Conn) -> QueryResult<Vec<String>> {
     use crate::schema::__diesel_schema_migrations::dsl;
     match dsl::__diesel_schema_migrations.select(dsl::version).load(conn).await {
@@ -35,7 +35,7 @@ fn missing_table(message: &str) -> bool {
         && (message.contains("exist") || message.contains("no such table"))
 }
 
-/// The settings in force; the defaults, at version 0, while nothing has been stored.
+/// Returns the defaults, at version 0, if nothing is stored.
 pub(crate) async fn settings(conn: &mut impl Link) -> QueryResult<VersionedSettings> {
     let stored: Option<(SqlJson, i64)> = table::table
         .filter(table::section.eq(NOTIFICATIONS))
@@ -49,20 +49,20 @@ pub(crate) async fn settings(conn: &mut impl Link) -> QueryResult<VersionedSetti
     Ok(VersionedSettings { settings: read_settings(document.0), version })
 }
 
-/// When the company last changed who is told, or how; none if it never has.
+/// When the settings or a recipient last changed; `None` if never.
 pub(super) async fn changed_at(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS)).select(table::updated_at);
     let changed_at: Option<SqlTimestamp> = stored.first(conn).await.optional()?;
     Ok(changed_at.map(Into::into))
 }
 
-/// Notes such a change that is not one of the settings.
+/// Bumps `changed_at` for a change outside the settings.
 pub(super) async fn note_change(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS));
     diesel::update(stored).set(table::updated_at.eq(SqlTimestamp(now))).execute(conn).await
 }
 
-/// Stores settings if nobody has since `version`; tells the new version.
+/// Returns the new version, or `None` if `version` is stale.
 pub(crate) async fn save_settings(
     conn: &mut Conn,
     settings: &NotificationSettings,
@@ -72,7 +72,7 @@ pub(crate) async fn save_settings(
     save_section(conn, NOTIFICATIONS, settings, version, now).await
 }
 
-/// The same for any section.
+/// Like `save_settings`, for any section.
 pub(super) async fn save_section<T: Default + Serialize + DeserializeOwned>(
     conn: &mut Conn,
     section: &str,
@@ -133,7 +133,7 @@ pub(crate) async fn audit_log(
     query.order(audit::id.desc()).limit(limit).load(conn).await
 }
 
-/// What was done to one thing, oldest first.
+/// Oldest first.
 pub(crate) async fn audit_of(conn: &mut Conn, target: &str, limit: i64) -> QueryResult<Vec<AuditEntry>> {
     audit::table
         .filter(audit::target.eq(target))

@@ -1,4 +1,4 @@
-//! Changes by people, each in one transaction with its line of the audit log.
+//! Changes made by people, each in one transaction with its audit entry.
 
 use std::collections::BTreeSet;
 
@@ -40,13 +40,12 @@ pub(crate) async fn change_settings(
     .await
 }
 
-/// Whether anybody is texted about chats.
 async fn is_anybody_told(conn: &mut Conn) -> QueryResult<bool> {
     let is_enabled = admin::settings(conn).await?.settings.enabled;
     Ok(is_enabled && recipients::list(conn).await?.iter().any(Recipient::is_texted))
 }
 
-/// Whoever is told first, after nobody was, hears at once of all customers who wait.
+/// When texting becomes possible, notifies at once about all waiting customers.
 async fn tell_of_all_who_wait(conn: &mut Conn, was_told: bool, now: Timestamp) -> QueryResult<()> {
     if !was_told && is_anybody_told(conn).await? {
         waits::look_at_all(conn, now).await?;
@@ -54,7 +53,7 @@ async fn tell_of_all_who_wait(conn: &mut Conn, was_told: bool, now: Timestamp) -
     Ok(())
 }
 
-/// The first content of the database; false when there are settings already.
+/// Writes the initial settings and recipients; false if settings exist. Of concurrent callers, one wins.
 pub(crate) async fn seed(
     conn: &mut Conn,
     settings: &NotificationSettings,
@@ -105,7 +104,7 @@ pub(crate) async fn edit_recipient(
     }
 }
 
-/// The same within a transaction.
+/// Runs in the caller's transaction.
 pub(super) async fn edit_locked_recipient(
     conn: &mut Conn,
     id: RecipientId,
@@ -142,7 +141,7 @@ pub(crate) async fn order_recipients(
         if ids.len() != known.len() || ids.iter().copied().collect::<BTreeSet<_>>() != known {
             return Ok(None);
         }
-        // Rows are locked in the order of their ids, whichever order is wanted.
+        // Lock rows in id order, whatever the requested order.
         for id in known {
             let place =
                 ids.iter().position(|wanted| *wanted == id).and_then(|place| i32::try_from(place).ok());
@@ -228,7 +227,7 @@ pub(crate) async fn change_conversation(
     .await
 }
 
-/// Spends a link for a session; a recipient who has been removed since has no use of it.
+/// Spends a link and keeps its chats open in the browser until it expires. Fails if the recipient was removed.
 pub(crate) async fn open_link(
     conn: &mut Conn,
     token: TokenHash,
@@ -237,7 +236,7 @@ pub(crate) async fn open_link(
     entry: &DescribeLinkOpened<'_>,
 ) -> QueryResult<LinkUse> {
     in_transaction!(conn, async |conn| {
-        // The recipient is locked before the link, as by those who change or remove a recipient.
+        // Lock order: recipient, then link, as when editing or removing a recipient.
         let Some(known) = links::peek(conn, token).await? else { return Ok(LinkUse::Unknown) };
         let recipient = recipients::lock(conn, known.recipient_id).await?;
         let used = links::spend(conn, token, now).await?;

@@ -1,5 +1,5 @@
-//! Chats and numbers that ring nobody. A chat is blocked together with the number that began it. A number that was
-//! typed is left alone, even if it has texted back: a spammer may type anybody's.
+//! Blocked chats and numbers. A chat is blocked together with the number that started it by text. A number typed
+//! into a chat is left alone, even if it has texted back: a spammer can type anybody's.
 
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -84,7 +84,7 @@ async fn remove(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>
     Ok(chats)
 }
 
-/// Tells whether that is a change.
+/// Returns whether the flag changed.
 async fn flag(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryResult<bool> {
     let chat = conversations::table.find(SqlUuid::from(id)).filter(conversations::is_blocked.ne(is_blocked));
     Ok(diesel::update(chat).set(conversations::is_blocked.eq(is_blocked)).execute(conn).await? > 0)
@@ -95,7 +95,7 @@ async fn texter(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Strin
     Ok(phone.select(customer_reach::phone).first(conn).await.optional()?.flatten())
 }
 
-/// In the order in which conversations are locked.
+/// In id order, the lock order for conversations.
 async fn chats_of(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
     let ids: Vec<SqlUuid> = begun_by_their_number()
         .filter(customer_reach::phone.eq(phone))

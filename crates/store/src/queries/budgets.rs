@@ -1,4 +1,4 @@
-//! The sender's budget row, which everybody who sends takes a lock on first.
+//! The sender's budget row, which every sending transaction locks first.
 
 use std::str::FromStr;
 
@@ -17,8 +17,8 @@ use crate::types::{MaybeSqlTimestamp, SqlTimestamp};
 
 type BudgetRow = (SqlTimestamp, i64, i32, i32, MaybeSqlTimestamp);
 
-/// Reads the budget and holds its row until the transaction ends. Nothing may be locked before it, or two senders could wait for
-/// each other; so a row that is missing is written by the same statement.
+/// Reads and locks the budget. This must be the first lock taken, or two senders could deadlock, so the same
+/// statement inserts a missing row.
 pub(crate) async fn lock(conn: &mut impl Link, sender: &str) -> QueryResult<SenderBudget> {
     let unused = SenderBudget::unused();
     let locked = diesel::insert_into(dsl::sender_budgets)
@@ -43,7 +43,6 @@ pub(crate) async fn lock(conn: &mut impl Link, sender: &str) -> QueryResult<Send
     })
 }
 
-/// Writes the budget back.
 pub(crate) async fn save(conn: &mut impl Link, sender: &str, budget: &SenderBudget) -> QueryResult<()> {
     let row = dsl::sender_budgets.filter(dsl::sender.eq(sender));
     let change = diesel::update(row).set((
@@ -61,7 +60,7 @@ pub(crate) async fn has_sender_besides(conn: &mut Conn, sender: &str) -> QueryRe
     diesel::select(diesel::dsl::exists(others)).get_result(conn).await
 }
 
-/// Notes which of the provider's errors has opened the circuit.
+/// Records the provider's error that opened the circuit.
 pub(crate) async fn note_code(conn: &mut Conn, sender: &str, code: Option<u32>) -> QueryResult<usize> {
     diesel::update(dsl::sender_budgets.filter(dsl::sender.eq(sender)))
         .set(dsl::circuit_code.eq(code.and_then(|code| i32::try_from(code).ok())))
@@ -103,7 +102,7 @@ pub(crate) async fn announce(
     Ok(())
 }
 
-/// What the sender of texts, or that of mails, has said it can do. Of several notifiers, the one that can do most counts.
+/// The capability announced for texts or mails. With several notifiers, the most capable one counts.
 pub(crate) async fn announced<Kind: FromStr + Ord>(conn: &mut impl Link) -> QueryResult<Option<Kind>> {
     let kinds: Vec<Option<String>> = dsl::sender_budgets.select(dsl::kind).load(conn).await?;
     Ok(kinds.iter().flatten().flat_map(|kind| kind.parse()).max())

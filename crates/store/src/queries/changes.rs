@@ -1,4 +1,4 @@
-//! Who looks after a conversation, and whether it is over.
+//! Claiming, assigning, closing and reopening conversations.
 
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
@@ -12,7 +12,6 @@ use crate::model::conversation::{Assignee, Changed, ConversationChange};
 use crate::schema::conversations::{self as table, dsl};
 use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
-/// Claims, assigns, closes or reopens a conversation.
 pub(crate) async fn change(
     conn: &mut Conn,
     id: ConversationId,
@@ -50,7 +49,6 @@ pub(crate) async fn change(
     Ok(changed.map_or(Changed::NotFound, |conversation| Changed::Done(Box::new(conversation))))
 }
 
-/// Whoever wants a conversation that nobody else has.
 const fn taker(change: ConversationChange) -> Option<Assignee> {
     match change {
         ConversationChange::Claim(user) => Some(Assignee::User(user)),
@@ -59,7 +57,7 @@ const fn taker(change: ConversationChange) -> Option<Assignee> {
     }
 }
 
-/// Somebody at a desk, and on their phone, is one person.
+/// A user and their linked recipient count as one person.
 async fn is_same_person(conn: &mut Conn, one: Assignee, other: Assignee) -> QueryResult<bool> {
     match (one, other) {
         (Assignee::User(user), Assignee::Recipient(phone))
@@ -70,7 +68,7 @@ async fn is_same_person(conn: &mut Conn, one: Assignee, other: Assignee) -> Quer
     }
 }
 
-/// What somebody had read who wants nobody to be told any more.
+/// The last message seen by the person who ends the wait or closes the chat.
 const fn seen(change: ConversationChange) -> Option<i64> {
     match change {
         ConversationChange::EndWait { seen } => Some(seen),
@@ -79,7 +77,6 @@ const fn seen(change: ConversationChange) -> Option<i64> {
     }
 }
 
-/// How a conversation stands under its row lock.
 struct LockedConversation {
     last_seq: i64,
     status: ConversationStatus,
@@ -89,7 +86,7 @@ struct LockedConversation {
 }
 
 impl LockedConversation {
-    /// Who has it. A disabled user does not count: others may take it.
+    /// Ignores a disabled user, so that others can take the conversation.
     async fn assignee(&self, conn: &mut Conn) -> QueryResult<Option<Assignee>> {
         match (self.assignee, self.taker) {
             (Some(user), _) => Ok((!users::is_disabled(conn, user).await?).then_some(Assignee::User(user))),
@@ -102,7 +99,7 @@ impl LockedConversation {
 }
 
 async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<LockedConversation>> {
-    // An update that changes nothing is the lock that both databases know.
+    // A no-op update takes the row lock on both databases.
     let held: Option<(SqlEnum, MaybeSqlUuid, MaybeSqlUuid, MaybeSqlTimestamp, i64)> = diesel::update(row(id))
         .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
         .returning((dsl::status, dsl::assignee_id, dsl::taker_id, dsl::waiting_since, dsl::last_seq))
@@ -123,7 +120,7 @@ fn row(id: ConversationId) -> Filter<table::table, Eq<dsl::id, SqlUuid>> {
     table::table.filter(dsl::id.eq(SqlUuid::from(id)))
 }
 
-/// Whether somebody has a conversation that is not closed; locks it.
+/// Whether the conversation is assigned to `person` and not closed. Locks it.
 pub(super) async fn is_with(conn: &mut Conn, id: ConversationId, person: Assignee) -> QueryResult<bool> {
     let held = lock_conversation(conn, id).await?;
     let Some(held) = held.filter(|held| held.status != ConversationStatus::Closed) else { return Ok(false) };
@@ -165,7 +162,7 @@ async fn claim_by_link(
     postpone_reminder(conn, id, held, now).await
 }
 
-/// Whoever answers by a link looks after the conversation from then on, if nobody did.
+/// A recipient who answers by link takes the conversation if it is unassigned.
 pub(super) async fn claim_by_link_if_free(
     conn: &mut Conn,
     id: ConversationId,
@@ -183,7 +180,7 @@ pub(super) async fn claim_by_link_if_free(
     Ok(())
 }
 
-/// Somebody looks after it: nobody need be told again soon.
+/// Marks the conversation as taken, which delays the next reminder.
 async fn postpone_reminder(
     conn: &mut Conn,
     id: ConversationId,
@@ -203,7 +200,7 @@ async fn postpone_reminder(
         .await
 }
 
-/// When to remind people of a customer who waits although somebody has the conversation.
+/// When to send a reminder if the customer is still waiting in a taken conversation.
 async fn reminder_while_taken(
     conn: &mut Conn,
     held: &LockedConversation,
@@ -215,7 +212,7 @@ async fn reminder_while_taken(
     Ok(admin::settings(conn).await?.settings.taken_reminder_at(now))
 }
 
-/// Nobody has it any more. A customer who waits for an answer waits for somebody to take it.
+/// Unassigns the conversation. It goes back to `waiting` if an answer is due.
 async fn release(
     conn: &mut Conn,
     id: ConversationId,
@@ -245,7 +242,7 @@ async fn wait(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResul
         .await
 }
 
-/// As after an answer, but nothing was said.
+/// Ends the wait as an answer would, without a message.
 async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation) -> QueryResult<usize> {
     if held.status == ConversationStatus::Closed {
         return Ok(0);
@@ -264,7 +261,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation
         .await
 }
 
-/// Since when the customer waits, and whether it is urgent, stays: whoever reopens it finds it as it was.
+/// Keeps `waiting_since` and `urgent_since`, so that reopening restores them.
 pub(super) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     let closed = diesel::update(row(id))
         .set((
@@ -305,10 +302,10 @@ async fn reopen(
         .await
 }
 
-/// Takes somebody's conversations from them; closed ones keep the assignee.
+/// Releases all of a person's conversations; closed ones keep their assignee.
 pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
     let (user, phone) = ids_of(holder);
-    // In the order of their ids, as visitors' messages lock them.
+    // Id order, the same lock order as ingest.
     let kept: Vec<SqlUuid> = table::table
         .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))
         .filter(dsl::status.eq_any(["waiting", "open"]))

@@ -1,4 +1,4 @@
-//! A number for each chat, so that each customer is a thread of their own on a recipient's phone.
+//! A sending number per chat, so that each customer has their own thread on a recipient's phone.
 
 use std::time::Duration;
 
@@ -15,11 +15,11 @@ use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, re
 use crate::schema::{attempts, deliveries};
 use crate::types::{MaybeSqlUuid, SqlTimestamp, SqlUuid};
 
-/// Old threads stay on phones, so a number gets another customer only after this time without a text.
+/// Old threads stay on phones, so a number is reused for another customer only after this idle time.
 const REST: Duration = Duration::from_secs(14 * 86_400);
 const FAILURES_MAX: i64 = 100;
 
-/// The number from which a granted text is sent; none for the main one. Runs under the sender's lock.
+/// Picks the sending number for a granted text; `None` for the main one. Runs under the sender's lock.
 pub(super) async fn assign(
     conn: &mut Conn,
     text: &DueText,
@@ -61,7 +61,7 @@ pub(super) async fn assign(
     Ok(Some(chosen.clone()))
 }
 
-/// Notes a text from a phone; false if the number has never stood for a chat there.
+/// Records a text from a phone. Returns false if the number was never assigned to a chat on that phone.
 pub(super) async fn touch(conn: &mut Conn, phone: RecipientId, to: &str, at: Timestamp) -> QueryResult<bool> {
     let row = chat_numbers.find((SqlUuid::from(phone), to));
     Ok(diesel::update(row).set(used_at.eq(SqlTimestamp(at))).execute(conn).await? > 0)
@@ -76,7 +76,7 @@ pub(super) async fn chat_of(
     Ok(row.select(conversation_id).first::<MaybeSqlUuid>(conn).await.optional()?.and_then(Into::into))
 }
 
-/// A thread lets a phone write into a chat as a link does, and is withdrawn with the links.
+/// A thread grants write access to a chat like a link does, so it is revoked with the links.
 pub(super) async fn revoke(conn: &mut Conn, chat: ConversationId) -> QueryResult<usize> {
     diesel::update(chat_numbers.filter(conversation_id.eq(SqlUuid::from(chat))))
         .set(conversation_id.eq(None::<SqlUuid>))

@@ -1,5 +1,3 @@
-//! Conversations and messages.
-
 use deskbell_domain::conversation::Author;
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
@@ -28,7 +26,7 @@ pub(crate) async fn token_fits(conn: &mut Conn, id: ConversationId, token: Token
     Ok(is_first || visitor_keys::opens(conn, id, token).await?)
 }
 
-/// Of the token with which a conversation began.
+/// The hash of the conversation's original token.
 pub(super) async fn token_hash(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<TokenHash>> {
     let stored: Option<Vec<u8>> = conversations::table
         .filter(conversations::id.eq(SqlUuid::from(id)))
@@ -58,9 +56,9 @@ pub(crate) async fn messages(
     Ok(MessagePage { messages, has_more })
 }
 
-/// Takes the next number and holds the row until the transaction ends; the same lock that visitors' messages take.
+/// Allocates the next sequence number and takes the same row lock as ingest.
 async fn next_seq(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<Option<i64>> {
-    // Two servers' clocks may differ; the list is in the order of this instant, which never goes back.
+    // Server clocks may differ. The inbox is sorted by this time, so it must never go back.
     let latest = case_when(
         conversations::last_message_at.lt(SqlTimestamp(now)),
         SqlTimestamp(now).into_sql::<Instant>(),
@@ -104,7 +102,7 @@ pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Repl
     }
 }
 
-/// Stores an answer that nobody can have sent before, in the transaction of its caller; `None` when there is no such chat.
+/// Stores an answer in the caller's transaction, with no duplicate check. `None` if there is no such chat.
 pub(super) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
     match next_seq(conn, reply.conversation_id, reply.now).await? {
         Some(seq) => write_reply(conn, reply, seq).await.map(Some),
@@ -124,7 +122,7 @@ async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult
     Ok(message)
 }
 
-/// Ends the transaction without effect: the number that was taken goes back.
+/// Rolls back the transaction, which releases the sequence number.
 enum ReplyAbort {
     Known(Replied),
     Failed(diesel::result::Error),
@@ -154,7 +152,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
         .await
 }
 
-/// Whoever answers has seen what stands before the answer.
+/// Answering also marks all earlier messages as seen.
 async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
     let row = conversations::table.filter(conversations::id.eq(SqlUuid::from(reply.conversation_id)));
     diesel::update(row)

@@ -21,23 +21,23 @@ use crate::notices::ClaimRequest;
 use crate::schema::{conversations, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// What happened so shortly before has been looked at just now.
+/// Notices about events more recent than this are not checked again.
 const FRESH: Duration = Duration::from_secs(5);
-/// States of a notice that reaches its recipient, as far as one knows.
+/// States of a notice that has reached or is expected to reach its recipient.
 const UNDER_WAY: [&str; 7] = ["ready", "sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
 
-/// How things stand. Nothing of the chats is read when no notice had to wait.
+/// Chat state is not read if all notices are fresh.
 #[derive(Default)]
 pub(super) struct Circumstances {
     pub(super) settings: NotificationSettings,
     pub(super) people: Vec<Recipient>,
     settled: HashSet<Uuid>,
     told_by_text: Vec<DeliveryId>,
-    /// The answers that have reached nobody, and that nobody has seen to.
+    /// Answers that did not reach their customers and are still unhandled.
     unreached: Vec<(SqlUuid, i64)>,
-    /// The handings over that nobody has taken up.
+    /// Hand-overs that nobody has taken up.
     hand_overs: Vec<SqlUuid>,
-    /// The latest notice to somebody about a chat: the urgent ones by themselves, since only they ring at night.
+    /// The latest notice per chat and recipient. Urgent ones are kept apart, since only they ring at night.
     latest: HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>,
 }
 
@@ -69,7 +69,7 @@ impl Circumstances {
         })
     }
 
-    /// Gives the notice the number or address that its recipient has now. Tells when it may go out.
+    /// Updates the notice to its recipient's current number or address. Returns when it may be sent.
     pub(super) fn look_again(
         &self,
         delivery: &mut Delivery,
@@ -113,7 +113,7 @@ impl Circumstances {
         Ok(not_before)
     }
 
-    /// That texts no longer reach somebody is no news once they do.
+    /// A notice about an unreachable recipient is obsolete once they are reachable again.
     fn of_colleague(&self, delivery: &Delivery) -> ChatSince {
         let is_meant = |person: &&Recipient| Some(&person.name) == delivery.facts.0.customer_name.as_ref();
         let meant: Vec<_> = self.people.iter().filter(is_meant).collect();
@@ -125,7 +125,7 @@ impl Circumstances {
     }
 }
 
-/// Where a notice stands among those of its chat. Its id alone does not tell: it may have been another chat's.
+/// Sort key among a chat's notices. The id is not enough: it may have belonged to another chat's notice.
 fn place(delivery: &Delivery) -> (Timestamp, Uuid) {
     (delivery.created_at, delivery.id.as_uuid())
 }
@@ -137,7 +137,7 @@ fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
         && happened_at.is_some_and(|at| now.since(at.min(delivery.created_at)) < FRESH)
 }
 
-/// Those whose customers wait for nothing any more. One that is not here is somebody else's, and waits.
+/// Chats whose wait is over. A chat missing from this database belongs to another system and counts as waiting.
 pub(super) async fn settled(conn: &mut Conn, chats: &[SqlUuid]) -> QueryResult<HashSet<Uuid>> {
     let is_over = conversations::waiting_since.is_null().or(conversations::status.eq("closed"));
     let ids: Vec<SqlUuid> = conversations::table
@@ -179,7 +179,7 @@ async fn unreached(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(SqlUui
         .await
 }
 
-/// Of those that are written, and of those that are being planned.
+/// Covers both stored and newly planned notices.
 async fn latest(
     conn: &mut Conn,
     chats: &[SqlUuid],
@@ -187,7 +187,7 @@ async fn latest(
     request: &ClaimRequest<'_>,
 ) -> QueryResult<HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>> {
     let now = request.now;
-    // Whatever was sent has its turn behind it, even if the provider is still to be asked about it.
+    // A sent notice is not waiting for its turn, even if a status lookup is still scheduled.
     let does_not_wait = deliveries::state
         .ne("ready")
         .or(deliveries::next_at.is_null())

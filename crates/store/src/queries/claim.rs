@@ -1,4 +1,4 @@
-//! Claiming what is due: budget reserved and attempt committed before any request.
+//! Claims due deliveries: the budget is reserved and the attempt committed before any request.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -25,22 +25,21 @@ use crate::model::insert::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::notices::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
 use crate::schema::{attempts, link_chats, links};
 
-/// For so long a notice waits for a day with room for it; only a cap of next to nothing makes it wait for more than one.
+/// How long a notice waits for room under the daily cap. Only a tiny cap makes it wait more than a day.
 const OVER_CAP_MAX: Duration = Duration::from_secs(3 * 86_400);
 
-/// What became of the candidates. Those that the budget has no time for stay due.
+/// The decision for each candidate. Those that the budget has no time for stay due.
 #[derive(Default)]
 struct ClaimDecisions {
-    /// Those of them that are not written yet.
+    /// Candidates that are not inserted yet.
     new: HashSet<DeliveryId>,
     granted: Vec<(DueText, NewAttempt)>,
     given_up: Vec<Delivery>,
     withdrawn: Vec<Delivery>,
     held_back: Vec<Delivery>,
-    /// Those whose text has not been looked at, as far as they have to be written.
+    /// Candidates left for a later claim that still have to be written.
     left: Vec<Delivery>,
     wait_until: Option<Timestamp>,
-    /// Whether the day's cap had no room for one of them.
     is_cap_reached: bool,
 }
 
@@ -56,7 +55,7 @@ impl ClaimDecisions {
         self.held_back.push(delivery);
     }
 
-    /// Leaves texts for a later claim. What an earlier text has told, and is to be told again, must be found then, and what is new.
+    /// Leaves texts for a later claim. New notices and those of a bundle being resent must be written to be found.
     fn leave(&mut self, texts: impl Iterator<Item = DueText>, until: Timestamp) {
         for mut delivery in texts.flat_map(DueText::into_deliveries) {
             if delivery.next_at.is_none() || self.new.contains(&delivery.id) {
@@ -67,7 +66,7 @@ impl ClaimDecisions {
     }
 }
 
-/// Commits attempts for what is due and affordable.
+/// Commits attempts for the due deliveries that fit the budget, highest priority first.
 pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryResult<Claim> {
     in_transaction!(conn, async |conn| {
         let (budget, due, stored, people) = run_all!(
@@ -82,7 +81,7 @@ pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryR
     .await
 }
 
-/// Records events, plans what follows from them, and claims what is due by then, in one transaction: the short way of a notice.
+/// The fast path: records events, plans their notices and claims what is due, all in one transaction.
 pub(crate) async fn record_and_claim(
     conn: &mut Conn,
     consumer: &str,
@@ -106,8 +105,7 @@ pub(crate) async fn record_and_claim(
     .await
 }
 
-/// Looks once more at what is due, and begins what the budget has room for. What is `planned` is written here, in the state that it
-/// has by then.
+/// Rechecks the due deliveries and starts those that fit the budget. Inserts `planned` in its resulting state.
 async fn grant(
     conn: &mut Conn,
     request: &ClaimRequest<'_>,
@@ -162,7 +160,7 @@ async fn grant(
     })
 }
 
-/// Adds what was just planned to what is due, as far as it is, and keeps the most important; tells what of it comes later.
+/// Merges newly planned deliveries that are due into `due`, by priority and up to the limit. Returns the rest.
 fn choose(due: &mut Vec<Delivery>, planned: Vec<Delivery>, request: &ClaimRequest<'_>) -> Vec<Delivery> {
     let is_due = |delivery: &Delivery| {
         delivery.next_at.is_some_and(|at| at <= request.now)
@@ -185,7 +183,7 @@ fn choose(due: &mut Vec<Delivery>, planned: Vec<Delivery>, request: &ClaimReques
     later
 }
 
-/// Puts what is still to be told into texts.
+/// Groups the notices that are still relevant into texts.
 fn texts_of(
     candidates: Vec<Delivery>,
     new: HashSet<DeliveryId>,
@@ -228,7 +226,7 @@ fn texts_of(
     (texts, decisions)
 }
 
-/// Asks for room in the budget, text by text.
+/// Reserves budget for each text in turn.
 fn admit(
     (texts, mut decisions): (Vec<DueText>, ClaimDecisions),
     mut recent: RecentTexts,
@@ -240,7 +238,7 @@ fn admit(
     let now = request.now;
     let mut texts = texts.into_iter();
     while let Some(mut text) = texts.next() {
-        // Whatever shares a text with the candidates may make more texts than were asked for.
+        // Companions added to the candidates can produce more texts than requested.
         if decisions.granted.len() >= request.limit {
             decisions.leave(std::iter::once(text).chain(texts), now);
             break;
@@ -253,7 +251,7 @@ fn admit(
         }
         let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
         let kind = text.delivery.kind;
-        // Whatever has stopped texts may be over: an emergency finds out.
+        // An urgent notice's first attempt ignores an open circuit: the fault may be fixed.
         let tries_anyway = kind.is_urgent() && text.delivery.attempts == 0;
         let circuit = budget.circuit_until.take_if(|_| tries_anyway);
         let admission = budget.admit(attempt.segments, text.reserve(), rules, now);
@@ -288,7 +286,7 @@ fn admit(
     decisions
 }
 
-/// Gives texts to customers the sender's time that alerts have left. Those that have to wait stay due.
+/// Texts to customers get the sender time left after alerts. Those that have to wait stay due.
 async fn admit_to_customers(
     conn: &mut Conn,
     texts: Vec<Delivery>,

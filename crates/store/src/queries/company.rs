@@ -1,4 +1,4 @@
-//! Who is to be told, and how the company wants it, as it stands in one transaction.
+//! The settings and recipients as read in one transaction.
 
 use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
@@ -14,7 +14,7 @@ pub(super) struct Company {
 }
 
 impl Company {
-    /// What follows from events that are new, and how much of it from each.
+    /// Plans the deliveries for new events and counts them per event.
     pub(super) fn plan(
         &self,
         events: Vec<EventId>,

@@ -1,4 +1,4 @@
-//! A customer's name, number and address, given or corrected after the chat began.
+//! Changes to a customer's name, number and mail address after the chat began.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::body::mailable;
@@ -17,7 +17,7 @@ use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow
 use crate::schema::{conversations, customer_reach, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// With more, a visitor could have each answer sent to another stranger.
+/// Stops a customer from having each answer sent to a different stranger.
 const CORRECTIONS_MAX: i32 = 3;
 
 pub(crate) async fn change_by_visitor(
@@ -63,7 +63,7 @@ pub(crate) async fn change_by_company(
     .await
 }
 
-/// Whoever has texted is owed the answer, and may not be the one at the window.
+/// A person who has texted is owed the answer, and may not be the one in the chat window.
 async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
     let texts = messages::table
         .filter(messages::conversation_id.eq(SqlUuid::from(id)))
@@ -71,7 +71,7 @@ async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }
 
-/// The same number, written in another way, replaces nothing.
+/// A different spelling of the same number is not a replacement.
 fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
     let number = |typed: &Option<String>| dialled(typed.as_deref()?, change.country);
     chat.phone.is_some()
@@ -85,7 +85,7 @@ fn replaces_email(chat: &Conversation, change: &ContactChange) -> bool {
     chat.email.is_some() && change.email.as_ref().is_some_and(|email| address(email) != address(&chat.email))
 }
 
-/// Changes a chat that is locked. Whoever has a number or address that is replaced can no longer open the chat, nor text into it.
+/// The chat must be locked. A replaced number or address can no longer open the chat or text into it.
 pub(super) async fn write(
     conn: &mut Conn,
     chat: &Conversation,

@@ -1,4 +1,4 @@
-//! Codes and passkeys of users.
+//! TOTP, recovery codes and passkeys.
 
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
@@ -23,7 +23,7 @@ pub(crate) async fn totp(conn: &mut Conn, user: UserId) -> QueryResult<Option<To
         .optional()
 }
 
-/// Stores a secret that is still to be confirmed; false when the user has confirmed one.
+/// Stores an unconfirmed secret. Returns false if the user already has a confirmed one.
 pub(crate) async fn begin_totp(
     conn: &mut Conn,
     user: UserId,
@@ -50,7 +50,7 @@ pub(crate) async fn begin_totp(
     .await
 }
 
-/// From now on a code is asked for; false when the secret is another one meanwhile.
+/// Turns TOTP on. Returns false if the secret was replaced in the meantime.
 pub(crate) async fn confirm_totp(
     conn: &mut Conn,
     confirmation: &TotpConfirmation<'_>,
@@ -85,7 +85,7 @@ pub(crate) async fn confirm_totp(
     .await
 }
 
-/// Uses the code of a time step up; false when it, or a later one, has been used.
+/// Returns false if this time step or a later one was already used.
 pub(crate) async fn use_totp_step(conn: &mut Conn, user: UserId, step: i64) -> QueryResult<bool> {
     let unused = totp::table
         .filter(totp::user_id.eq(SqlUuid::from(user)))
@@ -94,7 +94,7 @@ pub(crate) async fn use_totp_step(conn: &mut Conn, user: UserId, step: i64) -> Q
     Ok(diesel::update(unused).set(totp::last_step.eq(step)).execute(conn).await? > 0)
 }
 
-/// Uses a recovery code up; false when there is none like it.
+/// Returns false if the user has no such code.
 pub(crate) async fn use_recovery_code(
     conn: &mut Conn,
     user: UserId,
@@ -114,7 +114,7 @@ pub(crate) async fn use_recovery_code(
     .await
 }
 
-/// No code is asked for any more; false when none was.
+/// Turns TOTP off. Returns false if it was not on.
 pub(crate) async fn end_totp(conn: &mut Conn, user: UserId, entry: &AuditEntry) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
         let ended = forget_totp(conn, user).await? > 0;
@@ -132,7 +132,7 @@ async fn forget_totp(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
     diesel::delete(totp::table.filter(totp::user_id.eq(user))).execute(conn).await
 }
 
-/// Forgets everything that a user could prove who they are with, except for the password.
+/// Deletes all of a user's credentials except the password.
 pub(crate) async fn forget_all(conn: &mut Conn, user: UserId) -> QueryResult<()> {
     forget_totp(conn, user).await?;
     let user = SqlUuid::from(user);
@@ -143,7 +143,7 @@ pub(crate) async fn forget_all(conn: &mut Conn, user: UserId) -> QueryResult<()>
     Ok(())
 }
 
-/// Stores a challenge; false when too many wait for their answer. Whoever is logged in does not wait for strangers.
+/// Returns false if too many challenges are pending. The limit does not apply to logged-in users.
 pub(crate) async fn add_challenge(
     conn: &mut Conn,
     challenge: &NewChallenge<'_>,
@@ -166,7 +166,7 @@ pub(crate) async fn add_challenge(
     Ok(true)
 }
 
-/// Uses a challenge up, whoever asks; none unless it is of this user, or of somebody who logs in.
+/// Always consumes the challenge, but returns it only if it belongs to `user` (`None` for a login).
 pub(crate) async fn take_challenge(
     conn: &mut Conn,
     id: ChallengeId,
@@ -222,7 +222,7 @@ pub(crate) async fn add_passkey(
     .await
 }
 
-/// The passkeys of a user, the first one first.
+/// Oldest first.
 pub(crate) async fn passkeys_of(conn: &mut Conn, user: UserId) -> QueryResult<Vec<Passkey>> {
     passkeys::table
         .filter(passkeys::user_id.eq(SqlUuid::from(user)))
@@ -232,7 +232,6 @@ pub(crate) async fn passkeys_of(conn: &mut Conn, user: UserId) -> QueryResult<Ve
         .await
 }
 
-/// A passkey by the authenticator's id of it.
 pub(crate) async fn passkey(conn: &mut Conn, credential_id: &[u8]) -> QueryResult<Option<Passkey>> {
     passkeys::table
         .filter(passkeys::credential_id.eq(credential_id))
@@ -242,7 +241,7 @@ pub(crate) async fn passkey(conn: &mut Conn, credential_id: &[u8]) -> QueryResul
         .optional()
 }
 
-/// Notes that a passkey was used, with its counter.
+/// Also stores the credential's updated counter.
 pub(crate) async fn note_passkey_use(
     conn: &mut Conn,
     id: PasskeyId,

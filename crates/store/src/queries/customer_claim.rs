@@ -1,4 +1,4 @@
-//! What is asked once more of a text or mail to a customer in the transaction that claims it, under the sender's lock.
+//! Final checks on a text or mail to a customer, in the claiming transaction and under the sender's lock.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
@@ -27,7 +27,7 @@ const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
 pub(super) struct CustomerChecks {
     pub(super) setup: TextingSetup,
     seen: HashMap<SqlUuid, i64>,
-    /// Chats whose customers wait for nothing any more.
+    /// Chats whose wait is over.
     settled: HashSet<Uuid>,
     addresses: HashMap<SqlUuid, Option<String>>,
     silenced: Vec<(String, DeliveryReason)>,
@@ -69,8 +69,7 @@ impl CustomerChecks {
         })
     }
 
-    /// # Errors
-    /// Why the text is not to be sent any more.
+    /// The error says why the text must no longer be sent.
     pub(super) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
         let chat = SqlUuid::from(text.conversation_id.ok_or(DeliveryReason::WrongNumber)?);
         let answers_a_text = text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
@@ -105,7 +104,7 @@ impl CustomerChecks {
         check_limits(&this, &self.sent, &self.setup.settings)
     }
 
-    /// From now on it counts for those that follow.
+    /// Counts the text toward the limits of later checks.
     pub(super) fn count(&mut self, text: &Delivery, segments: u32) {
         self.sent.push(as_sent(text, segments, self.now));
     }

@@ -1,4 +1,4 @@
-//! "We have it", to whoever waits in a chat that they began by text.
+//! The automatic receipt for a customer who started a chat by text and is waiting.
 
 use std::time::Duration;
 
@@ -17,10 +17,10 @@ use crate::model::reach::ReachRow;
 use crate::schema::{customer_reach, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Whoever got any text within this time gets no receipt, so two machines cannot keep answering each other.
+/// No receipt is sent within this time of any other text, so that two auto-responders cannot loop.
 const PAUSE: Duration = Duration::from_secs(86_400);
 
-/// For a chat that is locked, and into which a text has come.
+/// Called with the chat locked, after a text has arrived in it.
 pub(super) async fn plan(
     conn: &mut Conn,
     chat: &Conversation,

@@ -1,4 +1,4 @@
-//! Texts of customers, from the notifier, which may not write into chats, to chat-api, which does.
+//! Queues customers' texts from the notifier, which may not write to chats, for chat-api, which does.
 
 use std::time::Duration;
 
@@ -17,13 +17,13 @@ use crate::model::sms_answer::InboundSms;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// A text that comes later than this after ours begins a new chat.
+/// A text arriving later than this after ours starts a new chat.
 const GOES_ON_FOR: Duration = Duration::from_secs(30 * 86_400);
-/// A chat in which a phone has texted, or whose link it has opened, keeps that phone's texts for so long. Otherwise whoever
-/// typed the number into another chat and got an answer would take them over.
+/// A chat keeps a phone's texts for this long after the phone texted in it or opened its link. Otherwise anybody
+/// could hijack them by typing the number into another chat and getting an answer.
 const KEEPS_FOR: Duration = Duration::from_secs(2 * 86_400);
 
-/// False if it says nothing, or is not a customer's.
+/// Returns false if the SMS is empty or not from a customer.
 pub(super) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let Some(body) = message_of_text(sms.from, sms.body, sms.has_picture) else { return Ok(false) };
     let listed = recipients::table.filter(recipients::phone.eq(sms.from));
@@ -45,12 +45,12 @@ pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Inbo
 }
 
 pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<Option<TextedChat>> {
-    // A link is made when a text goes out. One that was only planned takes no answers from another chat.
+    // A link is created when a text is sent. A merely planned text must not draw replies from another chat.
     let was_sent = customer_reach::conversation_id.eq_any(
         visitor_keys::table.filter(visitor_keys::phone.eq(&text.phone)).select(visitor_keys::conversation_id),
     );
     let is_later = customer_reach::texted_at.gt(SqlTimestamp(text.received_at.plus(CLOCK_SKEW_MAX)));
-    // Whoever types a number into a chat that gets blocked must not silence its owner.
+    // Typing a number into a chat that gets blocked must not silence the number's owner.
     let is_sender_blocked = blocking::is_blocked(conn, &text.phone).await?;
     let heard = conversations::table
         .filter(conversations::id.eq(customer_reach::conversation_id))

@@ -1,4 +1,4 @@
-//! Which chats are of one customer: nobody logs in to a chat, so it is the mail address or the telephone number that tells.
+//! Groups chats by customer. Customers do not log in, so they are matched by mail address or phone number.
 
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -9,7 +9,7 @@ use crate::model::conversation::{Contact, Conversation};
 use crate::schema::conversations::{self, dsl};
 use crate::types::SqlUuid;
 
-/// The latest other conversations with this one's address or number.
+/// The latest other conversations with the same address or number.
 pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> QueryResult<Vec<Conversation>> {
     let is_same =
         dsl::known_email.eq(contact.email.as_deref()).or(dsl::known_phone.eq(contact.phone.as_deref()));
@@ -23,7 +23,7 @@ pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> Qu
         .await
 }
 
-/// What customers typed of whom it has not been noted yet in a form that can be compared.
+/// Contacts, as typed, that have not been normalized yet.
 pub(crate) async fn unknown(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Contact>> {
     let by_email = dsl::email.is_not_null().and(dsl::known_email.is_null());
     let by_phone = dsl::phone.is_not_null().and(dsl::known_phone.is_null());
@@ -37,7 +37,7 @@ pub(crate) async fn unknown(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Cont
     Ok(unknown.into_iter().map(contact).collect())
 }
 
-/// Notes it; what cannot be used stands as an empty text.
+/// Stores normalized contacts. An unusable value is stored as an empty string.
 pub(crate) async fn know(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         for Contact { conversation_id, email, phone } in contacts {
@@ -53,7 +53,7 @@ pub(crate) async fn know(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<(
     .await
 }
 
-/// Numbers without a country mean others in another one, so they are looked at again.
+/// Numbers without a country code have to be normalized again when the company's country changes.
 pub(super) async fn forget_national_numbers(conn: &mut Conn) -> QueryResult<usize> {
     diesel::update(conversations::table.filter(dsl::phone.not_like("%+%")))
         .set(dsl::known_phone.eq(None::<String>))

@@ -1,5 +1,3 @@
-//! Reading deliveries and attempts.
-
 use std::collections::HashMap;
 
 use deskbell_domain::delivery::DeliveryReason;
@@ -16,7 +14,7 @@ use crate::model::delivery::{Attempt, DRY_RUN, Delivery, DeliveryFilter, MAIL, N
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
-/// States of a notice on which there is work to do.
+/// States of a delivery that still needs work.
 pub(super) const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
 
 pub(crate) async fn lost_attempts(
@@ -45,7 +43,7 @@ pub(crate) async fn next_due_at(
     let least = if urgent_only { URGENT_BELOW } else { i32::MAX };
     let ready =
         || deliveries::table.filter(deliveries::state.eq("ready")).filter(deliveries::priority.lt(least));
-    // There may be thousands that are due, and any of them will do.
+    // Thousands may be due, and any one of them will do.
     let due: Option<MaybeSqlTimestamp> = ready()
         .filter(deliveries::next_at.le(SqlTimestamp(now)))
         .select(deliveries::next_at)
@@ -70,7 +68,7 @@ pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Optio
         .optional()
 }
 
-/// The attempts of deliveries, oldest first.
+/// Ordered by delivery, then by attempt number.
 pub(crate) async fn attempts_of(conn: &mut Conn, ids: &[SqlUuid]) -> QueryResult<Vec<Attempt>> {
     attempts::table
         .filter(attempts::delivery_id.eq_any(ids.to_vec()))
@@ -80,12 +78,12 @@ pub(crate) async fn attempts_of(conn: &mut Conn, ids: &[SqlUuid]) -> QueryResult
         .await
 }
 
-/// Those of a kind that this release knows. A later one that works beside it may write others.
+/// A later release running alongside may write kinds that this one does not know.
 fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]> {
     deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str))
 }
 
-/// The log, newest first. Ids sort by time.
+/// Newest first; ids sort by time.
 pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -> QueryResult<Vec<Delivery>> {
     let known = deliveries::table.filter(of_known_kinds());
     let mut query = known.select(Delivery::as_select()).into_boxed();
@@ -108,7 +106,7 @@ pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -
     query.order(deliveries::id.desc()).limit(limit).load(conn).await
 }
 
-/// Everything that was planned about a conversation, oldest first.
+/// Oldest first.
 pub(crate) async fn of_conversation(
     conn: &mut Conn,
     id: ConversationId,
@@ -124,7 +122,6 @@ pub(crate) async fn of_conversation(
         .await
 }
 
-/// Everything that was planned for an event.
 pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryResult<Vec<Delivery>> {
     deliveries::table
         .filter(deliveries::event_id.eq(SqlUuid::from(id)))
@@ -136,7 +133,7 @@ pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryR
         .await
 }
 
-/// Why somebody should ask whether an unknown text arrived. With any other reason nobody needs it any more.
+/// Reasons for which somebody should check whether a text arrived. Otherwise the text is no longer needed.
 const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
 
 pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
@@ -201,7 +198,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
     })
 }
 
-/// Notes that somebody has seen to a delivery that ended unknown; false when there is none.
+/// Returns false unless the delivery exists and ended as unknown.
 pub(crate) async fn acknowledge(conn: &mut Conn, id: DeliveryId, now: Timestamp) -> QueryResult<bool> {
     let unknown = deliveries::table.filter(deliveries::id.eq(SqlUuid::from(id)));
     let unknown = unknown.filter(deliveries::state.eq("unknown"));
@@ -213,7 +210,7 @@ fn count(people: &[Recipient], is_meant: impl Fn(&Recipient) -> bool) -> i64 {
     people.iter().filter(|person| is_meant(person)).fold(0, |count, _| count + 1)
 }
 
-/// States of a notice whose phone has rung, as far as one knows.
+/// States in which the phone is assumed to have rung.
 const RUNG: [&str; 6] = ["sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
 
 pub(crate) async fn rung_by(

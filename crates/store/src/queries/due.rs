@@ -1,4 +1,4 @@
-//! Taking due work without waiting for whoever else takes some: rows that are locked are passed over.
+//! Takes due work without blocking on other workers: locked rows are skipped.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::notice::NoticeKind;
@@ -17,7 +17,7 @@ use crate::prepared::Prepared;
 use crate::schema::{conversations, deliveries, outbox};
 use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
-/// Locks deliveries in the order of their ids.
+/// Locks in id order.
 pub(super) async fn lock_deliveries(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<Delivery>> {
     let rows = deliveries::table
         .filter(deliveries::id.eq_any(ids))
@@ -26,7 +26,7 @@ pub(super) async fn lock_deliveries(conn: &mut Conn, ids: Vec<SqlUuid>) -> Query
     locked!(rows).load(conn).await
 }
 
-/// Deliveries that are due, the most important first; those of kinds that only a later release knows are left to it.
+/// Due deliveries, highest priority first. Unknown kinds are left to the later release that wrote them.
 pub(super) async fn notices(conn: &mut impl Link, request: &ClaimRequest<'_>) -> QueryResult<Vec<Delivery>> {
     let least = if request.urgent_only { URGENT_BELOW } else { i32::MAX };
     let due = deliveries::table
@@ -41,8 +41,8 @@ pub(super) async fn notices(conn: &mut impl Link, request: &ClaimRequest<'_>) ->
     locked_if_free!(due).load(conn).await
 }
 
-/// Conversations whose customers wait, and are to be looked at: those that are due, that were put off for longer than the
-/// settings in force can have it, or that a wrong clock has dated.
+/// Waits to check: those that are due, postponed further than the current settings allow, or dated in the future
+/// by a wrong clock.
 pub(super) async fn waits(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<Conversation>> {
     let latest = admin::settings(conn).await?.settings.latest_look_at(now);
     let (due_at, ahead) = (conversations::unassigned_due_at, SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
@@ -56,8 +56,8 @@ pub(super) async fn waits(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryR
     locked_if_free!(due).load(conn).await
 }
 
-/// Conversations to which customers have added something while they wait that is to be looked at, each with the last message
-/// that people were told, and when they are reminded. What a clock has dated that was ahead is due as well.
+/// Conversations with added messages to check, each with its `told_seq` and reminder time. Those scheduled by a
+/// clock that was ahead are due too.
 pub(super) async fn added(
     conn: &mut Conn,
     now: Timestamp,
@@ -72,7 +72,7 @@ pub(super) async fn added(
     locked_if_free!(due).load(conn).await
 }
 
-/// Events that are written and not published, and that nobody holds a lease on. None ends later than one that begins now.
+/// Leases unpublished events whose lease has expired. A lease ending later than a new one would counts as expired.
 pub(crate) async fn take_outbox(
     conn: &mut Conn,
     now: Timestamp,

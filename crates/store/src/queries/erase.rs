@@ -1,4 +1,4 @@
-//! Erasing customers: all that says who they are or what they wrote, wherever it stands, and nothing of anybody else's.
+//! Erases everything that identifies a customer or that they wrote, without touching other customers' data.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -22,19 +22,17 @@ use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chat
 use crate::types::sql::substr;
 use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
 
-/// What has fewer is in many payloads by chance.
+/// Shorter numbers would match many payloads by chance.
 const PHONE_MIN_DIGITS: usize = 7;
-/// Enough of a message for what a question shows of it.
+/// Enough of a message to cover the excerpt shown in a question.
 const LABELLED_CHARS: i32 = 60;
-/// So many characters of a message are shown in questions that were asked before names stood beside them.
+/// Excerpt length in stored questions of the older format, which has no names.
 const WORDS_ALONE_CHARS: usize = 14;
-/// States of a delivery that has not ended.
 const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
 
-/// How customers can be reached: mail address and phone number, as they typed them.
+/// Mail address and phone number, as typed.
 type Contact = (Option<String>, Option<String>);
 
-/// Whether an event's payload holds a text.
 macro_rules! payload_contains {
     ($text:expr) => {{
         let (before, behind) = PAYLOAD_CONTAINS_SQL;
@@ -42,7 +40,6 @@ macro_rules! payload_contains {
     }};
 }
 
-/// Deletes conversations with all that tells of them; tells how many there were.
 pub(crate) async fn erase(
     conn: &mut Conn,
     ids: &[ConversationId],
@@ -62,10 +59,10 @@ pub(crate) async fn erase(
             return Ok(0);
         }
         let names: Vec<String> = ids.iter().map(ToString::to_string).collect();
-        // First, for an event that is being recorded meanwhile is waited for, and its notices are there then.
+        // Events first: this waits for one being recorded concurrently, so its notices are visible below.
         erase_events(conn, names.clone(), now).await?;
         erase_dead_letters(conn, names, contacts).await?;
-        // Whatever is being sent is waited for as well: what follows sees all that there is.
+        // Locking also waits for concurrent sends, so the steps below see everything.
         let of_chats = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
         let of_chats: Vec<SqlUuid> = of_chats.select(deliveries::id).load(conn).await?;
         let texts = lock_deliveries(conn, of_chats).await?;
@@ -80,7 +77,7 @@ pub(crate) async fn erase(
     .await
 }
 
-/// What customers are called where a recipient is asked whom an answer is for: by name, or by what they wrote.
+/// The labels (name or excerpt) for these customers in questions that ask a recipient whom an answer is for.
 async fn labels(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<Vec<String>> {
     let said: Vec<(Option<String>, String)> = messages::table
         .inner_join(conversations::table)
@@ -98,7 +95,7 @@ async fn labels(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<Vec<String>>
     Ok(labels.collect::<HashSet<_>>().into_iter().collect())
 }
 
-/// Events on their way. They count as recorded from now on, as the broker may still deliver them.
+/// Deletes pending events and marks them as recorded, since the broker may still deliver them.
 async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestamp) -> QueryResult<()> {
     let mut about = diesel::delete(outbox::table).into_boxed();
     for id in conversations {
@@ -112,7 +109,7 @@ async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestam
     Ok(())
 }
 
-/// Events that nobody could read, so that they may name a customer in any way.
+/// Dead letters could not be parsed, so they are searched for any trace of the customer.
 async fn erase_dead_letters(
     conn: &mut Conn,
     conversations: Vec<String>,
@@ -134,14 +131,14 @@ async fn erase_dead_letters(
     Ok(())
 }
 
-/// Whether a payload holds a text, and not only as the end of a longer one: `ann@example.com` is not `joann@example.com`.
+/// Whether a payload contains `text` other than as a suffix: `ann@example.com` is not `joann@example.com`.
 fn names(payload: &[u8], text: &str) -> bool {
     let found = payload.windows(text.len()).enumerate().filter(|(_, window)| *window == text.as_bytes());
     found.into_iter().any(|(at, _)| at == 0 || !payload[at - 1].is_ascii_alphanumeric())
 }
 
-/// Questions whom an answer is for, if they offer one of these customers. One that is still to be asked stays, since words for
-/// others may wait for it.
+/// Deletes questions that offer one of these customers. Unsent ones stay, since answers to other customers may
+/// depend on them.
 async fn erase_questions(conn: &mut Conn, keys: Vec<SqlUuid>, labels: Vec<String>) -> QueryResult<()> {
     let is_question = deliveries::kind.eq(NoticeKind::AnswerReceipt.as_str());
     diesel::update(deliveries::table.filter(is_question))
@@ -166,7 +163,7 @@ async fn erase_questions(conn: &mut Conn, keys: Vec<SqlUuid>, labels: Vec<String
     Ok(())
 }
 
-/// The words of all texts that told of these chats, perhaps beside others.
+/// Blanks the body of every text that mentioned these chats, bundles included.
 async fn erase_words(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
     let shared: Vec<Vec<u8>> = link_chats::table
         .filter(link_chats::conversation_id.eq_any(keys.clone()))
@@ -178,7 +175,7 @@ async fn erase_words(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
         .select(links::attempt_id)
         .load(conn)
         .await?;
-    // Links are forgotten long before texts.
+    // Links are deleted long before texts, so also follow `told_with`.
     let carriers: Vec<Option<SqlUuid>> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(keys.clone()))
         .select(deliveries::told_with)
@@ -194,8 +191,7 @@ async fn erase_words(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
     Ok(())
 }
 
-/// Texts that tell of other customers as well: what became of them, and whether they have to be repeated, is from now on the
-/// matter of one of the others.
+/// Moves each bundle that also covers other customers to one of them, so that its status and retries survive.
 async fn hand_over_texts(conn: &mut Conn, texts: Vec<Delivery>, keys: Vec<SqlUuid>) -> QueryResult<()> {
     for text in texts {
         let companions: Vec<SqlUuid> = deliveries::table
@@ -204,7 +200,7 @@ async fn hand_over_texts(conn: &mut Conn, texts: Vec<Delivery>, keys: Vec<SqlUui
             .select(deliveries::id)
             .load(conn)
             .await?;
-        // What was tried for somebody alone before is not to be lost.
+        // Prefer the heir with the fewest attempts, since its own are deleted with it.
         let heir = lock_deliveries(conn, companions).await?.into_iter().min_by_key(|heir| heir.attempts);
         if let Some(heir) = heir {
             hand_over(conn, text.id, heir.id).await?;
@@ -213,7 +209,7 @@ async fn hand_over_texts(conn: &mut Conn, texts: Vec<Delivery>, keys: Vec<SqlUui
     Ok(())
 }
 
-/// Makes one delivery that of another's event; the other goes.
+/// Makes delivery `text` stand for the notice of `heir`, and deletes `heir`.
 async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> QueryResult<()> {
     let about = (
         deliveries::event_id,
@@ -244,7 +240,7 @@ async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> Query
     Ok(())
 }
 
-/// Links that open other chats as well go on opening them.
+/// Keeps links working for the other chats that they open.
 async fn hand_over_links(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
     let others: Vec<(Vec<u8>, SqlUuid)> = link_chats::table
         .inner_join(links::table.on(links::token_hash.eq(link_chats::token_hash)))
@@ -268,7 +264,7 @@ fn offers(question: &str, label: &str) -> bool {
         let (before, behind) = (&question[..at], &question[at + label.len()..]);
         let is_numbered =
             before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
-        // The next choice, another sentence, or when they wrote.
+        // The label must be followed by the next choice, another sentence or a time.
         let has_time =
             || behind.strip_prefix(' ').is_some_and(|time| time.starts_with(|c: char| c.is_ascii_digit()));
         is_numbered && (behind.is_empty() || behind.starts_with([',', '.']) || has_time())

@@ -20,7 +20,7 @@ use crate::notices::{PlanEvent, RecordedEvent};
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
 use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
-/// Inbox rows and deliveries in one transaction.
+/// Records events for `consumer` and inserts their deliveries in one transaction. Skips those already recorded.
 pub(crate) async fn record(
     conn: &mut Conn,
     consumer: &str,
@@ -42,7 +42,7 @@ pub(crate) async fn record(
     .await
 }
 
-/// Those that were not there before, in the order given.
+/// Returns the events that were new, in the given order.
 pub(super) async fn insert_inbox(
     conn: &mut impl Link,
     consumer: &str,
@@ -61,7 +61,6 @@ pub(super) async fn insert_inbox(
     Ok(events.iter().copied().filter(|event| fresh.remove(&SqlUuid::from(*event))).collect())
 }
 
-/// Writes planned deliveries.
 pub(super) async fn insert_deliveries<'a>(
     conn: &mut impl Link,
     planned: impl IntoIterator<Item = &'a Delivery>,
@@ -98,7 +97,7 @@ pub(crate) async fn add_dead_letter(
     .await
 }
 
-/// Dead letters, the newest first.
+/// Those not yet replayed, newest first.
 pub(crate) async fn dead_letters(conn: &mut Conn, limit: i64) -> QueryResult<Vec<DeadLetter>> {
     dead_letters::table
         .filter(dead_letters::replayed_at.is_null())
@@ -109,7 +108,7 @@ pub(crate) async fn dead_letters(conn: &mut Conn, limit: i64) -> QueryResult<Vec
         .await
 }
 
-/// Puts a dead letter back on its way; its inbox row goes, so that it counts as new.
+/// Re-queues a dead letter and deletes its inbox row, so that it counts as new.
 pub(crate) async fn replay(
     conn: &mut Conn,
     message: &DeadLetter,
@@ -130,13 +129,13 @@ pub(crate) async fn replay(
     Ok(true)
 }
 
-/// Forgets a dead letter that was not replayed.
+/// Deletes a dead letter unless it was replayed.
 pub(crate) async fn dismiss(conn: &mut Conn, id: DeadLetterId) -> QueryResult<bool> {
     let letter = dead_letters::table.filter(dead_letters::id.eq(SqlUuid::from(id)));
     Ok(diesel::delete(letter.filter(dead_letters::replayed_at.is_null())).execute(conn).await? > 0)
 }
 
-/// Writes an event that goes with whatever else the transaction holds.
+/// Runs in the caller's transaction.
 pub(crate) async fn insert_outbox(
     conn: &mut Conn,
     event: &OutboxEvent,
@@ -193,10 +192,9 @@ pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Times
         .await
 }
 
-/// Most events that are made due again in one go.
 const REPUBLISH_MAX: i64 = 1_000;
 
-/// Published events that nobody has recorded are to be published again, with growing gaps.
+/// Requeues published events that nobody recorded: first after `patience`, then each time their age has doubled.
 pub(crate) async fn republish_unrecorded(
     conn: &mut Conn,
     patience: Duration,
@@ -231,7 +229,7 @@ pub(crate) async fn republish_unrecorded(
         .await
 }
 
-/// When the oldest event was written that is older than an instant, and that nobody has recorded.
+/// Creation time of the oldest unrecorded event, if that is before `before`.
 pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> QueryResult<Option<Timestamp>> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
     let oldest: Option<SqlTimestamp> = outbox::table
@@ -243,26 +241,24 @@ pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> Que
     Ok(oldest.map(Into::into))
 }
 
-/// Forgets some published events that were recorded.
+/// Deletes a batch of published events that were recorded.
 pub(crate) async fn forget_recorded(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
     let is_done = outbox::published_at.lt(SqlTimestamp(before)).and(diesel::dsl::exists(recorded));
     forget_some!(conn, outbox::id as SqlUuid, is_done)
 }
 
-/// Forgets some recorded events long after they could come again.
+/// Deletes a batch of inbox rows whose events can no longer be redelivered.
 pub(crate) async fn forget_inbox(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let pending = outbox::table.filter(outbox::id.eq(inbox::event_id)).select(outbox::id);
     let is_over = inbox::received_at.lt(SqlTimestamp(before)).and(not(diesel::dsl::exists(pending)));
     forget_some!(conn, inbox::event_id as SqlUuid, is_over)
 }
 
-/// The name of an event that is still remembered.
 pub(crate) async fn name_of(conn: &mut Conn, id: EventId) -> QueryResult<Option<String>> {
     outbox::table.filter(outbox::id.eq(SqlUuid::from(id))).select(outbox::name).first(conn).await.optional()
 }
 
-/// A dead letter.
 pub(crate) async fn dead_letter(conn: &mut Conn, id: DeadLetterId) -> QueryResult<Option<DeadLetter>> {
     dead_letters::table
         .filter(dead_letters::id.eq(SqlUuid::from(id)))

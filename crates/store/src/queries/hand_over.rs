@@ -1,4 +1,4 @@
-//! Giving a conversation to a colleague, in one transaction with the notice that tells them.
+//! Hands a conversation to a colleague, in one transaction with their notice.
 
 use deskbell_domain::notice::NoticeKind;
 use deskbell_domain::phone::Country;

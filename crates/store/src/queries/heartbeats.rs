@@ -1,5 +1,3 @@
-//! The services' signs of life.
-
 use deskbell_domain::Timestamp;
 use diesel::QueryResult;
 use diesel::dsl::sql;

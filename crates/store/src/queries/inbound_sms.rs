@@ -1,4 +1,4 @@
-//! SMS that came in. An id is noted in the transaction that does what the SMS asks for.
+//! Inbound SMS. The id is recorded in the transaction that acts on the SMS.
 
 use deskbell_domain::Timestamp;
 use diesel::QueryResult;
@@ -12,7 +12,7 @@ use crate::model::sms_answer::InboundSms;
 use crate::schema::{inbound_sms, sms_answers};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// The row that says since when ids are noted.
+/// Key of the row that holds when recording of ids began.
 const BEGINNING: &str = "";
 
 pub(crate) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
@@ -41,7 +41,7 @@ pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -
     .await
 }
 
-/// Tells whether it is kept for a chat as well: a customer's "Yes", "Help" or "Cancel" is likely to be about the job.
+/// Returns whether it is also kept for a chat: a customer's "Yes", "Help" or "Cancel" is probably about the job.
 async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> QueryResult<bool> {
     let is_stop = wish == SmsWish::Stop;
     if is_stop || wish == SmsWish::Start {
@@ -52,7 +52,7 @@ async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> 
     Ok(says_more && customer_texts::keep(conn, sms).await?)
 }
 
-/// Whether it is new.
+/// Returns whether the SMS is new.
 async fn note(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let noted = diesel::insert_into(inbound_sms::table)
         .values((inbound_sms::sid.eq(sms.sid), inbound_sms::received_at.eq(SqlTimestamp(sms.received_at))))

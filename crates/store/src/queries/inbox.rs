@@ -1,4 +1,4 @@
-//! The inbox: which conversations there are, in pages by place, so that the first costs the same however many follow.
+//! The inbox list. Keyset pagination keeps a page's cost independent of the number of conversations.
 
 use deskbell_domain::{ConversationId, UserId};
 use diesel::QueryResult;
@@ -17,17 +17,15 @@ use crate::schema::{conversations, messages};
 use crate::types::sql::{Instant, substr};
 use crate::types::{MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
-/// Most characters of a preview.
 const PREVIEW_CHARS: i32 = 120;
-/// Whose customer waits for an answer: after a message that nobody has answered, whatever became of the conversation
-/// before. Written out, since an index of some rows serves only those who say which.
+/// The customer has an unanswered message. Literal SQL, because a partial index is used only by queries that
+/// repeat its condition.
 const NEEDS_ANSWER: &str = "conversations.waiting_since IS NOT NULL AND conversations.status <> 'closed'";
 
-/// Whose customer has been answered, but not reached.
+/// The customer was answered but not reached.
 const ONLY_UNREACHED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \
     AND conversations.waiting_since IS NULL AND conversations.status <> 'closed'";
 
-/// Why a customer waits.
 #[derive(Clone, Copy)]
 enum Wait {
     Unanswered,
@@ -35,7 +33,7 @@ enum Wait {
 }
 
 impl Wait {
-    /// As SQL: who waits so, and the column that says since when.
+    /// The SQL condition, and the column that holds the start of the wait.
     const fn sql(self) -> (&'static str, &'static str) {
         match self {
             Self::Unanswered => (NEEDS_ANSWER, "conversations.waiting_since"),
@@ -55,7 +53,7 @@ pub(crate) async fn list(
     };
     let is_of_waiting = filter.needs_answer == Some(true) || filter.order == ConversationOrder::Waiting;
     let waits: &[_] = if is_of_waiting { &[Some(Wait::Unanswered), Some(Wait::Unreached)] } else { &[None] };
-    // Each in its own query, with the index that it needs; a page of all is a page of their pages.
+    // One query per combination, so that each uses its own index. Their pages are merged below.
     let mut found = Vec::new();
     for search in searches {
         for wait in waits {
@@ -107,7 +105,7 @@ async fn page(
         query = query.filter(condition);
     }
     let since = || sql::<Instant>(wait.unwrap_or(Wait::Unanswered).sql().1);
-    // The first condition on a place is implied by the second, but only with it does an index lead there.
+    // The first cursor condition is logically redundant, but the index scan needs it.
     query = match (filter.order, filter.after) {
         (ConversationOrder::Recent, Some((at, id))) => {
             query.filter(conversations::last_message_at.le(SqlTimestamp(at))).filter(
@@ -137,13 +135,13 @@ fn is_answered() -> _ {
         .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
 }
 
-/// Whoever takes a conversation by a link has it while it is open.
+/// Taking a conversation by link counts only while it is open.
 #[diesel::dsl::auto_type(no_type_alias)]
 fn has_no_taker() -> _ {
     conversations::taker_id.is_null().or(conversations::status.ne("open"))
 }
 
-/// Whoever has it at a desk, or has taken it by a link on their phone.
+/// Assigned to the user, or taken by link on their phone.
 #[diesel::dsl::auto_type(no_type_alias)]
 fn is_with(user: SqlUuid, phone: SqlUuid) -> _ {
     let by_phone = conversations::taker_id.assume_not_null().eq(phone);
@@ -153,7 +151,7 @@ fn is_with(user: SqlUuid, phone: SqlUuid) -> _ {
         .or(conversations::assignee_id.is_null().and(conversations::status.eq("open")).and(by_phone))
 }
 
-/// The recipient who is this user; nobody has the id that stands for none.
+/// The user's recipient id, or the nil UUID, which matches nobody.
 async fn phone_of(conn: &mut Conn, user: UserId) -> QueryResult<SqlUuid> {
     let phone = recipients::of_user(conn, user).await?;
     Ok(phone.map_or(SqlUuid(Uuid::nil()), SqlUuid::from))
@@ -186,7 +184,7 @@ pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<
         .await
 }
 
-/// The beginnings of the last messages, found by their keys.
+/// The start of each conversation's last message.
 pub(crate) async fn previews(
     conn: &mut Conn,
     ids: Vec<SqlUuid>,

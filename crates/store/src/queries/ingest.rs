@@ -1,4 +1,4 @@
-//! A batch of visitors' messages in one transaction.
+//! Writes a batch of customers' messages in one transaction.
 
 use std::collections::{HashMap, HashSet};
 
@@ -20,8 +20,8 @@ use crate::model::conversation::Message;
 use crate::schema::{conversations, messages};
 use crate::types::SqlUuid;
 
-/// Writes the whole batch, or nothing. Only appends to conversations that somebody else holds are left out, and have no
-/// outcome; one that is alone waits.
+/// Writes the batch atomically. Appends to conversations locked by others are skipped and get no outcome; a
+/// lone append waits for the lock instead.
 pub(crate) async fn commit(conn: &mut Conn, batch: Batch) -> QueryResult<Committed> {
     let Batch { starts, appends, lease_until } = batch;
     if appends.is_empty() && STARTS_ARE_ONE_STATEMENT {
@@ -54,7 +54,7 @@ async fn start(
     lease_until: deskbell_domain::Timestamp,
     committed: &mut Committed,
 ) -> QueryResult<()> {
-    // The same client id twice in one batch: the second is a repetition of the first.
+    // If a client id occurs twice in a batch, the second is a repeat of the first.
     let mut first = HashMap::new();
     for (place, (_, start)) in starts.iter().enumerate() {
         first.entry(start.client_message_id).or_insert(place);
@@ -65,7 +65,7 @@ async fn start(
         .filter(|(place, (_, start))| first[&start.client_message_id] == *place)
         .map(|(_, (_, start))| start)
         .collect();
-    // In one order, so that no two writers that are sent the same starts wait for each other.
+    // A fixed order keeps two writers with the same starts from deadlocking.
     chosen.sort_unstable_by_key(|start| start.client_message_id);
     let (fresh, events) = insert_starts(conn, &chosen, lease_until).await?;
     let mut repeated = Vec::new();
@@ -83,7 +83,7 @@ async fn start(
     Ok(())
 }
 
-/// Same client id, same token, same text: the same conversation. Anything else is a conflict that reveals nothing.
+/// A repeat must match in client id, token and text. Anything else is a conflict that reveals nothing.
 async fn recognise(
     conn: &mut Conn,
     repeated: &[(usize, &StartConversation)],
@@ -132,7 +132,7 @@ async fn append(
         .filter(messages::conversation_id.eq_any(ids.clone()))
         .filter(messages::client_message_id.eq_any(clients))
         .select(Message::as_select());
-    // In this order: what another writer has stored is seen once its locks are free.
+    // Lock first, so that the read sees what a concurrent writer has committed.
     let (locked, existing): (Vec<ConversationState>, Vec<Message>) =
         run_all!(conn, lock_conversations(conn, &ids, waits), repeated.load(conn))?;
     if !waits && locked.len() < ids.len() {

@@ -1,4 +1,4 @@
-//! Links that make a user of the panel, or give one a new password.
+//! Invitations and password resets.
 
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
@@ -15,7 +15,7 @@ use crate::people::DescribeAccepted;
 use crate::schema::invitations::{self as table, dsl};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Adds an invitation or a reset in place of older ones for the same person.
+/// Adds an invitation or a reset, replacing older ones for the same person.
 pub(crate) async fn add(
     conn: &mut Conn,
     invitation: &Invitation,
@@ -65,7 +65,7 @@ async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> Q
         .await
 }
 
-/// Those that have not been used, the newest first; also those that have expired.
+/// Unused invitations, including expired ones, newest first.
 pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Invitation>> {
     table::table
         .filter(dsl::user_id.is_null())
@@ -77,7 +77,7 @@ pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Invi
         .await
 }
 
-/// Withdraws one that has not been used; false when there is none.
+/// Returns false if there is no unused invitation with this id.
 pub(crate) async fn withdraw(conn: &mut Conn, id: InvitationId, entry: &AuditEntry) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
         let unused = table::table
@@ -93,7 +93,6 @@ pub(crate) async fn withdraw(conn: &mut Conn, id: InvitationId, entry: &AuditEnt
     .await
 }
 
-/// One by its token, unchanged.
 pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Invitation>> {
     table::table
         .filter(dsl::token_hash.eq(token.as_bytes().as_slice()))
@@ -103,7 +102,7 @@ pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Optio
         .optional()
 }
 
-/// Uses one up; of two at once, one succeeds.
+/// Uses up an invitation or a reset. Of concurrent callers, one wins.
 pub(crate) async fn accept(
     conn: &mut Conn,
     accept: &AcceptInvitation<'_>,
@@ -158,7 +157,7 @@ async fn join(
     Ok(if added { Accepted::Done(Box::new(user)) } else { Accepted::EmailTaken })
 }
 
-/// A new password, with which nothing of what the user had before opens the panel.
+/// Sets the password, ends the user's sessions and removes their TOTP, recovery codes and passkeys.
 async fn reset(conn: &mut Conn, id: UserId, password_hash: &str) -> QueryResult<Accepted> {
     let user = people::lock_user(conn, id).await?.filter(|user| user.disabled_at.is_none());
     let Some(user) = user else { return Ok(Accepted::Gone) };
@@ -167,19 +166,18 @@ async fn reset(conn: &mut Conn, id: UserId, password_hash: &str) -> QueryResult<
     Ok(Accepted::Done(Box::new(User { password_hash: password_hash.to_owned(), ..user })))
 }
 
-/// Withdraws the resets of a user that have not been used.
+/// Deletes a user's unused resets.
 pub(crate) async fn forget_resets(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
     let unused = table::table.filter(dsl::user_id.eq(SqlUuid::from(id))).filter(dsl::used_at.is_null());
     diesel::delete(unused).execute(conn).await
 }
 
-/// Withdraws what a user has made and nobody has used: links that make users, or reset them.
+/// Deletes the unused invitations and resets that a user created.
 pub(crate) async fn forget_made_by(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
     let unused = table::table.filter(dsl::created_by.eq(SqlUuid::from(id))).filter(dsl::used_at.is_null());
     diesel::delete(unused).execute(conn).await
 }
 
-/// Forgets those that ended before.
 pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     diesel::delete(table::table.filter(dsl::expires_at.lt(SqlTimestamp(before)))).execute(conn).await
 }

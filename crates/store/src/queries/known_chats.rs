@@ -1,4 +1,4 @@
-//! The chats that a phone knows of, which is what its answers by SMS can be for.
+//! The chats that a recipient's phone was notified about, which its SMS answers can be meant for.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -18,14 +18,14 @@ use crate::model::sms_answer::TextedCustomer;
 use crate::schema::{attempts, deliveries, link_chats, links, messages};
 use crate::types::{MaybeSqlTimestamp, SqlJson, SqlTimestamp, SqlUuid};
 
-/// Whoever has answered within this time talks with the customer, whoever else does.
+/// A recipient who answered within this time is still in the chat, even if a colleague has it.
 const TALKS: Duration = Duration::from_secs(2 * 3_600);
 /// States of a notice that the phone has not shown.
 const NOT_RUNG: [&str; 3] = ["ready", "failed", "undelivered"];
-/// Most texts to one phone that are looked at for the chats that it knows.
+/// Maximum texts per phone that are scanned for known chats.
 const TEXTS_MAX: i64 = 200;
 
-/// The chat that a number stands for on a phone, or else those that the links in its texts open, as they stood at that time.
+/// The chat behind `chat_number` on this phone, or else the chats that its links open, as of `at`.
 pub(super) async fn of(
     conn: &mut Conn,
     phone: RecipientId,
@@ -39,7 +39,7 @@ pub(super) async fn of(
     describe(conn, phone, &told, at).await
 }
 
-/// Also those whose links were withdrawn: the phone still shows their names.
+/// Includes chats whose links were revoked: the phone still shows their names.
 pub(super) async fn shown_on(
     conn: &mut Conn,
     phone: RecipientId,
@@ -68,14 +68,14 @@ async fn describe(
     for chat in chats {
         let key = SqlUuid::from(chat.id);
         let Some(told) = told.get(&key) else { continue };
-        // Of somebody at a desk it may not be known which phone is theirs: it may be this one.
+        // A user without a linked recipient may own this very phone.
         let holder = match chat.assignee() {
             Some(Assignee::User(user)) => recipients::of_user(conn, user).await?,
             Some(Assignee::Recipient(recipient)) => Some(recipient),
             None => None,
         };
         let is_own = holder == Some(phone);
-        // What came in before this one may have reached its customer later, after something was away.
+        // After an outage, an earlier SMS may have been stored later than this one arrived.
         let answered_at: Option<Timestamp> = answered.get(&key).copied().and_then(Into::into);
         let answered_at = answered_at.min(Some(at));
         let has_colleague = told.is_taken || holder.is_some_and(|holder| holder != phone);
@@ -131,7 +131,7 @@ pub(super) async fn customer(
     }))
 }
 
-/// Most customers write first and give their name afterwards.
+/// Most customers give their name only after their first message.
 async fn was_told_name(
     conn: &mut Conn,
     phone: RecipientId,
@@ -150,7 +150,7 @@ async fn was_told_name(
     Ok(told.iter().any(|facts| facts.0["customer_name"] == name))
 }
 
-/// What a phone's texts told of a chat.
+/// What the texts to a phone said about a chat.
 struct Told {
     first_at: Timestamp,
     last_at: Timestamp,
@@ -159,7 +159,7 @@ struct Told {
     thread: Thread,
 }
 
-/// Nothing until a text about the number's chat has gone out from it: the phone may still show the customer before.
+/// Empty until the number has sent a text about its chat: the phone may still show the previous customer.
 async fn told_in_thread(
     conn: &mut Conn,
     phone: RecipientId,
@@ -236,7 +236,7 @@ async fn told_chats(
             if *known != thread {
                 *known = Thread::Both;
             }
-            // A receipt shows the customer in its thread, but tells nothing that they wrote.
+            // A receipt shows the customer in its thread, but contains none of their messages.
             if kind != NoticeKind::AnswerReceipt.as_str() {
                 told.entry(id).or_insert(Told { first_at: at, last_at: at, is_taken, thread }).first_at = at;
             }

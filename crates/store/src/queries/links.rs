@@ -1,5 +1,3 @@
-//! Links of text messages.
-
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -12,7 +10,6 @@ use crate::model::link::{Link, LinkUse, OpenedChat};
 use crate::schema::{link_chats, links, opened_chats};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// A link, unchanged.
 pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {
     links::table
         .filter(links::token_hash.eq(token.as_bytes().as_slice()))
@@ -22,7 +19,7 @@ pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Optio
         .optional()
 }
 
-/// The chats that a link opens beside its own.
+/// The other chats that a bundle's link opens.
 pub(crate) async fn other_chats(conn: &mut Conn, token: TokenHash) -> QueryResult<Vec<ConversationId>> {
     let ids: Vec<SqlUuid> = link_chats::table
         .filter(link_chats::token_hash.eq(token.as_bytes().as_slice()))
@@ -33,7 +30,7 @@ pub(crate) async fn other_chats(conn: &mut Conn, token: TokenHash) -> QueryResul
     Ok(ids.into_iter().map(ConversationId::from).collect())
 }
 
-/// Spends a link; of two at once, one succeeds.
+/// Of concurrent callers, one wins.
 pub(crate) async fn spend(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<LinkUse> {
     let good = links::table
         .filter(links::token_hash.eq(token.as_bytes().as_slice()))
@@ -57,10 +54,9 @@ pub(crate) async fn spend(conn: &mut Conn, token: TokenHash, now: Timestamp) -> 
     })
 }
 
-/// Most chats that are read of one browser.
 const OPENED_MAX: i64 = 100;
 
-/// Adds the link's chat to those that a browser has open. One that is open there already stays so for no shorter time.
+/// Opens the link's chat for a browser. Never shortens an existing expiry.
 pub(crate) async fn keep_open(conn: &mut Conn, browser: TokenHash, link: &Link) -> QueryResult<usize> {
     let until = SqlTimestamp(link.expires_at);
     let recipient = SqlUuid::from(link.recipient_id);
@@ -85,7 +81,6 @@ pub(crate) async fn keep_open(conn: &mut Conn, browser: TokenHash, link: &Link) 
         .await
 }
 
-/// One chat, if a browser has it open.
 pub(crate) async fn opened_one(
     conn: &mut Conn,
     browser: TokenHash,
@@ -101,7 +96,7 @@ pub(crate) async fn opened_one(
         .optional()
 }
 
-/// How many of these chats a browser has open by links that a recipient was sent.
+/// How many of these chats a browser has open through this recipient's links.
 pub(crate) async fn count_opened(
     conn: &mut Conn,
     browser: TokenHash,
@@ -119,7 +114,7 @@ pub(crate) async fn count_opened(
         .await
 }
 
-/// The chats that a browser has open, the one that it may keep for longest first.
+/// The chats that a browser has open, latest expiry first.
 pub(crate) async fn opened(
     conn: &mut Conn,
     browser: TokenHash,
@@ -135,7 +130,7 @@ pub(crate) async fn opened(
         .await
 }
 
-/// Withdraws all links to a conversation; those that are another one's open only that from now on.
+/// Revokes all links to a conversation. Other chats' bundle links stay valid but no longer open this one.
 pub(crate) async fn revoke(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     chat_numbers::revoke(conn, id).await?;
     diesel::delete(link_chats::table.filter(link_chats::conversation_id.eq(SqlUuid::from(id))))
@@ -148,7 +143,7 @@ pub(crate) async fn revoke(conn: &mut Conn, id: ConversationId, now: Timestamp) 
         .await
 }
 
-/// Withdraws all links of a recipient, and ends what was opened with them.
+/// Also closes the chats opened with the links.
 pub(crate) async fn revoke_of_recipient(
     conn: &mut Conn,
     id: RecipientId,
@@ -165,7 +160,7 @@ pub(crate) async fn revoke_of_recipient(
         .await
 }
 
-/// Withdraws all links to a conversation, and ends what was opened with them; tells how many were still good.
+/// Revokes a conversation's links and closes the chats opened with them. Returns how many were still valid.
 pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     let good: i64 = links::table
         .filter(links::conversation_id.eq(SqlUuid::from(id)))
@@ -175,7 +170,7 @@ pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) ->
         .get_result(conn)
         .await?;
     revoke(conn, id, now).await?;
-    // Only now: whoever was just opening a link has either finished, or finds it withdrawn.
+    // After revoking: a concurrent open has either finished by now or finds its link revoked.
     diesel::delete(opened_chats::table.filter(opened_chats::conversation_id.eq(SqlUuid::from(id))))
         .execute(conn)
         .await?;

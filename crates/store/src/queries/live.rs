@@ -1,4 +1,4 @@
-//! Conversations as open chat windows follow them.
+//! The state of conversations that open chat windows follow.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::Timestamp;

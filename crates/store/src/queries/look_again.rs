@@ -1,5 +1,5 @@
-//! Notices that were put off for a reason that holds no more: by a clock that was ahead, and has been set back since, or by what
-//! the company has changed since. They are due at once: whoever claims them decides anew.
+//! Makes postponed notices due when their reason is obsolete: a clock that was ahead has been corrected, or the
+//! settings have changed. The next claim decides again.
 
 use std::time::Duration;
 
@@ -19,9 +19,9 @@ use crate::model::delivery::{Delivery, MAIL};
 use crate::schema::{attempts, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Most notices that are looked at in one transaction.
+/// Maximum notices per transaction.
 const LOOK_MAX: i64 = 1_000;
-/// A mail leaves a text time to arrive, and "not reached" leaves a desk time to call: together so long at most, whatever the settings.
+/// The longest grace period under any settings: a mail waits for its text, "not reached" for a user to call.
 const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
@@ -33,7 +33,7 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
             .select(attempts::delivery_id)
             .load(conn)
             .await?;
-        // Whoever planned at that moment may not have seen the change.
+        // A concurrent planner may have missed the change.
         let changed_at = admin::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
         let is_outdated = deliveries::updated_at.lt(SqlTimestamp(changed_at.plus(CLOCK_SKEW_MAX)));
         let waits_for_company = deliveries::reason.is_null().or(deliveries::reason.eq_any(HELD_BACK));
@@ -78,7 +78,7 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
     .await
 }
 
-/// What lies ahead has happened a moment ago, as far as anybody can tell.
+/// Moves future timestamps to a moment ago.
 async fn date_anew(
     conn: &mut Conn,
     ids: Vec<SqlUuid>,

@@ -1,5 +1,3 @@
-//! What mails need beyond other deliveries.
-
 use std::time::Duration;
 
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, no_longer_due};
@@ -17,7 +15,7 @@ use crate::model::delivery::{Delivery, MAIL};
 use crate::schema::{attempts, deliveries, sender_budgets};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Mail stays on for so long after a notifier that can send it was last heard of, which is time enough for a restart.
+/// Mail stays on this long after a mail-capable notifier's last heartbeat, enough to cover a restart.
 const ANNOUNCEMENT_HOLDS: Duration = Duration::from_secs(120);
 
 pub(crate) async fn announce(
@@ -79,7 +77,7 @@ pub(crate) async fn late(
         .optional()
 }
 
-/// Those of the mails whose text has arrived, be it one that told of several chats.
+/// The due mails whose text was delivered, alone or in a bundle.
 pub(super) async fn told_by_text(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<DeliveryId>> {
     let events: Vec<SqlUuid> =
         due.iter().filter(|mail| mail.is_mail()).map(|mail| mail.event_id.into()).collect();

@@ -5,19 +5,19 @@ use diesel_async::AsyncConnectionCore;
 pub(crate) use super::mark_published;
 use super::{Conn, Db};
 
-/// What a query runs on that may be one of several on their way: see `run_all!`.
+/// A connection that may have several queries in flight; see `run_all!`.
 pub(crate) trait Link: AsyncConnectionCore<Backend = Db> + Send {}
 
 impl<C: AsyncConnectionCore<Backend = Db> + Send> Link for C {}
 
-/// Deletes rows of which a condition holds, by their key, no more than [`FORGET_MAX`](crate::retention::FORGET_MAX): a long
-/// statement would hold up others, and be in vain when it is cut off.
+/// Deletes up to [`FORGET_MAX`](crate::retention::FORGET_MAX) matching rows by key. A long statement would block
+/// others and lose all its work on a timeout.
 macro_rules! forget_some {
     ($conn:expr, $table:ident :: $key:ident as $type:ty, $is_old:expr) => {{
         let is_old = $is_old;
         let old = $table::table.filter(is_old.clone()).select($table::$key);
         let some: Vec<$type> = old.limit($crate::retention::FORGET_MAX).load($conn).await?;
-        // Asked once more, for it may have changed meanwhile.
+        // Check the condition again: the row may have changed since.
         diesel::delete($table::table).filter($table::$key.eq_any(some)).filter(is_old).execute($conn).await
     }};
 }

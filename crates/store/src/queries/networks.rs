@@ -1,4 +1,4 @@
-//! The secret of the day, and the emergencies that networks raise.
+//! The daily secret and per-network emergency counts.
 
 use deskbell_domain::network::{DailySecret, EmergencyShare, NetworkHash};
 use deskbell_domain::{MessageId, Timestamp};
@@ -44,11 +44,11 @@ pub(crate) async fn count_emergency(
     NewEmergency { message_id, shares, per_hour, now }: &NewEmergency,
 ) -> QueryResult<EmergencyShare> {
     in_transaction!(conn, async |conn| {
-        // One after the other, or all who come at the same moment would find the share untouched.
+        // Serialize callers, or concurrent ones would all see the share as unused.
         let _turn: Vec<SqlTimestamp> =
             locked!(daily_secrets::table.select(daily_secrets::ends_at)).load(conn).await?;
         let networks: Vec<i64> = shares.iter().map(|share| share.network.as_number()).collect();
-        // So many of the latest tell whether one of the shares is used up, however many there are.
+        // This many recent rows are enough to tell whether any share is used up.
         let most = shares.iter().map(|share| share.times.saturating_mul((*per_hour).max(1))).max();
         let most =
             i64::from(most.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));

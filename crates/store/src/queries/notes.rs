@@ -1,5 +1,3 @@
-//! Agents' notes.
-
 use deskbell_domain::ConversationId;
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -10,7 +8,7 @@ use crate::model::note::{Note, NoteOutcome};
 use crate::schema::notes;
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Adds a note, once.
+/// Idempotent on the client id.
 pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome> {
     in_transaction!(conn, async |conn| {
         if chats::find(conn, note.conversation_id).await?.is_none() {

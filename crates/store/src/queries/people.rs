@@ -1,4 +1,4 @@
-//! Users with what belongs to them: changes by admins, sessions, the first user.
+//! User edits, sessions and first-run setup.
 
 use std::collections::HashMap;
 
@@ -22,7 +22,8 @@ use crate::schema::{passkeys, sessions, setup_codes, totp, users as table};
 use crate::types::{SqlTimestamp, SqlUuid};
 use deskbell_domain::user::UserRole;
 
-/// Changes a user. All admins are held meanwhile, so that of two who retire at once one stays.
+/// Locks all admins, so that concurrent edits cannot remove the last one. A former admin's unused invitations
+/// are deleted. A disabled user is logged out and their conversations are released.
 pub(crate) async fn edit(
     conn: &mut Conn,
     id: UserId,
@@ -62,7 +63,7 @@ pub(crate) async fn edit(
     .await
 }
 
-/// Those who may do everything, held until the transaction ends.
+/// Locks the active admins with a no-op update.
 async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<SqlUuid>> {
     diesel::update(table::table)
         .filter(table::role.eq(UserRole::Admin.as_str()))
@@ -73,7 +74,6 @@ async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<SqlUuid>> {
         .await
 }
 
-/// A user, held until the transaction ends.
 pub(crate) async fn lock_user(conn: &mut Conn, id: UserId) -> QueryResult<Option<User>> {
     diesel::update(table::table.filter(table::id.eq(SqlUuid::from(id))))
         .set(table::role.eq(table::role))
@@ -133,7 +133,7 @@ pub(crate) async fn end_session_of(
     .await
 }
 
-/// Where a user is logged in, the newest session first.
+/// Newest first.
 pub(crate) async fn sessions_of(
     conn: &mut Conn,
     id: UserId,
@@ -157,7 +157,7 @@ pub(crate) async fn sessions_of(
     rows.into_iter().map(read).collect()
 }
 
-/// What each user has set up; whoever is missing has nothing.
+/// Users with no TOTP, passkey or session are omitted.
 pub(crate) async fn statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
     let mut statuses: HashMap<UserId, SignInStatus> = HashMap::new();
     let confirmed: Vec<SqlUuid> =
@@ -186,7 +186,7 @@ pub(crate) async fn statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
     Ok(statuses)
 }
 
-/// What one user has set up, and until when they are away.
+/// The user's status, without `session_until`, and until when they are away.
 pub(crate) async fn sign_in_status(
     conn: &mut Conn,
     id: UserId,
@@ -206,7 +206,7 @@ pub(crate) async fn knows_setup_code(conn: &mut Conn, code: TokenHash) -> QueryR
     diesel::select(diesel::dsl::exists(known)).get_result(conn).await
 }
 
-/// Adds a code; only the newest few are good.
+/// Keeps only the newest `kept` codes.
 pub(crate) async fn add_setup_code(
     conn: &mut Conn,
     code: TokenHash,
@@ -234,7 +234,7 @@ pub(crate) async fn add_setup_code(
     .await
 }
 
-/// The first user, for a code. The settings' row is written first and so lets one through at a time.
+/// Creates the first user. Writing the settings row first serializes concurrent callers.
 pub(crate) async fn set_up(conn: &mut Conn, setup: &Setup<'_>) -> QueryResult<SetupOutcome> {
     let done = in_transaction!(conn, async |conn| {
         let change = &setup.settings;

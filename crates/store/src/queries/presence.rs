@@ -1,4 +1,4 @@
-//! Until when visitors have their chats open.
+//! Until when customers have their chats open.
 
 use std::collections::{HashMap, HashSet};
 

@@ -1,4 +1,4 @@
-//! The quick replies: a section of the settings.
+//! Quick replies, stored as a section of the settings.
 
 use deskbell_domain::quick_reply::QuickReplies;
 use diesel::QueryResult;
@@ -23,7 +23,7 @@ pub(crate) async fn read(conn: &mut Conn) -> QueryResult<VersionedReplies> {
     Ok(VersionedReplies { replies, version })
 }
 
-/// Stores them if they are still at `version`, with the line of the audit log; tells the new version.
+/// Returns the new version, or `None` if `version` is stale.
 pub(crate) async fn change(
     conn: &mut Conn,
     replies: &QuickReplies,

@@ -1,4 +1,4 @@
-//! What is known of how a customer is reached.
+//! How a customer can be reached by text or mail.
 
 use deskbell_domain::conversation::Via;
 use deskbell_domain::delivery::DeliveryReason;
@@ -21,7 +21,7 @@ pub(super) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table
     customer_reach::table.find(SqlUuid::from(id))
 }
 
-/// Answers up to `told_seq` of a chat that has no row yet were written before answers followed anybody, and stay where they are.
+/// Creates the row if it is missing. Answers up to `told_seq` predate it and are never sent.
 pub(super) async fn ensure(conn: &mut Conn, id: ConversationId, told_seq: i64) -> QueryResult<()> {
     let new = (customer_reach::conversation_id.eq(SqlUuid::from(id)), customer_reach::told_seq.eq(told_seq));
     diesel::insert_into(customer_reach::table)
@@ -32,7 +32,7 @@ pub(super) async fn ensure(conn: &mut Conn, id: ConversationId, told_seq: i64) -
         .map(drop)
 }
 
-/// Holds a conversation until the transaction ends.
+/// Takes the conversation's row lock.
 pub(super) async fn lock(
     conn: &mut Conn,
     id: ConversationId,
@@ -57,7 +57,7 @@ pub(super) async fn look_at(
     diesel::update(row(id)).set(when).execute(conn).await.map(drop)
 }
 
-/// Texts from the number belong to this chat from now on.
+/// Routes future texts from the number to this chat.
 pub(super) async fn bind(
     conn: &mut Conn,
     id: ConversationId,
@@ -68,7 +68,7 @@ pub(super) async fn bind(
     diesel::update(row(id)).set(texted).execute(conn).await.map(drop)
 }
 
-/// Somebody has shown that they hold the chat's phone.
+/// Records proof that the customer has this phone.
 pub(super) async fn confirm(
     conn: &mut Conn,
     id: ConversationId,
@@ -94,7 +94,7 @@ pub(super) async fn setup(conn: &mut Conn, default_country: Country) -> QueryRes
     Ok(TextingSetup { settings: stored.settings, default_country, sender, mail, recipients })
 }
 
-/// Where answers go for a number and an address as they were typed, or why they go nowhere.
+/// Where to send answers, given the number and address as typed, or why they cannot be sent.
 pub(super) async fn destination(
     conn: &mut Conn,
     setup: &TextingSetup,
@@ -105,8 +105,8 @@ pub(super) async fn destination(
     Ok(setup.rules().destination(phone, email, &silenced))
 }
 
-/// Writes a delivery to a chat's customer. What can go nowhere is written too, with its reason: it stands in the log, and is
-/// followed up like a text that failed.
+/// Inserts a delivery to a chat's customer. One without a destination is stored with its reason, so that it is
+/// logged and followed up like a failed text.
 pub(super) async fn deliver(
     conn: &mut Conn,
     chat: &Conversation,
@@ -145,7 +145,7 @@ pub(super) async fn deliver(
     Ok(delivery.id.into())
 }
 
-/// In the order of the chats.
+/// Results are in the order of `chats`.
 pub(crate) async fn of(
     conn: &mut Conn,
     chats: &[Conversation],

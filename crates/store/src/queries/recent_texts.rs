@@ -1,4 +1,4 @@
-//! What phones were to be told lately, so that a flood of chats becomes a few texts.
+//! Recent notices per phone, used to bundle a flood of chats into a few texts.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
@@ -19,24 +19,24 @@ use crate::notices::ClaimRequest;
 use crate::schema::{attempts, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// How many of the latest notices are looked at for each phone: enough to tell a flood.
+/// Recent notices read per phone: enough to detect a flood.
 const LOOK_BACK_MAX: usize = 100;
 
-/// What whoever is to be texted was told lately; nothing is read when none of the notices can be held back.
+/// Nothing is read if none of the due notices can be held back.
 pub(super) struct RecentTexts {
     rules: FloodRules,
-    /// What came to a phone, whether it rang for that or was to wait.
+    /// Recent notices, whether sent or held back.
     came: HashMap<Place, BTreeMap<DeliveryId, FloodMark>>,
-    /// When a phone last got a text that had waited, of emergencies or of others.
+    /// When a phone last got a held-back text, keyed by urgency.
     shared_at: HashMap<(RecipientId, bool), Timestamp>,
-    /// When somebody was last told of a chat, as an emergency or not; not read when nobody is to be reminded of one.
+    /// When a recipient was last notified of a chat, keyed by urgency. Read only if a reminder is due.
     told: Told,
 }
 
-/// What is bounded: the notices of one kind to one phone.
+/// The unit of rate limiting: one lane on one phone.
 type Place = (RecipientId, FloodLane);
 
-/// States of a notice whose last text told nobody, as far as one knows.
+/// States in which the last text is assumed not to have arrived.
 const DID_NOT_ARRIVE: [&str; 4] = ["ready", "failed", "undelivered", "unknown"];
 
 type Told = HashMap<(RecipientId, ConversationId, bool), Timestamp>;
@@ -79,7 +79,7 @@ impl RecentTexts {
         Ok(recent)
     }
 
-    /// Until when a reminder has to wait because its recipient has just been told of the chat, by a summary or so.
+    /// Until when a reminder waits because its recipient was just notified of the chat, for example in a bundle.
     pub(super) fn reminder_waits_until(
         &self,
         delivery: &Delivery,
@@ -89,7 +89,7 @@ impl RecentTexts {
         let facts = &delivery.facts.0;
         let may_wait = delivery.attempts == 0 && facts.is_overdue();
         let (recipient, chat) = (delivery.recipient_id?, delivery.conversation_id.filter(|_| may_wait)?);
-        // An earlier text told of an earlier wait.
+        // Texts before this time were about an earlier wait.
         let waits_since = delivery.created_at.minus(Duration::from_secs(facts.waiting_s));
         let is_urgent = delivery.kind.is_urgent();
         let told_at =
@@ -97,8 +97,8 @@ impl RecentTexts {
         settings.reminder_waits_until(told_at, is_urgent, now)
     }
 
-    /// Until when a text has to wait for others to the same phone, if all that it tells of has to. From now on it counts for
-    /// those that follow.
+    /// Until when a text is held back for bundling; `None` unless all its notices have to wait. Also counts the
+    /// text for later calls.
     pub(super) fn held_until(&mut self, text: &DueText, now: Timestamp) -> Option<Timestamp> {
         let own: HashSet<DeliveryId> = text.deliveries().map(|delivery| delivery.id).collect();
         let waits = text.deliveries().map(|delivery| self.waits_until(delivery, &own, now));
@@ -107,7 +107,7 @@ impl RecentTexts {
         until
     }
 
-    /// The same of one notice. One that was tried before need not wait.
+    /// Like `held_until`, for one notice. Retries never wait.
     fn waits_until(
         &self,
         delivery: &Delivery,
@@ -130,7 +130,7 @@ impl RecentTexts {
     }
 }
 
-/// The latest notices to these people that can come in floods, without those whose turn is still to come.
+/// The latest rate-limited notices to these recipients, except those still awaiting their first claim.
 async fn came(
     conn: &mut impl Link,
     people: &[SqlUuid],
@@ -152,7 +152,7 @@ async fn came(
         .await
 }
 
-/// The latest texts to these people, and when they began to be sent, the earliest first.
+/// The latest texts to these recipients with their start times, oldest first.
 async fn texts(
     conn: &mut impl Link,
     people: &[SqlUuid],
@@ -174,10 +174,10 @@ async fn texts(
         .await
 }
 
-/// A notice, the one whose text told it too, to whom, and of which chat.
+/// Delivery id, `told_with`, recipient and conversation.
 type ToldRow = (SqlUuid, Option<SqlUuid>, Option<SqlUuid>, Option<SqlUuid>);
 
-/// When these texts told somebody of a chat, their own or one that shared the text.
+/// When these texts notified each recipient of each chat, bundled notices included.
 async fn told(conn: &mut Conn, texts: &HashMap<SqlUuid, (bool, Timestamp)>) -> QueryResult<Told> {
     let ids: Vec<SqlUuid> = texts.keys().copied().collect();
     let rows: Vec<ToldRow> = deliveries::table

@@ -1,5 +1,3 @@
-//! Recipients.
-
 use std::time::Duration;
 
 use deskbell_domain::recipient::{DisabledReason, Recipient};
@@ -31,7 +29,6 @@ fn read(row: RecipientRow) -> QueryResult<Recipient> {
     })
 }
 
-/// A recipient, whose row is held until the transaction ends.
 pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<Recipient>> {
     let row: Option<RecipientRow> = diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id))))
         .set(dsl::position.eq(dsl::position))
@@ -42,7 +39,7 @@ pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option
     row.map(read).transpose()
 }
 
-/// Whose number it is, if they have shown that it is theirs.
+/// The verified recipient with this number.
 pub(crate) async fn texted_at(conn: &mut Conn, phone: &str) -> QueryResult<Option<RecipientId>> {
     let found: Option<SqlUuid> = dsl::recipients
         .filter(dsl::phone.eq(phone))
@@ -54,7 +51,7 @@ pub(crate) async fn texted_at(conn: &mut Conn, phone: &str) -> QueryResult<Optio
     Ok(found.map(RecipientId::from))
 }
 
-/// The recipient who is a user of the panel.
+/// The recipient linked to this user.
 pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Option<RecipientId>> {
     let found: Option<SqlUuid> = dsl::recipients
         .filter(dsl::user_id.eq(SqlUuid::from(user)))
@@ -65,7 +62,7 @@ pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Option
     Ok(found.map(RecipientId::from))
 }
 
-/// A user is one recipient: whoever it was before is nobody in the panel any more.
+/// A user has at most one recipient, so any other is unlinked.
 async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()> {
     let Some(user) = recipient.user_id else { return Ok(()) };
     let others = dsl::recipients
@@ -74,7 +71,7 @@ async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()
     diesel::update(others).set(dsl::user_id.eq(None::<SqlUuid>)).execute(conn).await.map(drop)
 }
 
-/// Adds a recipient; false when somebody has the number already.
+/// Returns false if the number is taken.
 pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResult<bool> {
     leave_user_to(conn, recipient).await?;
     let added = diesel::insert_into(dsl::recipients)
@@ -101,8 +98,8 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
     Ok(added > 0)
 }
 
-/// Writes a recipient over; false when there is none with this id. What stands in documents stays as it is unless it has changed:
-/// another release may have put more into them than this one can read.
+/// Returns false if there is no such recipient. Unchanged JSON columns are not rewritten: they may hold more
+/// than this release can read.
 pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Recipient) -> QueryResult<bool> {
     let types = (before.types != recipient.types).then(|| dsl::types.eq(document(&recipient.types)));
     let quiet_hours = (before.quiet_hours != recipient.quiet_hours)
@@ -134,7 +131,6 @@ pub(crate) async fn delete(conn: &mut Conn, id: RecipientId) -> QueryResult<bool
     Ok(diesel::delete(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id)))).execute(conn).await? > 0)
 }
 
-/// Gives a recipient a place among the others.
 pub(crate) async fn place(conn: &mut Conn, id: RecipientId, position: i32) -> QueryResult<usize> {
     diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id))))
         .set(dsl::position.eq(position))
@@ -142,11 +138,11 @@ pub(crate) async fn place(conn: &mut Conn, id: RecipientId, position: i32) -> Qu
         .await
 }
 
-/// An SMS is heard of so soon. A STOP or START that was sent later than that after another was dated by a clock that was ahead.
+/// The longest delay before an SMS is seen. A stored STOP or START further ahead came from a wrong clock.
 pub(super) const HEARD_OF_WITHIN: Duration = Duration::from_secs(25 * 3_600);
 
-/// Heeds a STOP or START that was sent then, unless a later one is known; false when it changes nothing. Opting in clears only
-/// `OptedOut`, no other reason, and that texts failed until then.
+/// Applies a STOP or START sent at `at`, unless a later one is known. Returns false if nothing changed. Opting in
+/// clears `OptedOut` and `texts_fail`, but no other reason.
 pub(crate) async fn set_opted_out(
     conn: &mut Conn,
     phone: &str,
@@ -172,7 +168,7 @@ pub(crate) async fn set_opted_out(
     Ok(changed > 0)
 }
 
-/// Writes what is told of everybody who became unreachable; whoever is reachable again can be told of anew.
+/// Plans notices about newly unreachable recipients, once each time. Returns the number of deliveries.
 pub(crate) async fn tell_of_unreachable(
     conn: &mut Conn,
     now: Timestamp,

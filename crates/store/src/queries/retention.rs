@@ -1,5 +1,3 @@
-//! Forgetting what is older than it may be.
-
 use deskbell_domain::Timestamp;
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -12,7 +10,7 @@ use crate::schema::{
 };
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Forgets some conversations whose last message is older, with all that belongs to them; tells how many.
+/// Deletes up to `limit` conversations with no message since `before`, and their dependent rows.
 pub(crate) async fn forget_conversations(
     conn: &mut Conn,
     before: Timestamp,
@@ -26,7 +24,7 @@ pub(crate) async fn forget_conversations(
             .select(conversations::id)
             .load(conn)
             .await?;
-        // Asked once more, for a message may have come in meanwhile.
+        // Check again: a message may have arrived since.
         let old: Vec<SqlUuid> = diesel::delete(conversations::table.filter(conversations::id.eq_any(old)))
             .filter(conversations::last_message_at.lt(SqlTimestamp(before)))
             .returning(conversations::id)
@@ -39,7 +37,7 @@ pub(crate) async fn forget_conversations(
     .await
 }
 
-/// Texts, links, and what was opened with them. Messages and notes go with their conversation.
+/// Messages and notes are not listed here: they are deleted by cascade.
 pub(super) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<()> {
     let told = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
     diesel::delete(told).execute(conn).await?;
@@ -56,7 +54,6 @@ pub(super) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -
     Ok(())
 }
 
-/// Forgets some settled deliveries with their attempts.
 pub(crate) async fn forget_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let is_settled = deliveries::state.ne_all(["ready", "sending", "ambiguous"]);
     forget_some!(
@@ -70,7 +67,7 @@ pub(crate) async fn forget_audit(conn: &mut Conn, before: Timestamp) -> QueryRes
     forget_some!(conn, audit::id as SqlUuid, audit::at.lt(SqlTimestamp(before)))
 }
 
-/// Forgets some links that opened nothing any more at that time, and what they had opened.
+/// Deletes a batch of expired links, and expired opened chats.
 pub(crate) async fn forget_links(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let opened = opened_chats::table.filter(opened_chats::expires_at.lt(SqlTimestamp(before)));
     diesel::delete(opened).execute(conn).await?;
@@ -79,7 +76,6 @@ pub(crate) async fn forget_links(conn: &mut Conn, before: Timestamp) -> QueryRes
     forget_some!(conn, links::token_hash as Vec<u8>, links::expires_at.lt(SqlTimestamp(before)))
 }
 
-/// Deletes some dead letters replayed earlier.
 pub(crate) async fn forget_replayed(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     forget_some!(conn, dead_letters::id as SqlUuid, dead_letters::replayed_at.lt(SqlTimestamp(before)))
 }

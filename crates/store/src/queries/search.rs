@@ -1,5 +1,3 @@
-//! Which conversations have a text, and where.
-
 use deskbell_domain::ConversationId;
 use deskbell_domain::search::{Hit, Search};
 use diesel::QueryResult;
@@ -13,18 +11,18 @@ use super::{Conn, Db};
 use crate::schema::{conversations, messages, notes};
 use crate::types::SqlUuid;
 
-/// All that was written in these is read, so there is a bound on how many.
+/// Every message of these chats is scanned, hence the limit.
 const LATEST_CHATS: &str = "SELECT id FROM conversations ORDER BY last_message_at DESC, id DESC LIMIT 2000";
 
-/// A telephone number without what people put between its digits.
+/// The phone number without separators.
 const BARE_PHONE_LIKE: &str = "replace(replace(replace(replace(replace(replace(conversations.phone, ' ', ''), '-', ''), \
     '(', ''), ')', ''), '.', ''), '/', '') LIKE ";
-/// So many digits at its end tell a number, with its country or without.
+/// This many trailing digits identify a number, with or without its country code.
 const TELLING_DIGITS: usize = 9;
-/// Fewer may be a house or a year.
+/// Fewer digits may be a house number or a year.
 const DIGITS_MIN: usize = 4;
 
-/// The pattern of a telephone number, however it is written; one that nothing has for all else.
+/// A LIKE pattern for a phone number in any format. Matches no number if `text` is not one.
 fn bare_phone(text: &str) -> String {
     let digits: String = text.chars().filter(char::is_ascii_digit).collect();
     if digits.len() < DIGITS_MIN || text.chars().any(char::is_alphabetic) {
@@ -35,7 +33,7 @@ fn bare_phone(text: &str) -> String {
 
 type Condition<Table> = Box<dyn BoxableExpression<Table, Db, SqlType = Bool>>;
 
-/// Whether a column contains what is searched for; `within` stands before and behind that.
+/// Whether a column contains the search text. `within` is the SQL before and after the condition.
 fn contains<Table>(column: &str, search: &Search, within: (&str, &str)) -> Condition<Table> {
     let before = format!("{}replace({column}, 'ß', 'ss') {MATCHES_SQL} ", within.0);
     Box::new(sql::<Bool>(&before).bind::<Text, _>(containing(&search.spellings())).sql(within.1))
@@ -48,14 +46,14 @@ pub(super) enum SearchIn {
     Customer,
     Notes,
     LatestMessages,
-    /// All messages, by whole words as they are written.
+    /// All messages, by whole words as spelled.
     WordIndex,
 }
 
 impl SearchIn {
     pub(super) const ALL: [Self; 4] = [Self::Customer, Self::Notes, Self::LatestMessages, Self::WordIndex];
 
-    /// None where the database cannot search there.
+    /// `None` if the database does not support this search.
     pub(super) fn condition(self, text: &str) -> Option<Condition<conversations::table>> {
         let search = Search::new(text);
         let of_chat = |rows: &str| {
@@ -83,7 +81,8 @@ impl SearchIn {
     }
 }
 
-/// The word index also finds words that stand apart: then the longest one is shown.
+/// Finds the text in a chat's messages or notes. The word index also matches scattered words; then the longest
+/// one is shown.
 pub(crate) async fn hit(conn: &mut Conn, id: ConversationId, text: &str) -> QueryResult<Option<Hit>> {
     let whole = Search::new(text);
     let word = whole.longest_word().filter(|_| WORD_INDEX_SQL.is_some());

@@ -1,4 +1,4 @@
-//! Numbers that want no texts, and addresses that want no mails. That outlasts their chats.
+//! Customers' numbers and mail addresses that have opted out. Opt-outs outlive their chats.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::DeliveryReason;
@@ -12,7 +12,7 @@ use crate::model::reach::Silence;
 use crate::schema::{blocked_numbers, silenced};
 use crate::types::SqlTimestamp;
 
-/// Heeds what was asked for at an instant, unless a later wish is known; `None` is START.
+/// Applies a request made at `at`, unless a later one is known. `None` is START.
 pub(super) async fn set(
     conn: &mut Conn,
     phone: &str,
@@ -28,7 +28,7 @@ pub(super) async fn set(
     diesel::update(earlier).set(wish).execute(conn).await.map(drop)
 }
 
-/// Those of them that get nothing, each with the reason.
+/// The addresses that are opted out or blocked, each with the reason.
 pub(super) async fn among(
     conn: &mut Conn,
     addresses: Vec<String>,

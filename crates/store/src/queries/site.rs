@@ -1,4 +1,4 @@
-//! The chat on websites: a section of the settings, and where it was seen.
+//! Site settings, the websites that load the chat, and segment usage.
 
 use std::collections::BTreeMap;
 
@@ -24,12 +24,11 @@ use crate::schema::{attempts, deliveries, installations, settings as table};
 use crate::types::{SqlJson, SqlTimestamp};
 
 const SITE: &str = "site";
-/// Every time zone is a whole number of these from UTC.
+/// Every time zone's UTC offset is a multiple of this.
 const QUARTER_HOUR_US: i64 = 15 * 60 * 1_000_000;
-/// Most websites that are remembered.
 const INSTALLATIONS_MAX: i64 = 100;
 
-/// The section alone; the defaults, at version 0, while nothing has been stored.
+/// The site section with its own version. Returns the defaults, at version 0, if nothing is stored.
 pub(crate) async fn section(conn: &mut Conn) -> QueryResult<(SiteSettings, i64)> {
     let stored: Option<(SqlJson, i64)> = table::table
         .filter(table::section.eq(SITE))
@@ -44,12 +43,12 @@ pub(crate) async fn section(conn: &mut Conn) -> QueryResult<(SiteSettings, i64)>
 pub(crate) async fn read(conn: &mut Conn) -> QueryResult<VersionedSite> {
     let settings = admin::settings(conn).await?;
     let (site, version) = section(conn).await?;
-    // Neither of the two ever falls, so their sum tells every change of either.
+    // Neither version ever decreases, so their sum changes whenever either does.
     let version = version + settings.version;
     Ok(VersionedSite { business_name: settings.settings.business_name, site, version })
 }
 
-/// Stores it if nobody has changed anything since; tells the new version.
+/// Returns the new version, or `None` if the given one is stale.
 pub(crate) async fn change(conn: &mut Conn, change: &SiteChange<'_>) -> QueryResult<Option<i64>> {
     let changed = in_transaction!(conn, async |conn| {
         let (_, site_version) = section(conn).await?;
@@ -76,7 +75,7 @@ async fn write(conn: &mut Conn, change: &SiteChange<'_>, version: i64) -> QueryR
     written.map(drop).ok_or(RollbackTransaction)
 }
 
-/// The company's name stands in the notification settings, in one place.
+/// The business name is stored only in the notification settings.
 async fn rename(conn: &mut Conn, change: &SiteChange<'_>, known: VersionedSettings) -> QueryResult<bool> {
     if known.settings.business_name == change.business_name {
         return Ok(false);
@@ -88,7 +87,7 @@ async fn rename(conn: &mut Conn, change: &SiteChange<'_>, known: VersionedSettin
     }
 }
 
-/// Notes that a website has loaded the chat. Where there are too many, those go first whose pages may not use it.
+/// Over the limit, websites that may not use the chat are evicted first.
 pub(crate) async fn note_installation(conn: &mut Conn, seen: &WidgetLoad) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let now = SqlTimestamp(seen.at);
@@ -121,7 +120,7 @@ pub(crate) async fn note_installation(conn: &mut Conn, seen: &WidgetLoad) -> Que
     .await
 }
 
-/// The websites, the one seen last first.
+/// Most recently seen first.
 pub(crate) async fn installations(conn: &mut Conn) -> QueryResult<Vec<Installation>> {
     installations::table
         .order((installations::last_seen_at.desc(), installations::origin))
@@ -139,7 +138,7 @@ pub(crate) async fn segments_by_day(
 ) -> QueryResult<BTreeMap<i64, u64>> {
     let free =
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
-    // In no time zone does a day begin earlier.
+    // Early enough for every time zone.
     let from = Timestamp::of_utc_day(first - 1);
     let other_kinds =
         NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| !only.contains(kind)));

@@ -1,4 +1,4 @@
-//! SMS of recipients.
+//! Recipients' answers by SMS.
 
 use std::time::Duration;
 
@@ -19,10 +19,10 @@ use crate::schema::{messages, sms_answers, sms_choices};
 use crate::sms_answers::SettleAnswer;
 use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
 
-/// Within this time the sender knows already that pictures reach nobody.
+/// The sender is told only once within this time that pictures are not delivered.
 const PICTURES_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
 
-/// More texts within this time get no reply: a machine that answers ours would go on for ever.
+/// Texts beyond this many within `LATELY` get no reply, so that an auto-responder cannot loop.
 const ANSWERED_MAX: i64 = 20;
 const LATELY: Duration = Duration::from_secs(10 * 60);
 
@@ -54,7 +54,7 @@ pub(crate) async fn settle(
         let sender: Option<SqlUuid> =
             is_new().select(sms_answers::recipient_id).first(conn).await.optional()?;
         let Some(sender) = sender else { return Ok(None) };
-        // Two of one phone are settled one after the other.
+        // The row lock serializes texts from the same phone.
         let Some(sender) = recipients::lock(conn, sender.into()).await? else { return Ok(None) };
         let row = is_new().select(SmsAnswerRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
@@ -74,7 +74,7 @@ pub(crate) async fn settle(
     .await
 }
 
-/// How many texts the phone has written in this thread, this one included.
+/// Recent texts from the phone in this thread, including this one.
 async fn sent_lately(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<i64> {
     let lately = sms_answers::table
         .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
@@ -86,7 +86,7 @@ async fn sent_lately(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<i64> {
     }
 }
 
-/// Does what the SMS means, as things stood when it came in, and leaves its row as it is to stand.
+/// Acts on the SMS, using the state as of its arrival, and updates its row.
 async fn act(
     conn: &mut Conn,
     sender: Recipient,
@@ -121,7 +121,7 @@ async fn act(
     let settled = match meaning {
         Meaning::Nothing | Meaning::Wait(_) => SettledAnswer::Quiet,
         Meaning::Refused => SettledAnswer::Refused,
-        // Words that were lost with a picture are told of each time.
+        // Always report a picture whose text was lost with it.
         Meaning::Picture if sms.body.trim().is_empty() && is_one_of_several_pictures(conn, sms).await? => {
             SettledAnswer::Quiet
         }
@@ -165,7 +165,7 @@ async fn colleagues(conn: &mut Conn, sender: RecipientId) -> QueryResult<Vec<Str
     Ok(others.map(|person| person.name).collect())
 }
 
-/// What the sender wrote before this SMS in the same thread and nobody got yet, in order.
+/// The sender's earlier texts in this thread that are still held for a choice, oldest first.
 async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnswerRow>> {
     let asked: Vec<SmsAnswerRow> = sms_answers::table
         .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
@@ -177,7 +177,7 @@ async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnsw
     Ok(asked.into_iter().filter(|earlier| earlier.chat_number == sms.chat_number).collect())
 }
 
-/// Keeps its words until somebody is chosen.
+/// Holds the text until the sender picks a customer.
 async fn wait(conn: &mut Conn, sms: &SmsAnswerRow, words: &str) -> QueryResult<usize> {
     diesel::update(sms_answers::table.find(&sms.sid))
         .set((sms_answers::state.eq("asked"), sms_answers::body.eq(words)))
@@ -185,7 +185,7 @@ async fn wait(conn: &mut Conn, sms: &SmsAnswerRow, words: &str) -> QueryResult<u
         .await
 }
 
-/// What is settled keeps only its id: the words are in the chat, or nobody's business.
+/// Clears the body: the text is either in the chat now or should not be kept.
 async fn settled(conn: &mut Conn, these: &[&SmsAnswerRow]) -> QueryResult<usize> {
     diesel::update(sms_answers::table)
         .filter(sms_answers::sid.eq_any(these.iter().map(|sms| &sms.sid)))
@@ -194,7 +194,7 @@ async fn settled(conn: &mut Conn, these: &[&SmsAnswerRow]) -> QueryResult<usize>
         .await
 }
 
-/// Several pictures in a row are told of once; so is a machine that answers with one.
+/// Consecutive pictures get one reply, which also stops an auto-responder that sends them.
 async fn is_one_of_several_pictures(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<bool> {
     let before = sms_answers::table
         .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
@@ -205,7 +205,7 @@ async fn is_one_of_several_pictures(conn: &mut Conn, sms: &SmsAnswerRow) -> Quer
     diesel::select(diesel::dsl::exists(before)).get_result(conn).await
 }
 
-/// Says something to a customer for whoever sent it.
+/// Adds the sender's texts to the chat as answers.
 async fn send(
     conn: &mut Conn,
     known: &[KnownChat],
@@ -251,7 +251,7 @@ async fn send(
     Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, held_until })
 }
 
-/// What was answered last, unless the customer has written since.
+/// The last answer, unless the customer has written since.
 async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(SqlUuid::from(id)))
@@ -279,7 +279,7 @@ async fn take(
     Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Taken { customer, by }))
 }
 
-/// Whoever takes a chat has read what the phone was told of it, and the customer sees that.
+/// Taking a chat marks the messages sent to the phone as read, which the customer sees.
 async fn note_read(conn: &mut Conn, known: &[KnownChat], id: ConversationId) -> QueryResult<()> {
     let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
     let told: Option<i64> = messages::table
@@ -313,7 +313,7 @@ async fn ask(
     })
 }
 
-/// Only the main number's question is stored. Under a chat's own number one is open while words wait, and has one answer.
+/// Only the main number's question is stored. A chat's own number has a one-option question while texts are held.
 async fn choice(
     conn: &mut Conn,
     sms: &SmsAnswerRow,

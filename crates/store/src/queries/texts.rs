@@ -1,4 +1,4 @@
-//! Which due notices go into one text: all that was held back for somebody, emergencies by themselves.
+//! Bundles the notices held back for a recipient into one text. Emergencies are bundled separately.
 
 use std::collections::HashSet;
 
@@ -19,21 +19,21 @@ use crate::notices::ClaimRequest;
 use crate::schema::deliveries;
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Most notices that are added to those which were claimed.
+/// Maximum notices added to the claimed ones.
 const COMPANIONS_MAX: i64 = 1_000;
 
-/// Why notices wait until they share a text with others.
+/// Reasons for which a notice waits to be bundled.
 pub(super) const HELD_BACK: [&str; 2] =
     [DeliveryReason::ManyChats.as_str(), DeliveryReason::DailyCap.as_str()];
 
-/// A text that is due: one delivery carries it, and it tells of the others as well.
+/// A due text: `delivery` carries it, and `others` are bundled into it.
 pub(super) struct DueText {
     pub(super) delivery: Delivery,
     pub(super) others: Vec<Delivery>,
 }
 
 impl DueText {
-    /// Puts a delivery into the text that it shares, or into one of its own.
+    /// Adds a delivery to a matching bundle, or starts a new text.
     pub(super) fn add(texts: &mut Vec<Self>, mut delivery: Delivery) {
         let is_same = |text: &&mut Self| {
             text.delivery.recipient_id == delivery.recipient_id
@@ -43,7 +43,7 @@ impl DueText {
         let shared = if shares(&delivery) { texts.iter_mut().find(is_same) } else { None };
         match shared {
             Some(text) => {
-                // Whichever was tried before counts the attempts.
+                // The delivery with the most attempts carries the bundle, which keeps the count.
                 if delivery.attempts > text.delivery.attempts {
                     std::mem::swap(&mut delivery, &mut text.delivery);
                 }
@@ -53,13 +53,13 @@ impl DueText {
         }
     }
 
-    /// What it says, if it is about several customers.
+    /// `None` unless the text covers several customers.
     pub(super) fn summary(
         &self,
         settings: &NotificationSettings,
         request: &ClaimRequest<'_>,
     ) -> Option<Summary> {
-        // A reminder may share the text that is sent once more with what it reminds of.
+        // A resent bundle may hold both a notice and its reminder; count each chat once.
         let mut chats = HashSet::new();
         let mut is_first = |id| chats.insert(id);
         let one_a_chat =
@@ -69,7 +69,7 @@ impl DueText {
         (told.len() > 1).then(|| Summary::of(&told, &clock))
     }
 
-    /// How much it may use of what is kept for emergencies.
+    /// How much of the emergency reserve it may use.
     pub(super) fn reserve(&self) -> Reserve {
         let reserves = self.deliveries().map(|delivery| delivery.kind.reserve(&delivery.facts.0));
         reserves.max().unwrap_or(Reserve::Nothing)
@@ -84,13 +84,13 @@ impl DueText {
     }
 }
 
-/// Whether a notice was to wait, if only for a moment, and so is told of together with others.
+/// Whether a notice was delayed, however briefly, and can therefore be bundled.
 pub(super) fn shares(delivery: &Delivery) -> bool {
     is_shared(delivery.kind, delivery.due_at.since(delivery.created_at))
 }
 
-/// Adds what shares a text with the candidates: whatever else was held back for the same people, and what a text told of that
-/// is to be sent once more.
+/// Adds the notices to bundle with the candidates: others held back for the same recipients, and those of a
+/// bundle that is being resent.
 pub(super) async fn add_companions(
     conn: &mut Conn,
     candidates: &mut Vec<Delivery>,

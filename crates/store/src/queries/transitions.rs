@@ -1,4 +1,4 @@
-//! The one place where a delivery moves.
+//! All state transitions of deliveries.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -32,7 +32,7 @@ pub(crate) async fn apply(
             .order(deliveries::id)
             .select(Delivery::as_select());
         let known = attempts::table.filter(attempts::id.eq_any(ids)).select(Attempt::as_select());
-        // In this order: news that arrived meanwhile is seen once the deliveries are locked.
+        // Lock the deliveries first, so that the read sees concurrent status updates.
         let (locked, known): (Vec<Delivery>, Vec<Attempt>) =
             run_all!(conn, locked!(served).load(conn), known.load(conn))?;
         let mut locked: HashMap<Uuid, Delivery> =
@@ -90,35 +90,35 @@ fn end_attempt(attempt: &mut Attempt, change: &DeliveryChange, moved: bool) {
     }
 }
 
-/// Where the delivery stands from now on; to be written with `write_deliveries`. What earlier moves said of it is over.
+/// In memory only; save with `write_deliveries`. Replaces the previous reason and code.
 pub(super) fn apply_transition(delivery: &mut Delivery, transition: &Transition, now: Timestamp) {
     delivery.attempts += i32::from(transition.state == DeliveryState::Sending);
     delivery.state = transition.state;
     delivery.reason = transition.reason;
     delivery.resend = transition.resend.or(delivery.resend);
     delivery.code = transition.code.and_then(|code| i32::try_from(code).ok());
-    // A mail server cannot be asked what became of a mail.
+    // A mail server cannot be polled for status.
     delivery.next_at = transition.next_at.filter(|_| !delivery.is_mail() || transition.state.is_unsettled());
     if delivery.is_to_customer() && transition.state == DeliveryState::Ready {
-        // Whatever the pause, it is given up in time for somebody to call.
+        // Cap the backoff, so that it is given up in time for somebody to call.
         delivery.next_at = delivery.next_at.min(Some(delivery.created_at.plus(TRIED_FOR)));
     }
     delivery.due_at = transition.due_at.unwrap_or(delivery.due_at);
     delivery.updated_at = now;
 }
 
-/// What became of the latest text to somebody.
+/// The outcome of the latest text to a recipient.
 #[derive(Clone, Copy)]
 enum Fate {
     Arrived,
-    /// It will not for a while.
+    /// Texts will not arrive for a while.
     HeldUp,
-    /// With what it says of the number, if it says something.
+    /// With a reason to disable the number, if the failure implies one.
     Failed(Option<DisabledReason>),
 }
 
-/// What a batch of transitions means beyond its deliveries. Written after them and in one order (recipients by id, then
-/// the sender's budget), so that no two batches wait for each other.
+/// Side effects of a batch of transitions. Written after the deliveries and in a fixed lock order (recipients by
+/// id, then the sender's budget), so that two batches cannot deadlock.
 #[derive(Default)]
 struct Consequences {
     phones: BTreeMap<(Uuid, String), Fate>,
@@ -128,7 +128,7 @@ struct Consequences {
 
 impl Consequences {
     fn note(&mut self, transition: &Transition, delivery: &Delivery, attempt: &Attempt) {
-        // It has drawn nothing on the cap of alerts, and whatever is wrong with it must not stop them.
+        // Texts to customers do not count toward the alerts' cap, and their failures must not stop alerts.
         if delivery.is_to_customer() {
             return;
         }
@@ -176,10 +176,10 @@ impl Consequences {
     }
 }
 
-/// How a text ended: its state, and the reason.
+/// A text's final state and reason.
 type Ended = (String, Option<String>);
 
-/// Notes whether texts reach a recipient's number, and gives it up where that is hopeless.
+/// Records whether texts reach a recipient's number, and disables it on permanent failure.
 async fn note_fate(conn: &mut Conn, recipient: SqlUuid, phone: &str, fate: Fate) -> QueryResult<()> {
     let row = recipients::table.filter(recipients::id.eq(recipient)).filter(recipients::phone.eq(phone));
     let (texts_fail, disabled) = match fate {
@@ -210,7 +210,7 @@ async fn note_fate(conn: &mut Conn, recipient: SqlUuid, phone: &str, fate: Fate)
     Ok(())
 }
 
-/// How the last texts to a recipient's number ended. One that was never sent says nothing of the number.
+/// How the last texts to a recipient's number ended, ignoring those never sent.
 async fn last_ends(conn: &mut Conn, recipient: SqlUuid, phone: &str) -> QueryResult<Vec<Ended>> {
     let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
     deliveries::table

@@ -1,5 +1,5 @@
-//! Answers that did not reach their customers. After a text a mail is tried; then the chat needs an answer again, and somebody is
-//! told to call.
+//! Answers that did not reach their customers. A failed text falls back to mail; after that the chat needs an
+//! answer again and somebody is told to call.
 
 use deskbell_domain::conversation::ConversationStatus;
 use deskbell_domain::courtesy::needs_no_answer;
@@ -22,7 +22,7 @@ use crate::model::reach::Silence;
 use crate::schema::{conversations, customer_reach, deliveries};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Written out as in the index `deliveries_missed_customer`.
+/// Must match the condition of the partial index `deliveries_missed_customer`.
 const HAS_MISSED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
     AND acknowledged_at IS NULL";
 
@@ -54,7 +54,7 @@ pub(crate) async fn follow_up(
         let is_worth_reopening =
             (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.0.preview);
         let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
-        // Whoever is at the window may not be the one who has texted.
+        // The person in the chat window may not be the one who texted.
         let is_owed_a_text =
             chat.last_seq == seq && text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
         let is_seen = chat.seen_by_visitor >= seq && !is_owed_a_text;
@@ -64,7 +64,7 @@ pub(crate) async fn follow_up(
         if mail_instead(conn, &chat, text, clock, default_country).await? {
             return Ok(());
         }
-        // The mark counts while it is above what was seen.
+        // The mark only counts while it is above `seen_by_visitor`.
         let unreached_seq = seq.max(chat.seen_by_visitor + 1);
         mark(conn, &chat, unreached_seq, reason).await?;
         let chat = Conversation { unreached_seq, ..chat };
@@ -73,7 +73,7 @@ pub(crate) async fn follow_up(
     .await
 }
 
-/// Tells whether the same words go as a mail. For a delivery without a number a mail was ruled out when it was planned.
+/// Returns whether a mail replaces the text. For a delivery without a number, planning already ruled mail out.
 async fn mail_instead(
     conn: &mut Conn,
     chat: &Conversation,
@@ -94,7 +94,7 @@ async fn mail_instead(
     Ok(true)
 }
 
-/// Puts a chat that is locked among those that need an answer. Unless the caller does, admin-api will [`tell`] of it.
+/// Marks a locked chat as needing an answer. Unless the caller calls [`tell`], admin-api will.
 pub(super) async fn mark(
     conn: &mut Conn,
     chat: &Conversation,
@@ -112,19 +112,19 @@ pub(super) async fn mark(
     let row = conversations::table.find(SqlUuid::from(chat.id));
     diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
     let reason = customer_reach::unreached_reason.eq(reason.as_str());
-    // Of a chat that was not reached before, only a first number to call is news.
+    // If the chat is already unreached, notify again only when it gets its first number.
     let is_untold =
         (!chat.is_unreached() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
     diesel::update(reach::row(chat.id)).set((reason, is_untold)).execute(conn).await.map(drop)
 }
 
-/// What was not reached stays where it is from now on. For a chat that is locked.
+/// Marks the missed answers as handled, so that they are not sent again. The chat must be locked.
 pub(super) async fn seen_to(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
     let cleared = customer_reach::unreached_reason.eq(None::<&str>);
     diesel::update(reach::row(id)).set(cleared).execute(conn).await.map(drop)
 }
 
-/// Plans the notices. They are dropped when they are due if somebody has seen to the chat by then.
+/// Plans the notices. They are dropped if somebody has handled the chat by the time they are due.
 pub(super) async fn tell(
     conn: &mut Conn,
     chat: &Conversation,

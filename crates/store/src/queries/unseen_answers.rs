@@ -1,4 +1,4 @@
-//! Answers that a customer has not seen become one delivery. `told_seq` moves in the same transaction, so none goes twice.
+//! Combines unseen answers into one delivery. `told_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversation::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::DeliveryReason;
@@ -19,7 +19,7 @@ use crate::model::reach::{ReachRow, TextingSetup};
 use crate::schema::{customer_reach, deliveries, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Most answers and characters in one mail; a text is cut much sooner. The link leads to all of it.
+/// Limits on answers and characters per mail; a text is cut much sooner. The link leads to the full chat.
 const ANSWERS_MAX: i64 = 300;
 const KEPT_CHARS: usize = 20_000;
 
@@ -105,7 +105,7 @@ pub(crate) async fn look(
     .await
 }
 
-/// The morning for which the text with an answer that was just written will wait.
+/// The morning until which the text for an answer written now would be held.
 pub(super) async fn held_until(
     conn: &mut Conn,
     chat: &Conversation,
@@ -138,7 +138,7 @@ async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .await
 }
 
-/// The latest text or mail, if it reached nobody shortly before, and nobody has seen to that.
+/// The latest text or mail, if it recently failed and nobody has handled that.
 async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> QueryResult<Option<Delivery>> {
     if row.unreached_reason.is_none() {
         return Ok(None);
@@ -151,7 +151,7 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
         .first(conn)
         .await
         .optional()?;
-    // Until it is acknowledged, a mail may still go in its place.
+    // Until it is acknowledged, a mail may still replace it.
     Ok(latest.filter(|text| {
         text.has_reached_nobody()
             && text.acknowledged_at.is_some()
@@ -161,7 +161,7 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
     }))
 }
 
-/// What was missed goes along if there is room: "Did you get that?" is of no use alone.
+/// Prepends the missed answer if it fits: "Did you get that?" is useless on its own.
 fn words(missed: Option<Delivery>, answers: &[Message]) -> String {
     let new: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
     let missed = missed.map(|text| text.facts.0.preview).filter(|words| !new.contains(&words.as_str()));
@@ -169,7 +169,7 @@ fn words(missed: Option<Delivery>, answers: &[Message]) -> String {
     missed.map(|words| format!("{words}\n{new}")).filter(|all| sms::fits_a_text(all)).unwrap_or(new)
 }
 
-/// Also tells the number and the time of the customer's last message.
+/// Also returns the sequence number and time of the customer's last message.
 async fn whereabouts(
     conn: &mut Conn,
     id: ConversationId,

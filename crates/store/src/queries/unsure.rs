@@ -1,4 +1,4 @@
-//! Deliveries of which more should be known: taken by whoever asks the provider, for a while.
+//! Leases deliveries with an unclear status for a lookup at the provider.
 
 use std::collections::HashMap;
 
@@ -34,7 +34,7 @@ pub(crate) async fn take_unconfirmed(
 ) -> QueryResult<Vec<Attempt>> {
     let states = [DeliveryState::Accepted, DeliveryState::Sent];
     let taken = take(conn, &states, providers, now, again_at, limit).await?;
-    // Carriers that confirm nothing leave a text at `sent`: what has not failed by now has arrived.
+    // Carriers without delivery receipts leave a text at `sent`. Assume it arrived if it has not failed by now.
     let arrived = taken.iter().map(|(delivery, _)| delivery);
     let arrived =
         arrived.filter(|delivery| delivery.next_at.is_none() && delivery.state == DeliveryState::Sent);
@@ -47,8 +47,8 @@ pub(crate) async fn take_unconfirmed(
     Ok(taken.into_iter().map(|(_, attempt)| attempt).collect())
 }
 
-/// Takes what is due in one of the states, each with its latest attempt, and leaves it until `again_at` of the attempt's
-/// beginning.
+/// Takes due deliveries in `states`, each with its latest attempt, and reschedules them to
+/// `again_at(attempt.started_at)`.
 async fn take(
     conn: &mut Conn,
     states: &[DeliveryState],

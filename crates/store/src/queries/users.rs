@@ -1,5 +1,3 @@
-//! Users and sessions.
-
 use deskbell_domain::token::TokenHash;
 use deskbell_domain::{Timestamp, UserId};
 use diesel::QueryResult;
@@ -16,7 +14,7 @@ pub(crate) async fn count(conn: &mut Conn) -> QueryResult<i64> {
     users::table.count().get_result(conn).await
 }
 
-/// Adds a user; false when the mail address is taken.
+/// Returns false if the mail address is taken.
 pub(crate) async fn insert(conn: &mut Conn, user: &User) -> QueryResult<bool> {
     let added = diesel::insert_into(users::table)
         .values((
@@ -68,13 +66,13 @@ pub(crate) async fn is_disabled(conn: &mut Conn, id: UserId) -> QueryResult<bool
     Ok(disabled.count().get_result::<i64>(conn).await? > 0)
 }
 
-/// What proves that a browser is known to a user: it stays as it is when the password changes.
+/// The key that proves a browser is known to a user. It survives password changes.
 pub(crate) async fn browser_key(conn: &mut Conn, id: UserId) -> QueryResult<Option<String>> {
     let key = coalesce(users::browser_key, users::password_hash);
     users::table.filter(users::id.eq(SqlUuid::from(id))).select(key).first(conn).await.optional()
 }
 
-/// Sets a password's hash and ends every session of the user.
+/// Also ends all of the user's sessions.
 pub(crate) async fn set_password(conn: &mut Conn, id: UserId, hash: &str) -> QueryResult<()> {
     let browser_key = coalesce(users::browser_key, users::password_hash).nullable();
     diesel::update(users::table.filter(users::id.eq(SqlUuid::from(id))))
@@ -98,7 +96,7 @@ pub(crate) async fn insert_session(conn: &mut Conn, token: TokenHash, session: &
     Ok(())
 }
 
-/// A session that is still good, with its user.
+/// `None` if the session has expired or its user is disabled.
 pub(crate) async fn session(
     conn: &mut Conn,
     token: TokenHash,
@@ -136,7 +134,7 @@ pub(crate) async fn forget_sessions(conn: &mut Conn, before: Timestamp) -> Query
     diesel::delete(sessions::table.filter(sessions::expires_at.lt(SqlTimestamp(before)))).execute(conn).await
 }
 
-/// Notes that a session's user has shown who they are.
+/// Records that the session's user has re-authenticated.
 pub(crate) async fn confirm_session(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<usize> {
     diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
         .set(sessions::confirmed_at.eq(Some(SqlTimestamp(now))))
@@ -144,7 +142,6 @@ pub(crate) async fn confirm_session(conn: &mut Conn, token: TokenHash, now: Time
         .await
 }
 
-/// Lets a session that is in use live longer.
 pub(crate) async fn extend_session(
     conn: &mut Conn,
     token: TokenHash,

@@ -1,4 +1,4 @@
-//! The link in a text or mail to a customer, and the keys that browsers get for it.
+//! Links in texts and mails to customers, and the keys that browsers get in exchange.
 
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::token::TokenHash;
@@ -14,7 +14,7 @@ use crate::model::reach::{ContactChange, ReachRow, Silence};
 use crate::schema::{conversations, visitor_keys as keys};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Most keys of one chat; a further one takes the place of the oldest.
+/// Maximum keys per chat; a new one evicts the oldest.
 const KEYS_MAX: usize = 20;
 
 pub(super) async fn add_link(
@@ -67,7 +67,7 @@ pub(crate) async fn first_token(
     if opens(conn, id, key).await? { chats::token_hash(conn, id).await } else { Ok(None) }
 }
 
-/// Locks the chat of a link that is good: not too old, and sent to a number or address that the chat still has, which is told too.
+/// Locks the chat of an unexpired link whose number or address the chat still has, and returns that address.
 async fn lock_by_link(
     conn: &mut Conn,
     link: TokenHash,
@@ -126,7 +126,7 @@ pub(crate) async fn decline_link(
                 (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
             };
             contacts::write(conn, &chat, &row, &removal, None).await?;
-            // It may be the stranger who has read the answer.
+            // The stranger may be the one who read the answer.
             let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
             diesel::update(conversations::table.find(SqlUuid::from(chat.id)))
                 .set(unseen)
@@ -139,7 +139,7 @@ pub(crate) async fn decline_link(
     .await
 }
 
-/// Ends the links and keys of a chat, but for one key and for those of the number or address that stays.
+/// Deletes a chat's links and keys, except `kept` and those of the number or address `stays`.
 pub(super) async fn revoke(
     conn: &mut Conn,
     id: ConversationId,

@@ -1,4 +1,4 @@
-//! Customers who wait for an answer: who of the company is told of them, and when.
+//! Raises events about customers who are waiting for an answer.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use crate::schema::{conversations, messages};
 use crate::types::{SqlTimestamp, SqlUuid};
 use crate::waits::{AddedPlan, WaitPlan};
 
-/// As many of a customer's messages fit into a text about them.
+/// How many of a customer's messages fit into one text.
 const UNANSWERED_MAX: i64 = 5;
 
 pub(crate) async fn look(
@@ -30,13 +30,13 @@ pub(crate) async fn look(
         let mut raised = Vec::new();
         for mut conversation in due::waits(conn, now, limit).await? {
             let id = SqlUuid::from(conversation.id);
-            // What lies ahead was dated by a wrong clock, and begins now.
+            // Future timestamps come from a wrong clock; clamp them to now.
             let waiting_since = conversation.waiting_since.map(|since| since.min(now));
             let urgent_since = conversation.urgent_since.map(|since| since.min(now));
             (conversation.waiting_since, conversation.urgent_since) = (waiting_since, urgent_since);
             let last_answer = last_answer(conn, id).await?;
             let answered = last_answer.as_ref().map_or(0, |answer| answer.seq);
-            // Whoever answers by SMS has read no more than their phone was told.
+            // A recipient answering by SMS has read only what their phone was sent.
             let answered = answered.min(conversation.seen_by_agent);
             let unanswered = said_after(conn, id, answered, conversation.waiting_since).await?;
             let waiting = WaitingCustomer { conversation, last_answer, unanswered };
@@ -61,10 +61,10 @@ pub(crate) async fn look(
     .await
 }
 
-/// Whoever has waited for longer is not brought up again.
+/// Older waits are not raised again.
 const WAITS_MAX: Duration = Duration::from_secs(3 * 86_400);
 
-/// Has every wait looked at now, as if nobody had been told of it.
+/// Makes every wait due now and resets its reminder count.
 pub(super) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let waiting = conversations::table
         .filter(conversations::waiting_since.gt(SqlTimestamp(now.minus(WAITS_MAX))))
@@ -92,7 +92,7 @@ async fn last_answer(conn: &mut Conn, id: SqlUuid) -> QueryResult<Option<Message
         .optional()
 }
 
-/// What a customer has said after a message since they wait: the first of it, and the latest.
+/// The customer's messages after `seq` in this wait: the first one and the latest few.
 async fn said_after(
     conn: &mut Conn,
     id: SqlUuid,
@@ -121,7 +121,7 @@ async fn said_after(
     Ok(latest)
 }
 
-/// The number of a chat's first message, of which people are told by itself.
+/// A chat's first message gets a notice of its own.
 const FIRST_SEQ: i64 = 1;
 
 pub(crate) async fn look_at_added(
@@ -160,7 +160,7 @@ pub(crate) async fn look_at_added(
     .await
 }
 
-/// Writes an event that tells people of all that the customer has said.
+/// Writes the event and marks all messages so far as notified.
 async fn tell(
     conn: &mut Conn,
     conversation: &Conversation,
@@ -175,8 +175,8 @@ async fn tell(
     events::insert_outbox(conn, event, now, lease_until).await
 }
 
-/// What a customer has said that whoever answers from a phone cannot know: nobody has read it, and the phone was last told of the
-/// chat before.
+/// The first message that a recipient answering by SMS cannot know about: it is unread, and newer than their
+/// last notice.
 pub(super) async fn unknown_to_phone(
     conn: &mut Conn,
     conversation: &Conversation,
@@ -189,7 +189,7 @@ pub(super) async fn unknown_to_phone(
     Ok(said.into_iter().find(|message| message.created_at > told_at && !needs_no_answer(&message.body)))
 }
 
-/// The customer goes on waiting since a message that an answer was not about, and is looked at now.
+/// Restarts the wait from a message that the answer did not cover, and makes it due now.
 pub(super) async fn go_on(conn: &mut Conn, since: &Message, now: Timestamp) -> QueryResult<usize> {
     diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(since.conversation_id))))
         .set((

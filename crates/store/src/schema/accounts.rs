@@ -1,5 +1,3 @@
-//! The tables of those who log in to the panel.
-
 diesel::table! {
     use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     users (id) {

@@ -1,4 +1,4 @@
-//! The tables by which answers follow customers.
+//! Tables for reaching customers by text or mail.
 
 diesel::table! {
     use crate::types::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};

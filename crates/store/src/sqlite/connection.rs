@@ -1,9 +1,9 @@
 //! SQLite connections that are safe when a request is cancelled.
 //!
-//! A request that is dropped (its client has gone, its time is up) leaves the statement that it waits for running. With
-//! diesel-async's own runner the drop waits for that statement, which on a runtime of one thread, such as those of the
-//! HTTP servers, is a panic. Here the statement is left to itself, and its connection never goes back to the pool:
-//! the pool makes a new one, and SQLite rolls back what was open when the old one is closed.
+//! A dropped request (client gone, timeout) leaves its statement running. diesel-async's own runner blocks on
+//! that statement in `drop`, which panics on a single-threaded runtime such as the HTTP servers'. Here the
+//! statement is detached and its connection never returns to the pool: the pool opens a new one, and SQLite
+//! rolls back any open transaction when the old one closes.
 
 use std::error::Error;
 use std::ops::{Deref, DerefMut};
@@ -15,15 +15,13 @@ use diesel_async::sync_connection_wrapper::{SpawnBlocking, SyncConnectionWrapper
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt as _, TryFutureExt as _};
 
-/// What the queries run on.
 pub(crate) type Conn = SyncConnectionWrapper<SqliteConnection, StatementThread>;
 
-/// Where statements run.
 pub(crate) enum StatementThread {
-    /// On the threads that Tokio keeps for work that blocks.
+    /// Tokio's blocking pool.
     Blocking,
-    /// On the one that asks, as for a database in memory: there is no disk to wait for, and going to another thread and
-    /// back takes as long as most statements.
+    /// The calling thread, for in-memory databases: there is no disk to wait for, and a thread switch takes as
+    /// long as most statements.
     Inline,
 }
 
@@ -39,7 +37,7 @@ impl SpawnBlocking for StatementThread {
             Self::Blocking => tokio::task::spawn_blocking(task).map_err(Into::into).boxed(),
             Self::Inline => {
                 let answer = task();
-                // Others have their turn between two statements, as they have with threads.
+                // Yield between statements, as the blocking pool would.
                 tokio::task::yield_now().map(|()| Ok(answer)).boxed()
             }
         }
@@ -50,8 +48,7 @@ impl SpawnBlocking for StatementThread {
     }
 }
 
-/// Runs `work` in a transaction that holds the write lock from its beginning: it never has to give up half-way because
-/// somebody else has written since it read.
+/// Takes the write lock up front, so that the transaction cannot fail midway because of a concurrent write.
 pub(crate) async fn transaction<T, E, W>(conn: &mut Conn, work: W) -> Result<T, E>
 where
     W: AsyncFnOnce(&mut Conn) -> Result<T, E>,
@@ -68,16 +65,14 @@ where
     answer
 }
 
-/// A connection on loan from its pool, which comes back only when its work is done.
+/// Returns to the pool only through `give_back`; dropping it closes the connection.
 pub(crate) struct PooledConnection(Option<Object<Conn>>);
 
 impl PooledConnection {
-    /// Waits for a connection.
     pub(crate) async fn take(pool: &Pool<Conn>) -> Result<Self, PoolError> {
         pool.get().await.map(|connection| Self(Some(connection)))
     }
 
-    /// Returns the connection after its work.
     pub(crate) fn give_back(mut self) {
         drop(self.0.take());
     }

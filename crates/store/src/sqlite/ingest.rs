@@ -1,4 +1,4 @@
-//! A batch of messages, row by row inside the one transaction of the one writer.
+//! Writes a batch of messages row by row, inside the writer's transaction.
 
 use std::collections::HashSet;
 
@@ -15,10 +15,9 @@ use crate::model::event::OutboxEvent;
 use crate::schema::{conversations, messages, outbox};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Conversation, message and event are several statements here.
 pub(crate) const STARTS_ARE_ONE_STATEMENT: bool = false;
 
-/// Inserts conversations that are new, with their first messages and events; tells which ones were.
+/// Inserts new conversations with their first messages and events. Returns those that were new.
 pub(crate) async fn insert_starts(
     conn: &mut Conn,
     starts: &[&StartConversation],
@@ -102,7 +101,7 @@ async fn insert_event(
         .await
 }
 
-/// Nothing is gained here: the one writer holds the only write lock anyway.
+/// Never used for SQLite: the single writer already holds the write lock.
 pub(crate) async fn append_optimistically(
     _: &mut Conn,
     _: &Append,
@@ -111,7 +110,7 @@ pub(crate) async fn append_optimistically(
     Ok(None)
 }
 
-/// Reads conversations; the transaction holds the only write lock there is.
+/// Only reads: the transaction already holds the database's write lock.
 pub(crate) async fn lock_conversations(
     conn: &mut Conn,
     ids: &[SqlUuid],
@@ -124,7 +123,6 @@ pub(crate) async fn lock_conversations(
         .await
 }
 
-/// Writes what was decided.
 pub(crate) async fn write_appends(
     conn: &mut Conn,
     plan: &AppendPlan,

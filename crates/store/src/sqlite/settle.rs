@@ -11,7 +11,6 @@ use crate::model::delivery::{Attempt, Delivery};
 use crate::schema::{attempts, deliveries, outbox};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-/// Writes how attempts stand.
 pub(crate) async fn write_attempts(conn: &mut Conn, ended: &[&Attempt]) -> QueryResult<()> {
     for attempt in ended {
         diesel::update(attempts::table.filter(attempts::id.eq(SqlUuid::from(attempt.id))))
@@ -28,7 +27,6 @@ pub(crate) async fn write_attempts(conn: &mut Conn, ended: &[&Attempt]) -> Query
     Ok(())
 }
 
-/// Writes where deliveries stand.
 pub(crate) async fn write_deliveries(conn: &mut Conn, moved: &[&Delivery]) -> QueryResult<()> {
     for delivery in moved {
         diesel::update(deliveries::table.filter(deliveries::id.eq(SqlUuid::from(delivery.id))))
@@ -50,7 +48,6 @@ pub(crate) async fn write_deliveries(conn: &mut Conn, moved: &[&Delivery]) -> Qu
     Ok(())
 }
 
-/// Marks events as taken by the bus.
 pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {
     let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
     diesel::update(outbox::table.filter(outbox::id.eq_any(keys)))

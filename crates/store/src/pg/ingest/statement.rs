@@ -1,4 +1,4 @@
-//! The statements, as Diesel query fragments with a fixed text, so that they are prepared once.
+//! Diesel query fragments with fixed SQL, so that they are prepared once.
 
 use diesel::expression::{AppearsOnTable, Expression, SelectableExpression, ValidGrouping};
 use diesel::pg::Pg;
@@ -13,7 +13,6 @@ use crate::types::{SqlTimestamp, SqlUuid};
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversation::TextPrivacy;
 
-/// Conversations, first messages and events.
 pub(super) struct InsertStarts<'a> {
     ids: Vec<SqlUuid>,
     client_ids: Vec<SqlUuid>,
@@ -120,8 +119,8 @@ impl QueryFragment<Pg> for InsertStarts<'_> {
     }
 }
 
-/// Messages to conversations, what the conversations become, and the events. The conversations are locked, or it is one
-/// of which the version is given: nothing is written, and no row is told, if it has another by now.
+/// Writes messages, conversation updates and events. Either the conversations are locked, or there is a single
+/// one with a `version`; if that is stale, nothing is written and the row count is 0.
 pub(super) struct InsertAppends<'a> {
     version: Option<&'a str>,
     conversations: Vec<SqlUuid>,
@@ -233,7 +232,6 @@ impl QueryFragment<Pg> for InsertAppends<'_> {
     }
 }
 
-/// The columns of events.
 pub(super) struct EventColumns<'a> {
     ids: Vec<SqlUuid>,
     names: Vec<&'a str>,
@@ -258,7 +256,7 @@ impl<'a> EventColumns<'a> {
     }
 }
 
-/// The version of a conversation's row (`xmin`). Text in the query itself would keep it from being prepared once.
+/// A conversation row's `xmin`. An SQL literal would keep the query out of the statement cache.
 #[derive(Clone, Copy, Debug, QueryId, ValidGrouping)]
 pub(super) struct Version;
 
