@@ -1,8 +1,7 @@
-//! What a person wrote: the text of a message and what visitors say about themselves.
+//! Message text and the contact details that customers enter.
 //!
-//! Everything here came from a stranger. The types bound its size and shape, keep it as text, and redact their
-//! `Debug`, so that no log shows what a customer wrote. They promise nothing about markup: whoever shows a text
-//! must show it as text.
+//! All of it is untrusted input. The types limit size and shape, and redact `Debug` to keep it out of logs.
+//! They do not sanitise markup: always render the values as plain text.
 
 mod details;
 mod mail;
@@ -14,7 +13,7 @@ use std::fmt;
 
 use serde::Serialize;
 
-/// Most characters (Unicode scalar values) of a message, after trimming.
+/// In Unicode scalar values, after trimming.
 pub const BODY_MAX_CHARS: usize = 4_000;
 
 /// The text of one message: 1 to 4,000 characters after trimming, without NUL, otherwise exactly as it was sent.
@@ -22,25 +21,18 @@ pub const BODY_MAX_CHARS: usize = 4_000;
 #[serde(transparent)]
 pub struct MessageBody(String);
 
-/// Why a text is no message; the message says what to change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BodyError {
-    /// Nothing but white space.
     #[error("a message needs at least one character")]
     Empty,
-    /// Longer than [`BODY_MAX_CHARS`].
     #[error("a message has at most 4,000 characters")]
     TooLong,
-    /// Contains U+0000, which PostgreSQL's `text` cannot hold.
+    /// PostgreSQL's `text` cannot hold U+0000.
     #[error("a message cannot contain the character NUL (U+0000)")]
     Nul,
 }
 
 impl MessageBody {
-    /// Takes a message, trimmed of white space at both ends.
-    ///
-    /// # Errors
-    /// A [`BodyError`] that tells the writer what to change.
     pub fn parse(raw: &str) -> Result<Self, BodyError> {
         let text = raw.trim();
         if text.is_empty() {
@@ -55,17 +47,14 @@ impl MessageBody {
         Ok(Self(text.to_owned()))
     }
 
-    /// The text.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// The text, for the store.
     pub fn into_string(self) -> String {
         self.0
     }
 
-    /// The beginning of the text, as [`preview`] has it.
     pub fn preview(&self, max_chars: usize) -> String {
         preview(&self.0, max_chars)
     }
@@ -77,12 +66,12 @@ impl fmt::Debug for MessageBody {
     }
 }
 
-/// Whether the text has more than `max` characters; counts them only when the byte length leaves a doubt.
+/// Counts characters only when the byte length does not settle it.
 fn exceeds(text: &str, max: usize) -> bool {
     text.len() > max && (text.len() > max * 4 || text.chars().nth(max).is_some())
 }
 
-/// One line of text as characters: each run of white space and control characters is one space, none at the ends.
+/// Trims the text and collapses each run of white space and control characters into one space.
 pub fn single_line(text: &str) -> impl Iterator<Item = char> {
     let is_gap = |c: char| c.is_whitespace() || c.is_control();
     let mut gap = false;
@@ -93,8 +82,7 @@ pub fn single_line(text: &str) -> impl Iterator<Item = char> {
     })
 }
 
-/// The beginning of a text on a single line: white space and control characters become one space each run, and what does
-/// not fit into `max_chars` characters is cut off and marked by `...`.
+/// The text as a [`single_line`], truncated to `max_chars` including a trailing `...`.
 pub fn preview(text: &str, max_chars: usize) -> String {
     const MARK: &str = "...";
     let mut line: Vec<char> = single_line(text).take(max_chars.saturating_add(1)).collect();

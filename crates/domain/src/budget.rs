@@ -1,39 +1,36 @@
-//! The sender's budget: how fast and how much may be sent. Decided under a lock on the sender's row, before a request.
+//! The sender's rate limit and daily cap. Checked before each request, under a lock on the sender's row.
 //!
-//! Rate: a segment takes `1 / segments_per_second` of the sender's time, and the next message waits until that has
-//! passed; so no window of time ever holds more than the rate allows, however many processes send (GCRA with no burst).
-//! A sender of more than 20 segments a second may be ahead of that by at most 50 ms: it is asked for many at a time.
-//! Cap: segments are reserved when a message is admitted and given back only when it certainly was not sent. A day is one of
-//! the company's, and what it has no room for waits for the next.
+//! Rate: each segment occupies the sender for `1 / segments_per_second` and the next message waits for that, so
+//! the rate holds in every time window, however many processes send (GCRA with no burst). Above 20 segments a
+//! second the sender may run up to 50 ms ahead, so that it can be given batches.
+//!
+//! Cap: segments are reserved on admission and refunded only if the message was certainly not sent. Days follow
+//! the company's time zone; notices over the cap wait for the next day.
 
 use std::time::Duration;
 
 use crate::company_clock::CompanyDay;
 use crate::time::Timestamp;
 
-/// How much of a fast sender's time may be given away in advance.
+/// How far a fast sender may run ahead of its rate.
 const BURST_ALLOWANCE: Duration = Duration::from_millis(50);
-/// No text has more segments.
 const TEXT_SEGMENTS_MAX: u32 = 10;
-/// After so long it is tried whether texts can be sent again, whatever kept them back.
+/// The longest a circuit stays open before sending is retried, whatever the cause.
 pub const CIRCUIT_MAX: Duration = Duration::from_secs(3_600);
-/// Most mails a day to customers, and as many to recipients: ordinary mailboxes may send about 500.
+/// Applies to customers and to recipients separately. Ordinary mailboxes may send about 500 a day.
 pub const MAILS_PER_DAY: u32 = 200;
-/// Least segments that are kept for emergencies.
 const URGENT_RESERVE_MIN: u32 = 5;
 
-/// How much a message may use of the part of the cap that is kept for emergencies.
+/// How much of the cap's emergency reserve a message may use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reserve {
-    /// Nothing of it.
     Nothing,
-    /// Half of it. The other half is for networks that have raised no emergency that day.
+    /// The other half is kept for networks that have raised no emergency that day.
     Half,
-    /// All of it.
     Whole,
 }
 
-/// What is known of a sender; one row in the database.
+/// One row in the database per sender.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SenderBudget {
     /// When the sender may start the next message.
@@ -42,41 +39,37 @@ pub struct SenderBudget {
     pub day: i64,
     /// Segments reserved on that day.
     pub segments: u32,
-    /// Of how many segments the owner has been told on that day that they are used.
+    /// The highest usage threshold that the owner has been told about on that day.
     pub told_segments: u32,
-    /// Nothing is sent before this instant, because the configuration or the account is not right.
+    /// Nothing is sent before this instant, because of a configuration or account error.
     pub circuit_until: Option<Timestamp>,
 }
 
-/// The limits that apply.
 #[derive(Clone, Copy, Debug)]
 pub struct SpendRules {
     /// Sender time that one segment takes; Twilio: a US long code sends one segment a second.
     pub segment_time: Duration,
-    /// Most segments a day.
     pub daily_cap: u32,
-    /// Today.
     pub today: CompanyDay,
 }
 
 impl SpendRules {
-    /// How far ahead of its rate the sender may be; nothing when a single segment takes longer than a step.
+    /// How far ahead of its rate the sender may be; zero if one segment exceeds the burst allowance.
     fn slack(&self) -> Duration {
         BURST_ALLOWANCE.saturating_sub(self.segment_time)
     }
 
-    /// For how long a text can keep the sender busy.
+    /// The longest that one text can keep the sender busy.
     fn longest_text(&self) -> Duration {
         self.slack() + self.segment_time.saturating_mul(TEXT_SEGMENTS_MAX)
     }
 
-    /// The part of the cap that only emergencies may use: a tenth, or enough for one that rings several phones again and
-    /// again, if that is not more than half.
+    /// The part of the cap kept for emergencies: a tenth, or enough for one emergency to ring several phones
+    /// repeatedly, but never more than half.
     fn urgent_reserve(&self) -> u32 {
         (self.daily_cap / 10).max(URGENT_RESERVE_MIN).min(self.daily_cap / 2)
     }
 
-    /// What a message may bring the day's segments to.
     fn cap(&self, reserve: Reserve) -> u32 {
         self.daily_cap
             - match reserve {
@@ -87,28 +80,23 @@ impl SpendRules {
     }
 }
 
-/// Whether a message may go out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admission {
-    /// Yes; its segments are reserved and the sender is busy for a while.
+    /// The segments and the sender's time are now reserved.
     Granted,
-    /// Not before this instant.
     Wait(Timestamp),
-    /// Not today: the cap is reached.
     CapReached,
 }
 
-/// What the owner should know about the day's segments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CapNews {
-    /// Most of them are used.
+    /// 80% of the cap is used.
     Near,
     /// Notices wait for the next day.
     Reached,
 }
 
 impl SenderBudget {
-    /// A sender that has sent nothing yet.
     pub const fn unused() -> Self {
         Self {
             next_free_at: Timestamp::from_micros(0),
@@ -119,7 +107,7 @@ impl SenderBudget {
         }
     }
 
-    /// Asks for `segments`; reserves them when granted.
+    /// Reserves the segments if granted.
     pub fn admit(
         &mut self,
         segments: u32,
@@ -141,7 +129,7 @@ impl SenderBudget {
         admission
     }
 
-    /// Asks for the sender's time alone: texts to customers have a cap of their own.
+    /// Applies only the rate limit and the circuit: texts to customers have their own cap.
     pub fn admit_beside_cap(&mut self, segments: u32, rules: &SpendRules, now: Timestamp) -> Admission {
         self.next_free_at = self.next_free_at.within(rules.longest_text(), now);
         let admitted_from = self.open_circuit(now).unwrap_or(self.next_free_at.minus(rules.slack()));
@@ -157,14 +145,14 @@ impl SenderBudget {
         self.circuit_until.filter(|until| *until > now)
     }
 
-    /// Gives back what was reserved on a day for a message that certainly was not sent.
+    /// Only for a message that was certainly not sent. `day` is the day of the reservation.
     pub fn refund(&mut self, segments: u32, day: CompanyDay) {
         if day.number == self.day {
             self.segments = self.segments.saturating_sub(segments);
         }
     }
 
-    /// What the owner is to be told now, once a day each: most of the cap is used, or a notice did not fit any more.
+    /// The cap warning to send the owner now, if any. Each is sent once a day.
     pub fn news(&mut self, was_refused: bool, rules: &SpendRules) -> Option<CapNews> {
         let near = rules.daily_cap - rules.daily_cap / 5;
         let (news, of) = if was_refused {
@@ -180,7 +168,7 @@ impl SenderBudget {
     }
 
     fn roll_over(&mut self, today: CompanyDay) {
-        // A day beyond tomorrow was written by a clock that has been set back since.
+        // A stored day beyond tomorrow means that the clock has since been set back.
         if today.number > self.day || today.number + 1 < self.day {
             (self.day, self.segments, self.told_segments) = (today.number, 0, 0);
         }
@@ -199,7 +187,6 @@ mod tests {
     const RULES: SpendRules =
         SpendRules { segment_time: Duration::from_millis(500), daily_cap: 20, today: TODAY };
 
-    /// What becomes of so many messages of one segment.
     fn ask(budget: &mut SenderBudget, reserve: Reserve, count: usize, daily_cap: u32) -> Vec<Admission> {
         let rules = SpendRules { segment_time: Duration::ZERO, daily_cap, ..RULES };
         let answers = (0..count).map(|_| budget.admit(1, reserve, &rules, START)).collect::<Vec<_>>();

@@ -1,4 +1,4 @@
-//! Days and times as the company's own calendar and clocks show them.
+//! Days and times in the company's time zone.
 
 use std::time::Duration;
 
@@ -9,25 +9,23 @@ use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// Countries whose clocks go to 12: those whose first choice is `h` in CLDR's `timeData`.
+/// Countries with a 12-hour clock: those whose first choice is `h` in CLDR's `timeData`.
 const TWELVE_HOURS: &str = "AE AG AL AR AS AU BB BD BH BM BN BO BS BT CA CL CO CR CU CY DJ DM DO DZ EC EG EH ER ET \
     FJ FM GD GH GM GR GT GU GY HK HN IN IQ JM JO KH KI KN KP KR KW KY LB LC LR LS LY MH MO MP MR MW MX MY NA NI NZ \
     OM PA PE PG PH PK PR PS PW PY QA SA SB SD SG SL SO SS SV SY SZ TC TD TN TO TT TW UM US UY VC VE VG VI VU WS YE ZM";
 
-/// Within this time a time of day says which one is meant.
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// A day as the company has it: from midnight to midnight in its own time zone.
+/// Midnight to midnight in the company's time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CompanyDay {
     /// The date, in days since 1970-01-01.
     pub number: i64,
-    /// The midnight that ends it.
     pub ends_at: Timestamp,
 }
 
 impl CompanyDay {
-    /// The day on which an instant falls in a time zone; the one in UTC if it is beyond the calendar.
+    /// Falls back to the UTC day if the instant is outside the calendar's range.
     pub fn at(at: Timestamp, zone: &TimeZone) -> Self {
         let utc = || Self { number: at.utc_day(), ends_at: Timestamp::of_utc_day(at.utc_day() + 1) };
         let local = || {
@@ -40,7 +38,7 @@ impl CompanyDay {
     }
 }
 
-/// Says times as people of the company do.
+/// Formats times in the company's time zone and its country's clock style.
 #[derive(Clone, Debug)]
 pub struct CompanyClock {
     now: Timestamp,
@@ -49,18 +47,17 @@ pub struct CompanyClock {
 }
 
 impl CompanyClock {
-    /// The clock of a company; `default_country` is for one that has not said where it is.
+    /// `default_country` applies if the settings have none.
     pub fn new(settings: &NotificationSettings, default_country: Country, now: Timestamp) -> Self {
         Self { now, zone: settings.local_time_zone(), country: settings.country.unwrap_or(default_country) }
     }
 
-    /// Where the company is.
     pub fn country(&self) -> Country {
         self.country
     }
 
-    /// The time, with the day unless it is today's: "19 Dec, 21:40". Where the company's zone is not known it is UTC, and
-    /// says so.
+    /// The time, with the date unless it is today: "19 Dec, 21:40". If the company's zone is unknown, the time
+    /// is in UTC and labelled so.
     pub fn show(&self, at: Timestamp) -> String {
         let local = |at: Timestamp| {
             jiff::Timestamp::from_microsecond(at.as_micros())
@@ -70,7 +67,7 @@ impl CompanyClock {
         self.format(at, !is_today)
     }
 
-    /// Since when something has been so, with the day only if that is a day ago or more: "21:40" the next morning.
+    /// Formats a past time, with the date only if it is 24 hours ago or more: just "21:40" the next morning.
     pub fn since(&self, at: Timestamp) -> String {
         self.format(at, self.now.since(at) >= DAY)
     }

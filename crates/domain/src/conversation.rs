@@ -1,4 +1,4 @@
-//! A conversation, its messages, and what a visitor's message raises.
+//! Conversation states, and the notice that a customer's message raises.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use crate::notice::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// For how long a visitor counts as being on the website after they were seen there.
+/// How long a customer counts as being on the website after they were last seen there.
 pub const VISIT_HOLDS: Duration = Duration::from_secs(180);
 
 /// Where a conversation stands.
@@ -52,33 +52,28 @@ pub enum Via {
 /// Who may read what a customer has sent by SMS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TextPrivacy {
-    /// Everybody in the chat: that phone began it.
+    /// Everyone in the conversation, because that phone started it.
     Shown,
-    /// Only the company: whoever began the chat may have typed somebody else's number.
+    /// Only the company: the person who started the conversation may have typed someone else's number.
     Withheld,
 }
 
 crate::stable_names!(TextPrivacy { Shown = "text", Withheld = "withheld_text" });
 
-/// Why a message is urgent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {
-    /// The visitor said so.
+    /// The customer marked it as urgent.
     Visitor,
-    /// It holds one of the owner's urgent words.
+    /// It contains one of the owner's urgent words.
     Word,
 }
 
-/// What a visitor's message raises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RaisedNotice {
-    /// The type of notice.
     pub kind: NoticeType,
-    /// Why it is urgent, if it is.
     pub urgency: Option<Urgency>,
 }
 
-/// What the first message of a conversation raises: exactly one type of notice.
 pub fn notice_for_first_message(
     urgency: Option<Urgency>,
     settings: &NotificationSettings,
@@ -93,7 +88,6 @@ pub fn notice_for_first_message(
     RaisedNotice { kind, urgency }
 }
 
-/// Whether a message is urgent, by the owner's words or, where the owner allows it, by the visitor's mark.
 pub fn urgency_of(text: &str, is_marked: bool, settings: &NotificationSettings) -> Option<Urgency> {
     if settings.urgent_words.matches(text).is_some() {
         return Some(Urgency::Word);

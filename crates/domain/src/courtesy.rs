@@ -1,11 +1,11 @@
-//! Messages that need no answer: "Thank you!", "OK", a thumb. Nobody's phone has to ring because of them.
+//! Detects messages that need no answer, and so no notice: "Thank you!", "OK", a thumbs-up.
 //!
-//! Only what consists of nothing else counts, in any of the languages that visitors are spoken to in. Whatever is missing here
-//! costs a text message too many; a question taken for a courtesy would cost a customer.
+//! A message counts only if it consists entirely of such phrases, in any of the widget's languages. The lists are
+//! conservative: a missing phrase costs one extra text, but a question mistaken for a courtesy costs a customer.
 
 use crate::fold::fold_text;
 
-/// Folded as [`fold_text`] does: small, without accents, a space in place of an apostrophe.
+/// Folded as by [`fold_text`]: lower case, no accents, apostrophes as spaces.
 #[rustfmt::skip]
 const PHRASES: &[&str] = &[
     // English
@@ -31,11 +31,10 @@ const PHRASES: &[&str] = &[
     "تمام", "حسنا", "شكرا", "شكرا جزيلا", "شكرا لك", "ممتاز", "مع السلامة",
 ];
 
-/// Emoji that mean no more than such a phrase, with skin tone and form modifiers.
+/// Emoji that count as a courtesy, plus skin tone and presentation modifiers.
 const SIGNS: &str = "👍👌🙏👏🤝💪✅💯🎉❤♥☺😊🙂😀😃😄😁😉🥰\u{fe0f}\u{200d}🏻🏼🏽🏾🏿";
 const PUNCTUATION: &str = ".,;:!¡'\"()-–—…’،";
 
-/// Whether a message is a mere courtesy.
 pub fn needs_no_answer(text: &str) -> bool {
     let says_no_more =
         |c: char| c.is_alphanumeric() || c.is_whitespace() || PUNCTUATION.contains(c) || is_mark(c);
@@ -71,14 +70,14 @@ const OVER: &[&str] = &[
     "لا داعي", "انذار كاذب", "تم حل",
 ];
 const THANKS: &[&str] = &["thank you", "thanks", "gracias", "merci", "danke", "obrigado", "obrigada", "شكرا"];
-/// With these it is not over.
+/// Words that suggest the emergency is not over after all.
 const YET: &[&str] =
     &["but", "still", "pero", "todavia", "mais", "encore", "aber", "noch", "mas", "ainda", "لكن"];
 
-/// Most words of a thank-you; an address or more news may stand in a longer one.
+/// A longer thank-you may contain an address or more news.
 const THANKS_WORDS_MAX: usize = 6;
 
-/// Whether a message says that an emergency is over, or thanks for the help and asks nothing: nobody has to be woken for it.
+/// Whether a message says that an emergency is over, or only says thanks. Nobody is woken for it.
 pub fn is_over(text: &str) -> bool {
     let folded = fold_text(text);
     let says = |phrases: &[&str]| phrases.iter().any(|phrase| folded.contains(&format!(" {phrase} ")));
@@ -87,7 +86,6 @@ pub fn is_over(text: &str) -> bool {
     (says(OVER) || (says(THANKS) && is_short)) && !says(YET) && !text.contains(['?', '؟'])
 }
 
-/// Accents that stand as characters of their own.
 fn is_mark(c: char) -> bool {
     unicode_normalization::char::is_combining_mark(c)
 }

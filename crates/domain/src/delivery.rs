@@ -1,4 +1,4 @@
-//! The life of one notice to one recipient, as pure functions: no I/O, no clock, no database.
+//! The state machine of a delivery, as pure functions.
 //!
 //! ```text
 //! ready ── cap reserved, attempt committed ──► sending      ─cap reached, or one of many─► ready (later, with the others)
@@ -11,7 +11,7 @@
 //!                              └─a passing failure of the carrier─► ready (once more, after the code's pause)
 //! ```
 //!
-//! Two rules hold everywhere: a status only rises, and a request whose fate is not known is never blindly repeated,
+//! Two invariants: a status never goes backwards, and a request with an unknown outcome is never blindly retried,
 //! because the provider has no idempotency key (Twilio, error 20500: "SMS POSTs are not idempotent").
 
 mod backoff;
@@ -35,39 +35,34 @@ use std::time::Duration;
 use crate::recipient::DisabledReason;
 use crate::time::Timestamp;
 
-/// What decides about the next move of a delivery.
+/// The part of a delivery that determines its next transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// Where it stands.
     pub state: DeliveryState,
     /// Attempts made so far, the one in flight included.
     pub attempts: u32,
     /// Whether another message for the same notice may have gone out before.
     pub resend: Option<Resend>,
-    /// When the notice became due.
     pub due_at: Timestamp,
-    /// Whether somebody has an emergency.
     pub is_urgent: bool,
 }
 
-/// How long deliveries wait, and how often they are tried.
 #[derive(Clone, Copy, Debug)]
 pub struct DeliveryPolicy {
     /// How long an attempt may be in flight before it counts as lost; longer than the HTTP client's total timeout.
     pub lease: Duration,
-    /// The total timeout of a request. One that could outlive its lease is not begun.
+    /// The total timeout of a request. A request that could outlive its lease is not started.
     pub request_timeout: Duration,
-    /// How long an ambiguous attempt is looked for before it is given up. An urgent notice is sent again much sooner.
+    /// How long an ambiguous attempt is looked up before giving up. Urgent notices are resent much sooner.
     pub reconcile_window: Duration,
     /// Whether an attempt that was not found is sent again and marked as a possible duplicate.
     pub resend_when_unresolved: bool,
     /// A notice older than this is not worth sending any more.
     pub expire_after: Duration,
-    /// Waiting times between repeated requests.
     pub backoff: Backoff,
-    /// How long a circuit stays open after an error of the configuration.
+    /// How long a circuit stays open after a configuration error.
     pub circuit_open: Duration,
-    /// How long the provider's next word about a message is waited for, at first; then it is asked.
+    /// How long to wait for the next status callback before first polling the provider.
     pub ask_after: Duration,
 }
 
@@ -87,44 +82,39 @@ impl Default for DeliveryPolicy {
 }
 
 impl DeliveryPolicy {
-    /// Whether a notice is not worth sending any more.
     fn is_too_old(&self, progress: &Progress, now: Timestamp) -> bool {
         now.since(progress.due_at) >= self.expire_after
     }
 }
 
-/// What becomes of a delivery, and what else has to be written in the same transaction.
+/// A delivery's next state, and everything else to write in the same transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transition {
-    /// Where it stands from now on.
     pub state: DeliveryState,
-    /// When somebody has to look at it again.
+    /// When a worker must process it again.
     pub next_at: Option<Timestamp>,
-    /// When the notice becomes due, if it is put off.
+    /// The new due time, if the notice is postponed.
     pub due_at: Option<Timestamp>,
-    /// Why; shown in the delivery log.
+    /// Shown in the delivery log.
     pub reason: Option<DeliveryReason>,
-    /// The provider's error code, where it says more about the reason.
+    /// The provider's error code.
     pub code: Option<u32>,
     /// Set when another message for the same notice may exist.
     pub resend: Option<Resend>,
     /// Whether the segments reserved for the attempt go back to the budget.
     pub refund: bool,
-    /// What follows for others.
     pub effect: Effect,
 }
 
-/// What a transition means beyond its own delivery.
+/// A side effect of a transition beyond its own delivery.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Effect {
-    /// Nothing.
     #[default]
     None,
-    /// Texts do not reach the recipient for a while, or until somebody mends something.
+    /// Texts will not reach the recipient for a while, or until someone fixes the cause.
     TextsFail,
-    /// The recipient cannot be texted any more, for the stated reason.
     DisableRecipient(DisabledReason),
-    /// Nothing can be sent until then; somebody has to mend the configuration.
+    /// Nothing can be sent until then; someone has to fix the configuration.
     OpenCircuit(Timestamp),
 }
 

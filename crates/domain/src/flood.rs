@@ -1,10 +1,9 @@
-//! A flood of chats is a few texts: the first ones that begin within ten minutes ring at once, each by itself. Whatever comes
-//! beyond them shares a text, and there is one every two minutes ([`crate::summary`] says it in one text). Who says the same as
-//! somebody before, or writes from the same network, counts as one with them, so that nobody takes the room of customers.
+//! Flood control. The first few new conversations within ten minutes are each texted at once; the rest are
+//! bundled into one text every two minutes. Conversations with the same words or from the same network count as
+//! one, so that spam cannot crowd out customers.
 //!
-//! Emergencies have a bound of their own, a wider one, and one for each network. Those beyond it wait for a minute at most.
-//! Reminders have a bound too. What a customer says in a conversation is not held back: it is bounded by what the company itself
-//! has answered.
+//! Emergencies have their own, higher limit, plus one per network; beyond it they wait a minute at most. Reminders
+//! have their own limit too. Replies within a conversation are never held back: the company's answers limit them.
 
 use std::time::Duration;
 
@@ -13,26 +12,23 @@ use crate::network::{EmergencyShare, NetworkHash};
 use crate::notice::{NoticeFacts, NoticeKind, NoticeType};
 use crate::time::Timestamp;
 
-/// The time that is looked at.
+/// The sliding window in which notices are counted.
 pub const WINDOW: Duration = Duration::from_secs(10 * 60);
-/// For so long notices of the same moment wait for each other.
+/// Held-back notices created within this time of each other are sent as one text.
 pub const MOMENT: Duration = Duration::from_secs(1);
-/// For each text that is sent at once, so many emergencies are.
+/// The limit for emergencies, as a multiple of `texts_max`.
 const EMERGENCIES_PER_TEXT: usize = 3;
 
-/// The kinds of notice that are bounded together.
+/// Kinds of notice that share a limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FloodLane {
-    /// Chats that began.
     NewChats,
-    /// Reminders: they take no room from chats that begin.
     Reminders,
-    /// Emergencies.
     Urgent,
 }
 
 impl FloodLane {
-    /// Which bound holds for a kind; none for those that do not come in floods.
+    /// `None` for kinds that are exempt from flood control.
     pub const fn of(kind: NoticeKind) -> Option<Self> {
         match kind {
             NoticeKind::Chat(NoticeType::UrgentChat) => Some(Self::Urgent),
@@ -42,7 +38,7 @@ impl FloodLane {
         }
     }
 
-    /// How far apart the texts are that tell of what is beyond the bound.
+    /// The interval between bundles once the limit is exceeded.
     const fn gap(self) -> Duration {
         match self {
             Self::NewChats | Self::Reminders => Duration::from_secs(120),
@@ -51,19 +47,18 @@ impl FloodLane {
     }
 }
 
-/// By what a notice is recognised as one of a flood.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FloodMark {
     lane: FloodLane,
-    /// The beginning of what the customer says, folded; none if it has no words.
+    /// The start of the customer's message, folded; `None` if it has no words.
     words: Option<String>,
     network: Option<NetworkHash>,
-    /// Whether its network has raised so many emergencies that it shares a text.
+    /// Whether its network has used up its share of emergencies, so that it is bundled.
     is_used_up: bool,
 }
 
 impl FloodMark {
-    /// That of a notice; none if its kind does not come in floods.
+    /// `None` for kinds that are exempt from flood control.
     pub fn of(kind: NoticeKind, facts: &NoticeFacts) -> Option<Self> {
         let lane = FloodLane::of(kind)?;
         Some(Self {
@@ -74,12 +69,11 @@ impl FloodMark {
         })
     }
 
-    /// Its lane.
     pub const fn lane(&self) -> FloodLane {
         self.lane
     }
 
-    /// Whether two chats count as one. Two emergencies never do: "gas leak" may be another street.
+    /// Whether two conversations count as one. Emergencies never do: a second "gas leak" may be another street.
     fn is_same(&self, other: &Self) -> bool {
         let says_the_same = self.words.is_some() && self.words == other.words;
         let is_from_there = self.network.is_some() && self.network == other.network;
@@ -87,17 +81,17 @@ impl FloodMark {
     }
 }
 
-/// How many notices ring by themselves within [`WINDOW`], at each phone.
+/// How many notices each phone is sent individually within [`WINDOW`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FloodRules {
-    /// How many new chats, and as many reminders; 0: nothing is held back.
+    /// Applies to new conversations and to reminders separately; 0 turns flood control off.
     pub texts_max: usize,
 }
 
 impl FloodRules {
-    /// Until when a notice has to wait for others, if it has to. `earlier` are those of its lane that came to the same phone
-    /// within [`WINDOW`] before it, `shared_at` is when the phone last got a text that had waited, and `has_waited` says
-    /// whether this one has.
+    /// Until when a notice is held back; `None` to send it now. `earlier` are the notices of its lane to the same
+    /// phone within [`WINDOW`], `shared_at` is when that phone last got a held-back text, and `has_waited` is
+    /// whether this notice was already held back.
     pub fn held_until<'a>(
         self,
         notice: &FloodMark,
@@ -113,7 +107,6 @@ impl FloodRules {
         (until > now).then_some(until)
     }
 
-    /// Whether a notice is beyond those that ring at once.
     fn is_beyond<'a>(self, notice: &FloodMark, earlier: impl Iterator<Item = &'a FloodMark>) -> bool {
         let most = match notice.lane {
             FloodLane::NewChats | FloodLane::Reminders => self.texts_max,
@@ -153,7 +146,7 @@ mod tests {
         FloodMark::of(NoticeKind::Chat(kind), &facts).unwrap()
     }
 
-    /// When the phone is told of notices that come at these seconds with these words.
+    /// The second at which each notice is sent, given its arrival second and words.
     fn told(kind: NoticeType, came: &[(i64, &str)]) -> Vec<i64> {
         let (mut shared_at, mut waits_until): (Option<i64>, Option<i64>) = (None, None);
         let mut told = Vec::new();
@@ -166,7 +159,7 @@ mod tests {
             let waited = (shared_at.map(second), false);
             let until = RULES.held_until(&mark(kind, words), earlier.iter(), waited, second(*at));
             let until = until.map(|until| until.as_micros() / 1_000_000 - 1_780_000_000);
-            // Whatever waits already is told by the same text.
+            // Joins the bundle that is already waiting.
             let until = until.map(|until| *waits_until.get_or_insert(until));
             told.push(until.unwrap_or(*at));
         }

@@ -1,8 +1,8 @@
-//! Text as it is compared: small letters without accents, one space around and between words.
+//! Normalises text for comparison: lower case, no accents, one space around and between words.
 
 use unicode_normalization::char::{canonical_combining_class, decompose_compatible};
 
-/// Most bytes of a folded text: more than any message has, unless it is made of signs that stand for whole sentences.
+/// In bytes. More than any message needs, unless it consists of ligatures that expand to whole sentences.
 const FOLDED_MAX: usize = 16_384;
 
 /// Folds a text to search in. It begins and ends with a space, so that the spaces of a pattern are word boundaries.
@@ -21,8 +21,8 @@ pub(crate) fn fold_text(text: &str) -> String {
     folded.finish()
 }
 
-/// Compatibility decomposition (Unicode Standard Annex 15) splits accents off and joins the forms of a letter. It
-/// goes by single characters: the order of accents, for which whole texts are normalised, does not matter here.
+/// Compatibility decomposition (Unicode Standard Annex 15) splits off accents and unifies the forms of a letter.
+/// Working per character is enough, because the order of accents does not matter here.
 fn fold_char(c: char, folded: &mut Folded) {
     c.to_lowercase().for_each(|c| {
         decompose_compatible(c, |part| {

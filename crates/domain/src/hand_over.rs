@@ -1,4 +1,4 @@
-//! What somebody is texted to whom a colleague gives a chat, and when.
+//! The text sent to someone when a colleague hands them a conversation.
 
 use std::time::Duration;
 
@@ -10,15 +10,12 @@ use crate::settings::NotificationSettings;
 use crate::sms_answer::quoted;
 use crate::time::Timestamp;
 
-/// An open panel does not prove that somebody sits before it: they have so long to open the chat.
+/// Time to open the conversation before being texted: an open panel does not prove that anyone is at it.
 const DESK_GRACE: Duration = Duration::from_secs(2 * 60);
 /// More than a text shows.
 const WORDS_MAX: usize = 160;
 
-/// When the text is due.
-///
-/// # Errors
-/// Why this person gets none.
+/// When the text is due, or why this recipient gets none.
 pub fn due_at(
     to: &Recipient,
     is_at_desk: bool,
@@ -30,7 +27,7 @@ pub fn due_at(
     look_again(notice, settings, Some(to), ChatSince::default(), at).map(|(_, due_at)| due_at)
 }
 
-/// What it says. The customer's first words tell what the chat is about, and stand for a name that is missing.
+/// The customer's first words give the topic, and stand in for a missing name.
 pub fn facts(
     giver: &str,
     customer: Option<&str>,

@@ -1,4 +1,4 @@
-//! Identifiers: one type each over UUIDv7 (RFC 9562), so that ids sort by the time they were minted and never mix.
+//! Typed ids over UUIDv7 (RFC 9562): they sort by creation time and cannot be mixed up.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,7 +8,6 @@ use uuid::{NoContext, Uuid};
 
 use crate::time::{Clock, Timestamp};
 
-/// A text that is not a UUID.
 #[derive(Debug, thiserror::Error)]
 #[error("expected a UUID such as 0190b2f4-6a5e-7c3d-8e9f-0a1b2c3d4e5f")]
 pub struct IdError;
@@ -22,31 +21,28 @@ macro_rules! ids {
         pub struct $name(Uuid);
 
         impl $name {
-            /// A new id, made from the clock's time and random bits.
             pub fn mint(clock: &dyn Clock) -> Self {
                 let millis = clock.now().as_unix_millis();
                 let nanos = u32::try_from(millis % 1_000).expect("below 1,000") * 1_000_000;
                 Self(Uuid::new_v7(uuid::Timestamp::from_unix(NoContext, millis / 1_000, nanos)))
             }
 
-            /// The lowest id that can be minted at an instant: it finds what is younger.
+            /// The lowest id that can be minted at an instant: a lower bound for finding newer ids.
             pub fn lowest_at(instant: Timestamp) -> Self {
                 Self(uuid::Builder::from_unix_timestamp_millis(instant.as_unix_millis(), &[0; 10]).into_uuid())
             }
 
-            /// Wraps a UUID that came from the outside or from the store.
             pub const fn from_uuid(uuid: Uuid) -> Self {
                 Self(uuid)
             }
 
-            /// When it was minted, to the millisecond; none if it came from somebody who makes ids in another way.
+            /// To the millisecond; `None` if the UUID's version has no timestamp.
             pub fn minted_at(self) -> Option<Timestamp> {
                 let (seconds, nanos) = self.0.get_timestamp()?.to_unix();
                 let micros = i64::try_from(seconds).ok()?.checked_mul(1_000_000)?;
                 micros.checked_add(i64::from(nanos / 1_000)).map(Timestamp::from_micros)
             }
 
-            /// The UUID itself.
             pub const fn as_uuid(self) -> Uuid {
                 self.0
             }

@@ -1,7 +1,7 @@
-//! The rules of Deskbell: what a chat is, who is told about it, and what becomes of every notice.
+//! Deskbell's business rules: conversations, who is notified of them, and how each notice is delivered.
 //!
-//! Pure: no I/O, no async, no clock or randomness of its own. Whatever decides something about money, messages or
-//! people stands here, where it can be tested by the thousand.
+//! Pure: no I/O, no async, no clock or randomness of its own. Decisions about money, messages or people belong
+//! here, where they are cheap to test.
 
 pub mod body;
 pub mod budget;

@@ -1,25 +1,20 @@
-//! What text messages cost: a price for a segment, as the owner reads it off the provider's list, and sums of it.
-//!
-//! Amounts are counted in millionths, never in floating point: a segment costs fractions of a cent.
+//! Prices of text messages. Amounts are integer millionths, never floats: a segment costs fractions of a cent.
 
 use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-/// Millionths in one unit of a currency.
 const UNIT: u64 = 1_000_000;
-/// Digits behind the point.
 const DECIMALS: usize = 6;
-/// Highest price of a segment, in units; the dearest destinations cost less than one.
+/// Highest price of a segment, in whole units; the most expensive destinations cost less than one.
 const PRICE_MAX: u64 = 1_000;
 
-/// An amount of money, without its currency.
+/// In millionths of a currency unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Amount(u64);
 
-/// A text that is no price.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "a decimal number from 0 to {PRICE_MAX} with at most {DECIMALS} digits behind the point, such as 0.0083"
@@ -27,12 +22,10 @@ pub struct Amount(u64);
 pub struct AmountError;
 
 impl Amount {
-    /// From millionths of a unit.
     pub const fn from_millionths(millionths: u64) -> Self {
         Self(millionths)
     }
 
-    /// So many times the amount.
     #[must_use]
     pub const fn times(self, count: u64) -> Self {
         Self(self.0.saturating_mul(count))
@@ -55,7 +48,7 @@ impl FromStr for Amount {
     }
 }
 
-/// Without zeros that say nothing, but with two digits at least: `0.0083`, `12.50`.
+/// Trims trailing zeros but keeps two decimals: `0.0083`, `12.50`.
 impl fmt::Display for Amount {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let part = format!("{:0DECIMALS$}", self.0 % UNIT);
@@ -78,21 +71,19 @@ impl From<Amount> for String {
     }
 }
 
-/// A currency by its three letters (ISO 4217).
+/// An ISO 4217 code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Currency([u8; 3]);
 
-/// A text that is no currency's code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the three capital letters of a currency, such as USD")]
 pub struct CurrencyError;
 
 impl Currency {
-    /// The dollar of the United States, in which Twilio lists its prices.
+    /// The currency of Twilio's price list.
     pub const USD: Self = Self(*b"USD");
 
-    /// The three letters.
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.0).expect("only letters of ASCII get in")
     }

@@ -1,28 +1,23 @@
 //! Stable names: how a value of an enum is written in the database, in JSON and in settings.
 
-/// A text that names no value of an enum.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected one of {0}")]
 pub struct NameError(String);
 
 impl NameError {
-    /// Tells which names there are.
     pub fn expected(names: &[&str]) -> Self {
         Self(names.join(", "))
     }
 }
 
-/// Gives an enum its names, in the order in which people are shown them: `ALL`, `as_str`, `Display` and `FromStr`.
-///
-/// A value without a name does not compile.
+/// Generates `ALL`, `as_str`, `Display` and `FromStr` for an enum. List the variants in display order; a
+/// missing one is a compile error.
 #[macro_export]
 macro_rules! stable_names {
     ($type:ident { $($variant:ident = $name:literal),+ $(,)? }) => {
         impl $type {
-            /// Every value.
             pub const ALL: [Self; [$($name),+].len()] = [$(Self::$variant),+];
 
-            /// The stable name.
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => $name),+ }
             }

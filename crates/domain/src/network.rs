@@ -1,5 +1,5 @@
-//! The networks that customers write from, as far as anybody is told of them: by a hash whose secret is new every day. With the
-//! secret is forgotten which address it was.
+//! Identifies customers' networks by a hash whose secret changes daily. Once the secret is deleted, the address
+//! cannot be recovered.
 
 use std::time::Duration;
 
@@ -9,49 +9,44 @@ use sha2::{Digest, Sha256};
 
 use crate::time::Timestamp;
 
-/// Within so long a network may raise only so many emergencies.
+/// The window of the per-network limit on emergencies.
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// A network, for a day.
+/// Identifies a network for one day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct NetworkHash(i64);
 
 impl NetworkHash {
-    /// A hash from the store.
     pub const fn from_number(number: i64) -> Self {
         Self(number)
     }
 
-    /// As it is stored and told.
     pub const fn as_number(self) -> i64 {
         self.0
     }
 }
 
-/// Makes the hashes of a day.
 #[derive(Clone, Copy)]
 pub struct DailySecret([u8; 32]);
 
 impl DailySecret {
-    /// A new one.
     pub fn generate(rng: &mut impl CryptoRng) -> Self {
         let mut bytes = [0; 32];
         rng.fill_bytes(&mut bytes);
         Self(bytes)
     }
 
-    /// One from the store; none if it is of another length.
+    /// `None` unless there are 32 bytes.
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         bytes.try_into().ok().map(Self)
     }
 
-    /// The bytes to store.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
 
-    /// The hash of a network: the first bits of its addresses, and how many they are.
+    /// Hashes a network prefix: its leading bits, `first`, and their number, `bits`.
     pub fn hash(&self, first: u64, bits: u32) -> NetworkHash {
         let digest = Sha256::new()
             .chain_update(self.0)
@@ -63,35 +58,32 @@ impl DailySecret {
     }
 }
 
-/// How many emergencies a network may raise, as a multiple of what a single address may.
+/// How many emergencies a network may raise, as a multiple of the limit for a single address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NetworkShare {
-    /// The network.
     pub network: NetworkHash,
-    /// The multiple.
     pub times: u32,
 }
 
-/// What is left of the share of emergencies that the networks have from which one comes.
+/// How much of their emergency allowance the customer's networks have used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EmergencyShare {
-    /// They have raised none that day, or nobody knows.
+    /// No emergency that day, or unknown.
     #[default]
     Untouched,
-    /// They have raised others that day.
+    /// They have raised other emergencies that day.
     Begun,
-    /// One of them has raised as many within the hour as it may.
+    /// One of them has reached its hourly limit.
     UsedUp,
 }
 
 impl EmergencyShare {
-    /// Whether they have raised none.
     pub const fn is_untouched(&self) -> bool {
         matches!(self, Self::Untouched)
     }
 
-    /// How it stands after what was `raised` that day; an address may raise `per_hour`, or any number if that is 0.
+    /// `raised` holds that day's emergencies. `per_hour` is the limit for one address; 0 means unlimited.
     pub fn after(
         raised: &[(NetworkHash, Timestamp)],
         shares: &[NetworkShare],
@@ -122,7 +114,7 @@ mod tests {
 
     const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
 
-    /// How the share stands of a network and a wider one, after so many emergencies of both in the last hour and before.
+    /// The share of a narrow and a wide network, each given as (emergencies in the last hour, earlier ones).
     fn share(narrow: (usize, usize), wide: (usize, usize)) -> EmergencyShare {
         let networks = [(1, 1), (2, 4)]
             .map(|(number, times)| NetworkShare { network: NetworkHash::from_number(number), times });

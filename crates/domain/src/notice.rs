@@ -1,4 +1,4 @@
-//! What people are told about: the types of notice, and the facts a text message is made from.
+//! The kinds of notice, and the facts a text is composed from.
 
 use std::collections::BTreeSet;
 use std::str::FromStr;
@@ -35,45 +35,40 @@ crate::stable_names!(NoticeType {
     UnassignedChat = "unassigned_chat",
 });
 
-/// Reads types as any release may have stored them: those that this one does not know are passed over.
-///
-/// # Errors
-/// When it is not a list of texts.
+/// Skips unknown types, which another release may have stored.
 pub fn known_types<'de, D: Deserializer<'de>>(stored: D) -> Result<BTreeSet<NoticeType>, D::Error> {
     let names = Vec::<String>::deserialize(stored)?;
     Ok(names.iter().filter_map(|name| name.parse().ok()).collect())
 }
 
-/// Why somebody is told: one of the switchable types, or what somebody asked for.
+/// Why someone is notified: one of the switchable types, or a kind that has no switch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub enum NoticeKind {
-    /// About a conversation.
     Chat(NoticeType),
     /// An admin pressed "send a test".
     Test,
-    /// A recipient wants another link to a chat: the one they were sent is used or too old.
+    /// A recipient asked for a new link because theirs is used or expired.
     NewLink,
-    /// Somebody looks after the urgent chat that has rung.
+    /// Someone has taken an urgent conversation that recipients were notified of.
     ChatTaken,
-    /// The texts that are allowed in a day run out, or have.
+    /// The daily limit of texts is nearly or fully used up.
     DailyLimit,
     /// Texts do not reach another recipient any more.
     RecipientUnreachable,
-    /// What became of an answer by SMS, where that is not plain.
+    /// The outcome of an answer sent by SMS, when it is not obvious.
     AnswerReceipt,
     /// An answer, texted to the customer who has not seen it.
     CustomerAnswer,
     /// An answer has not reached its customer.
     CustomerUnreached,
-    /// "We have it", to somebody who has texted the company.
+    /// "We have it", to a customer who has texted the company.
     CustomerReceipt,
-    /// A colleague has given the recipient a chat.
+    /// A colleague has handed the recipient a conversation.
     HandedOver,
 }
 
 impl NoticeKind {
-    /// Every kind.
     pub const ALL: [Self; 15] = [
         Self::Chat(NoticeType::NewChat),
         Self::Chat(NoticeType::UrgentChat),
@@ -92,7 +87,6 @@ impl NoticeKind {
         Self::HandedOver,
     ];
 
-    /// Those that go to customers.
     pub const TO_CUSTOMERS: [Self; 2] = [Self::CustomerAnswer, Self::CustomerReceipt];
 
     /// Whether it ignores quiet hours and is sent before all other notices.
@@ -100,8 +94,8 @@ impl NoticeKind {
         matches!(self, Self::Chat(NoticeType::UrgentChat))
     }
 
-    /// How much of the reserve for emergencies is open to it. What strangers tick is none, and whoever raises one after the other
-    /// leaves some for others; that an answer has reached nobody may be about one.
+    /// How much of the emergency reserve it may use. None if only the customer marked it urgent; half for a
+    /// network's repeat emergencies, and for an undelivered answer, which may concern an emergency.
     pub const fn reserve(self, facts: &NoticeFacts) -> Reserve {
         match self {
             Self::Test | Self::DailyLimit | Self::AnswerReceipt => Reserve::Whole,
@@ -112,7 +106,7 @@ impl NoticeKind {
         }
     }
 
-    /// Whether somebody has to be told of it however late: a customer waits, or would.
+    /// Whether it is still worth sending late, because a customer is or would be waiting.
     pub const fn is_of_use_tomorrow(self) -> bool {
         matches!(
             self,
@@ -120,7 +114,6 @@ impl NoticeKind {
         )
     }
 
-    /// The stable name, as stored and shown.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Chat(kind) => kind.as_str(),
@@ -161,50 +154,48 @@ impl From<NoticeKind> for String {
     }
 }
 
-/// The facts a text message is made from; kept with the delivery, so that no chat has to be read again.
+/// Stored with the delivery, so that composing the text does not read the conversation again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NoticeFacts {
-    /// The company's name.
     pub business_name: String,
-    /// The customer's name, if they gave one; that of the recipient whom texts do not reach, if it is about one.
+    /// The customer's name, if given; for `RecipientUnreachable`, that recipient's name.
     pub customer_name: Option<String>,
     /// The beginning of the message.
     pub preview: String,
-    /// How long nobody had answered when this was planned, in seconds; 0 for what is told at once.
+    /// How long the customer had waited when this was planned; 0 for an immediate notice.
     pub waiting_s: u64,
-    /// Whether it is urgent because the visitor says so, and for no other reason.
+    /// Whether it is urgent only because the customer marked it so.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_only_marked: bool,
     /// Whether it belongs to a conversation that its recipient is in the middle of.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_conversation: bool,
-    /// Whether it answers a text to a chat's own number.
+    /// Whether it answers a text sent to a conversation's own number.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_thread: bool,
-    /// The network that the customer writes from, if anybody says.
+    /// The customer's network, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkHash>,
-    /// Of an emergency: what its network has raised before.
+    /// For an emergency: how many its network has raised before.
     #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
     pub emergency_share: EmergencyShare,
-    /// Of answers that are texted to a customer, or have not reached them.
+    /// For answers that are texted to a customer, or have not reached them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answer: Option<AnswerFacts>,
 }
 
-/// What is known of answers beside their words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerFacts {
-    /// The number of the last of them in its chat.
+    /// The sequence number of the last answer in its conversation.
     pub seq: i64,
-    /// The chat's language tag.
     pub locale: Option<String>,
     /// Whether somebody has texted from the customer's number, or opened a link that was sent there.
     pub is_confirmed: bool,
 
     /// Whether it is the chat's first text to that number.
     pub is_first: bool,
-    /// Whether they answer a text. Then it does not count that a window has shown them: it may be somebody else's.
+    /// Whether the answers reply to a text. If so, being shown in a chat window, which may be someone else's,
+    /// does not count as seen.
     pub answers_a_text: bool,
 }
 
@@ -214,7 +205,7 @@ impl NoticeFacts {
         self.waiting_s > 0
     }
 
-    /// How long nobody has answered when the notice was held back for so long; 0 for what was to be told at once.
+    /// The wait including the time the notice was held back; stays 0 for an immediate notice.
     pub fn waiting_s_after(&self, held_back: Duration) -> u64 {
         if self.is_overdue() { self.waiting_s.saturating_add(held_back.as_secs()) } else { 0 }
     }

@@ -1,4 +1,4 @@
-//! How an OpenAPI document describes types whose JSON their fields do not show.
+//! OpenAPI schemas for types whose JSON differs from their fields.
 
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};

@@ -1,8 +1,8 @@
-//! Telephone numbers that may be texted, and the country a number without `+` is read in.
+//! Phone numbers that may be texted.
 //!
-//! A [`PhoneNumber`] is always valid by Google's libphonenumber metadata (the `phonenumber` crate), in E.164 form,
-//! without extension, and never one that costs its owner's callers extra. Numbers that visitors type in are no
-//! `PhoneNumber`s: they are [`ContactPhone`](crate::body::ContactPhone)s, until [`crate::reaching`] has looked at them.
+//! A [`PhoneNumber`] is valid by Google's libphonenumber metadata (the `phonenumber` crate), in E.164 form,
+//! without extension, and never premium-rate or shared-cost. Numbers typed by customers stay
+//! [`ContactPhone`](crate::body::ContactPhone)s until they have been checked for texting.
 
 mod country;
 mod dialled;
@@ -20,48 +20,40 @@ use serde::Serialize;
 
 use crate::typed::plain_digits;
 
-/// Longest input that is looked at: twice what the longest real number needs with all its spaces and brackets.
+/// Twice the longest real number with all its spaces and brackets.
 pub const INPUT_MAX_CHARS: usize = 64;
 
-/// Most digits of an E.164 number, country code included (ITU-T E.164 §6.2.1).
+/// Country code included (ITU-T E.164 §6.2.1).
 pub const E164_MAX_DIGITS: usize = 15;
 
-/// Fewest digits that any subscriber's E.164 number has in practice, country code included.
+/// The shortest subscriber numbers in practice, country code included.
 const E164_MIN_DIGITS: usize = 7;
 
 /// A full, valid number in E.164 form, such as `+14155552671`.
 ///
-/// Serialises as E.164, since whoever serialises it stores or dials it; `Debug` and [`PhoneNumber::masked`] hide the
-/// subscriber's digits, since those end up in logs. There is no `Display`: the caller says which of the two it wants.
+/// Serialises in full, for storing and dialling. `Debug` and [`PhoneNumber::masked`] hide the subscriber's
+/// digits, for logs. There is no `Display`, so that callers have to choose between the two.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct PhoneNumber(String);
 
-/// Why a text is not a number that can be texted; the message says what to do about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PhoneError {
-    /// Nothing was given.
     #[error("enter a phone number, for example +1 415 555 2671")]
     Empty,
-    /// More characters or digits than any number has.
     #[error("this is too long for a phone number: enter one number with at most 15 digits")]
     TooLong,
-    /// Letters or other characters that no phone number contains.
     #[error("enter digits only: letters and symbols are not part of a phone number that can be texted")]
     Characters,
-    /// An extension behind the number.
     #[error("leave the extension out: a text message cannot reach an extension")]
     Extension,
-    /// Not a number of the numbering plan.
     #[error(
         "this is not a valid phone number: check the digits, and begin with + and the country code \
          if it is a number of another country"
     )]
     Invalid,
-    /// A premium-rate or shared-cost number.
     #[error("premium-rate and shared-cost numbers are not texted: enter an ordinary mobile number")]
     PremiumRate,
-    /// A stored value that is not of the form `+` and digits.
     #[error("the stored phone number is not in E.164 form (+ and 7 to 15 digits): enter it again")]
     NotE164,
 }
@@ -70,9 +62,6 @@ impl PhoneNumber {
     /// Reads a number as people write and paste it: `(415) 555-2671`, `+44 20 7183 8750`, `0030 …`, `٠٥٠ ١٢٣ ٤٥٦٧`.
     ///
     /// A number without international prefix is read as one of `default_country`.
-    ///
-    /// # Errors
-    /// A [`PhoneError`] that tells the person who typed the number what to change.
     pub fn parse(raw: &str, default_country: Country) -> Result<Self, PhoneError> {
         let typed = plain_digits(raw);
         let typed = typed.trim();
@@ -91,20 +80,17 @@ impl PhoneNumber {
             return Err(PhoneError::PremiumRate);
         }
         let e164 = number.format().mode(Mode::E164).to_string();
-        // Of several zeros behind the country's code one is dropped, and the others make a number that nobody can call.
+        // The parser drops only one zero after the country code; further zeros leave an undialable number.
         if !phonenumber::parse(None, &e164).is_ok_and(|number| number.is_valid()) {
             return Err(PhoneError::Invalid);
         }
         Self::from_e164_stored(&e164)
     }
 
-    /// Takes back a value that this type gave out earlier, from the database.
+    /// Restores a value from the database. For outside input use [`PhoneNumber::parse`].
     ///
-    /// Only the shape is checked: numbering plans change, and a number that was good when it was entered must not
-    /// make a row unreadable. Never for text from the outside: that is [`PhoneNumber::parse`].
-    ///
-    /// # Errors
-    /// [`PhoneError::NotE164`] unless the value is `+`, then 7 to 15 digits of which the first is not 0.
+    /// Checks only the shape (`+`, then 7 to 15 digits, the first not 0): numbering plans change, and a number that
+    /// was valid when it was entered must not make a row unreadable.
     pub fn from_e164_stored(stored: &str) -> Result<Self, PhoneError> {
         let digits = stored.strip_prefix('+').ok_or(PhoneError::NotE164)?;
         let shaped = (E164_MIN_DIGITS..=E164_MAX_DIGITS).contains(&digits.len())
@@ -131,19 +117,18 @@ impl PhoneNumber {
         if self.country() == Some(country) { self.national() } else { self.0.clone() }
     }
 
-    /// Whether it is a mobile phone's, or of a country whose numbers do not tell, such as the United States.
+    /// True for mobile numbers, and where the numbering plan does not distinguish them, as in the United States.
     pub fn may_be_mobile(&self) -> bool {
         phonenumber::parse(None, &self.0).is_ok_and(|number| {
             matches!(number.number_type(&DATABASE), Type::Mobile | Type::FixedLineOrMobile)
         })
     }
 
-    /// The country that the number belongs to, where that can be told.
     pub fn country(&self) -> Option<Country> {
         phonenumber::parse(None, &self.0).ok().and_then(|number| number.country().id()).map(Country::of)
     }
 
-    /// The number for logs and for eyes that need not dial it: country code and last two digits, `+1••••••••71`.
+    /// For logs and display: country code and last two digits, `+1••••••••71`.
     pub fn masked(&self) -> String {
         let digits = &self.0[1..];
         let shown = country::calling_code_len(digits);
@@ -152,7 +137,7 @@ impl PhoneNumber {
     }
 }
 
-/// Parses a number, one with an international prefix without regard to the default country.
+/// Ignores the default country if the number has an international prefix.
 ///
 /// Given a country, the library strips that country's national prefix from numbers of any other, too: in the United
 /// States `+49 1512 3456789` would lose its `1` and become the number of somebody else.
@@ -172,7 +157,7 @@ fn read(typed: &str, default_country: Country) -> Result<phonenumber::PhoneNumbe
     renewed::parse(&digits[prefix.unwrap_or(0)..])
 }
 
-/// Refuses what is not digits and punctuation before the parser sees it; the parser itself would read vanity letters.
+/// Rejects anything but digits and punctuation up front, because the parser would accept vanity letters.
 fn check_input(typed: &str) -> Result<(), PhoneError> {
     if typed.is_empty() {
         return Err(PhoneError::Empty);
@@ -188,7 +173,7 @@ fn check_input(typed: &str) -> Result<(), PhoneError> {
     if !behind_plus.chars().all(may_stand_in_number) {
         return Err(PhoneError::Characters);
     }
-    // Two more than E.164 allows: an international prefix of the default country may stand before the number.
+    // Three more than E.164 allows, for the default country's international prefix.
     if typed.bytes().filter(u8::is_ascii_digit).count() > E164_MAX_DIGITS + 3 {
         return Err(PhoneError::TooLong);
     }

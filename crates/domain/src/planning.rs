@@ -1,7 +1,7 @@
-//! The planning policy: which recipients a notice is due to, and why the others are not told.
+//! Decides which recipients get a notice, and why the others do not.
 //!
-//! Every recipient gets exactly one plan for each notice, so that nothing is unaccounted for: "not sent" always comes
-//! with its reason. No destination number ever comes from anywhere but the list of recipients.
+//! Every recipient gets exactly one plan per notice, so "not sent" always has a reason. Destination numbers only
+//! ever come from the list of recipients.
 
 use std::collections::HashSet;
 
@@ -12,37 +12,30 @@ use crate::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// A notice to plan.
 #[derive(Clone, Copy, Debug)]
 pub struct Notice {
-    /// What it is about.
     pub kind: NoticeKind,
-    /// For an urgent one: what it would be if it were not. Who does not want to hear of urgency still hears of that.
+    /// For an urgent notice: the type it would otherwise have. Recipients with urgent notices off get that.
     pub in_place_of: Option<NoticeType>,
-    /// The one recipient to text, in place of all of them.
+    /// The one recipient to text; `None` means all.
     pub only: Option<crate::ids::RecipientId>,
 }
 
-/// What becomes of a notice for one recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Disposition {
-    /// Send it, not before the given instant, told as this kind.
     Send {
-        /// What the text says it is about.
+        /// The kind that this recipient is told, which may differ from the notice's.
         kind: NoticeKind,
         /// Now, or the end of the quiet hours.
         not_before: Timestamp,
     },
-    /// Do not send it, for a reason.
     Suppress(DeliveryReason),
 }
 
-/// The plan for one recipient.
 #[derive(Clone, Copy, Debug)]
 pub struct Planned<'a> {
-    /// The recipient; `None` when there is nobody to tell, which is itself worth knowing.
+    /// `None` records that there is nobody to tell.
     pub recipient: Option<&'a Recipient>,
-    /// What becomes of it.
     pub disposition: Disposition,
 }
 
@@ -77,8 +70,8 @@ pub fn plan<'a>(
         .collect()
 }
 
-/// Whoever was in a conversation with a customer may have left the list since, or want no such notice: then everybody is
-/// told, so that the customer is not forgotten.
+/// If the one intended recipient has left the list or does not want the notice, everyone is told instead, so
+/// that the customer is not forgotten.
 fn or_to_everybody(
     notice: Notice,
     settings: &NotificationSettings,
@@ -93,7 +86,7 @@ fn or_to_everybody(
     Notice { only: notice.only.filter(|_| recipients.iter().any(is_told)), ..notice }
 }
 
-/// What has become of the chat of a notice that had to wait.
+/// What has happened in the conversation while a notice was waiting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChatSince {
     /// Whether what the notice asks for has been done, such as answering the customer.
@@ -102,10 +95,8 @@ pub struct ChatSince {
     pub is_overtaken: bool,
 }
 
-/// Looks again at a notice that had to wait, before it is sent: to whom it goes, and not before when.
-///
-/// # Errors
-/// Why it is not to be sent any more.
+/// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the reason
+/// to drop it.
 pub fn look_again<'a>(
     (kind, facts): (NoticeKind, &NoticeFacts),
     settings: &NotificationSettings,
@@ -114,7 +105,7 @@ pub fn look_again<'a>(
     now: Timestamp,
 ) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
     let recipient = recipient.ok_or(DeliveryReason::RecipientRemoved)?;
-    // Of an urgent chat somebody may have been told who wants to hear only of chats while closed.
+    // An urgent notice may have been planned for a recipient who only wants out-of-hours conversations.
     let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { kind, in_place_of, only: None };
     let rings_at_night = kind.is_urgent() || facts.is_in_conversation;
@@ -162,15 +153,15 @@ fn decide(
         other => other,
     };
     let quiet = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
-    // A conversation that somebody has at night does not stop at the customer's next word.
+    // Quiet hours do not hold back a reply to the recipient who is talking with the customer.
     let passes_quiet_hours =
         kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && notice.only.is_some());
     let quiet = quiet.filter(|quiet| !passes_quiet_hours && quiet.is_quiet(now));
     Disposition::Send { kind, not_before: quiet.map_or(now, |quiet| quiet.ends_at(now)) }
 }
 
-/// As what a recipient is told of it, if at all. Who wants to hear only of chats while closed wants to hear of an emergency
-/// while closed, and not when the quiet hours end.
+/// The type that a recipient is told, if any. A recipient who only wants out-of-hours conversations gets an
+/// out-of-hours emergency as urgent, so that it does not wait for the quiet hours to end.
 fn effective_type(
     kind: NoticeType,
     in_place_of: Option<NoticeType>,

@@ -1,4 +1,4 @@
-//! The texts that agents answer with at one tap, as the owner has worded them.
+//! Canned answers that the owner writes and users send with one tap.
 
 use std::collections::HashSet;
 
@@ -6,51 +6,39 @@ use serde::{Deserialize, Serialize};
 
 use crate::QuickReplyId;
 
-/// Most quick replies; more than this no one finds with a thumb.
+/// More would be hard to find on a phone.
 pub const QUICK_REPLIES_MAX: usize = 50;
-/// Most characters of a title.
 pub const TITLE_MAX_CHARS: usize = 40;
-/// Most characters of a text.
 pub const BODY_MAX_CHARS: usize = 1_000;
 
-/// One of them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuickReply {
-    /// Its id.
     pub id: QuickReplyId,
-    /// What its button says.
+    /// The button's label.
     pub title: String,
-    /// What it puts into the answer.
     pub body: String,
 }
 
-/// All of them, in the owner's order.
+/// In the owner's order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct QuickReplies(Vec<QuickReply>);
 
-/// Why a list is refused.
+/// The number is the index of the first invalid entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QuickReplyError {
-    /// There are too many.
     #[error("must have {QUICK_REPLIES_MAX} entries at most")]
     TooMany,
-    /// One has no title, or a long one.
     #[error("must have 1 to {TITLE_MAX_CHARS} characters")]
     Title(usize),
-    /// One has no text, or a long one.
     #[error("must have 1 to {BODY_MAX_CHARS} characters")]
     Body(usize),
-    /// Two have the same id.
     #[error("is another one's id")]
     Id(usize),
 }
 
 impl QuickReplies {
-    /// Takes a list; titles and texts are trimmed of white space.
-    ///
-    /// # Errors
-    /// A [`QuickReplyError`] that names the first entry that is wrong.
+    /// Trims titles and bodies.
     pub fn parse(mut replies: Vec<QuickReply>) -> Result<Self, QuickReplyError> {
         if replies.len() > QUICK_REPLIES_MAX {
             return Err(QuickReplyError::TooMany);
@@ -66,12 +54,10 @@ impl QuickReplies {
         Ok(Self(replies))
     }
 
-    /// The list.
     pub fn as_slice(&self) -> &[QuickReply] {
         &self.0
     }
 
-    /// The list, for whoever shows it.
     pub fn into_vec(self) -> Vec<QuickReply> {
         self.0
     }

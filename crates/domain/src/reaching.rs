@@ -1,7 +1,7 @@
-//! Answers that a customer does not see on the website follow them by text or mail: when, where to, and how many.
+//! Forwards answers that a customer has not seen on the website by text or mail: when, where to, and how many.
 //!
-//! Only what a person of the company has written is sent, so that a form cannot be used to send spam. Where that fails,
-//! the company is told to call.
+//! Only text written by the company is sent, so that the form cannot be used for spam. If the answer cannot be
+//! delivered, the company is told to call.
 
 mod inbound;
 mod limits;

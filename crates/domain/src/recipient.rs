@@ -1,5 +1,3 @@
-//! The people whose phones are texted.
-
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -35,11 +33,11 @@ pub enum DisabledReason {
     BadNumber,
 }
 
-/// After so many texts in a row that did not arrive, something is wrong: carriers err, and phones are off for a while.
+/// Consecutive failed texts that indicate a real problem, rather than a carrier glitch or a phone being off.
 pub const TEXTS_FAIL_AFTER: usize = 3;
 
 impl DisabledReason {
-    /// How many texts in a row have to fail for this reason before the number is given up: STOP is STOP.
+    /// Consecutive failures for this reason before the number is disabled.
     pub const fn failures_needed(self) -> usize {
         match self {
             Self::OptedOut => 1,
@@ -69,47 +67,38 @@ pub enum MailWhen {
 
 crate::stable_names!(MailWhen { Never = "never", AtOnce = "at_once", IfTextFails = "if_text_fails" });
 
-/// Someone who may be texted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recipient {
-    /// The recipient's id.
     pub id: RecipientId,
-    /// How the panel calls them.
     pub name: String,
-    /// Who they are in the panel, if they use it.
+    /// Their panel account, if they have one.
     pub user_id: Option<UserId>,
-    /// Where the texts go.
     pub phone: PhoneNumber,
-    /// Where mails go: see [`crate::body::mailable`].
+    /// Normalised by [`crate::body::mailable`].
     pub email: Option<String>,
-    /// When they do.
     pub email_when: MailWhen,
-    /// Owner or manager.
     pub role: RecipientRole,
     /// The types of notice they want; `None` is all that are switched on.
     pub types: Option<BTreeSet<NoticeType>>,
-    /// When they want to be left alone, in place of the company's quiet hours; urgent notices pass.
+    /// Overrides the company's quiet hours; urgent notices ignore both.
     pub quiet_hours: Option<QuietHours>,
     /// Place in the list, from 0.
     pub position: i32,
-    /// When the number was shown to be theirs; nobody is texted before, except with a test.
+    /// Until the number is verified, it only gets tests.
     pub verified_at: Option<Timestamp>,
-    /// Why the number cannot be texted any more, if it cannot.
     pub disabled_reason: Option<DisabledReason>,
-    /// Whether texts do not arrive: the last [`TEXTS_FAIL_AFTER`] failed, or one is held up for long. It is texted all the
-    /// same; the next text that arrives ends this.
+    /// Set when the last [`TEXTS_FAIL_AFTER`] texts failed or one is delayed for long. The recipient is still
+    /// texted; the next delivered text clears it.
     pub texts_fail: bool,
-    /// When they were added.
     pub created_at: Timestamp,
 }
 
 impl Recipient {
-    /// Whether chats are told of at their number.
     pub const fn is_texted(&self) -> bool {
         self.verified_at.is_some() && self.disabled_reason.is_none()
     }
 
-    /// Whether texts did reach them once, or might have, and do not any more.
+    /// Whether texts have stopped reaching them.
     pub const fn is_lost(&self) -> bool {
         self.disabled_reason.is_some() || self.texts_fail
     }
@@ -119,13 +108,13 @@ impl Recipient {
         self.email.as_deref().filter(|_| self.email_when != MailWhen::Never)
     }
 
-    /// The same person for the rules of who is told by mail: STOP and a bad number end texts only.
+    /// A copy for planning mails: STOP and a bad number only stop texts.
     #[must_use]
     pub fn for_mail(&self) -> Self {
         Self { disabled_reason: None, texts_fail: self.is_lost(), ..self.clone() }
     }
 
-    /// How long a mail leaves to the text; none if they get no mail of this kind.
+    /// How long a mail waits for the text to arrive; `None` if they get no mail of this kind.
     pub fn mail_delay(&self, kind: NoticeKind, are_texts_sent: bool) -> Option<Duration> {
         self.mailed_at().filter(|_| kind != NoticeKind::AnswerReceipt)?;
         let waits = self.is_mailed_only_without_text(kind) && are_texts_sent && !self.is_lost();
@@ -136,12 +125,11 @@ impl Recipient {
         })
     }
 
-    /// A test tries both ways.
+    /// False for a test, which tries both channels.
     pub fn is_mailed_only_without_text(&self, kind: NoticeKind) -> bool {
         self.email_when == MailWhen::IfTextFails && kind != NoticeKind::Test
     }
 
-    /// Whether they want notices of this type.
     pub fn wants(&self, kind: NoticeType) -> bool {
         self.types.as_ref().is_none_or(|types| types.contains(&kind))
     }

@@ -1,4 +1,4 @@
-//! Codes that stand in for a lost phone, each once: written down on paper, typed by hand.
+//! Single-use codes that replace a lost phone. They are kept on paper and typed by hand.
 //!
 //! 16 characters of Crockford's Base32 hold 80 bits, too many to guess, so a plain SHA-256 is stored.
 
@@ -17,22 +17,18 @@ const GROUP: usize = 4;
 /// Crockford's: no i, l, o, u.
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// A recovery code. `Debug` never shows it.
+/// `Debug` never shows the code.
 #[derive(Clone, PartialEq, Eq)]
 pub struct RecoveryCode([u8; CHARS]);
 
 impl RecoveryCode {
-    /// A new code from the given source of randomness.
     pub fn generate(rng: &mut impl CryptoRng) -> Self {
         let mut chars = [0; CHARS];
         rng.fill_bytes(&mut chars);
         Self(chars.map(|byte| ALPHABET[usize::from(byte % 32)]))
     }
 
-    /// Reads what somebody typed: groups and capitals do not matter, and letters that look like digits are those.
-    ///
-    /// # Errors
-    /// [`TokenError`] for every other text.
+    /// Ignores case, hyphens and spaces, and reads `o` as 0, `i` and `l` as 1.
     pub fn parse(text: &str) -> Result<Self, TokenError> {
         let mut chars = [0; CHARS];
         let mut filled = 0;
@@ -52,14 +48,13 @@ impl RecoveryCode {
         Ok(Self(chars))
     }
 
-    /// The text form, in groups of four, for the one who may hold it. Never for a log.
+    /// The text form, in groups of four. Never log it.
     pub fn reveal(&self) -> String {
         let groups: Vec<String> =
             self.0.chunks(GROUP).map(|group| group.iter().copied().map(char::from).collect()).collect();
         groups.join("-")
     }
 
-    /// What to store and to look for.
     pub fn hash(&self) -> TokenHash {
         TokenHash::from_bytes(Sha256::digest(self.0).into())
     }

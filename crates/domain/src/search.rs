@@ -1,16 +1,15 @@
-//! Searching chats as people type: without regard to capitals and accents, in any database and locale.
+//! Case- and accent-insensitive search that does not depend on the database's locale.
 
 use std::ops::RangeInclusive;
 
 use serde::Serialize;
 use unicode_normalization::char::{decompose_canonical, is_combining_mark};
 
-/// Latin, Greek, Cyrillic and Arabic with their accented letters, and the signs for quoting.
+/// Latin, Greek, Cyrillic and Arabic with their accented letters, and quotation marks.
 const SPELT_IN_SEVERAL_WAYS: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
-/// Characters that are shown before and after what was found; a row of the list shows about 40.
+/// Characters shown before and after a match; a row of the list shows about 40.
 const AROUND: (usize, usize) = (16, 80);
 
-/// A text to search for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Search(Vec<char>);
 
@@ -29,12 +28,11 @@ pub struct Hit {
 }
 
 impl Search {
-    /// For what somebody has typed.
     pub fn new(text: &str) -> Self {
         Self(letters(text).map(|(_, letter)| letter).collect())
     }
 
-    /// For each letter, the characters that count as it. They are for a text in which "ß" is written "ss".
+    /// For each letter, the characters that match it. Assumes that the searched text has "ß" replaced by "ss".
     pub fn spellings(&self) -> Vec<Vec<char>> {
         let mut all: Vec<Vec<char>> = self.0.iter().map(|letter| vec![*letter]).collect();
         for written in SPELT_IN_SEVERAL_WAYS.into_iter().flatten() {
@@ -46,13 +44,13 @@ impl Search {
         all
     }
 
-    /// Its longest word, if it has several.
+    /// `None` if the search is a single word.
     pub fn longest_word(&self) -> Option<Self> {
         let word = self.0.split(|letter| !letter.is_alphanumeric()).max_by_key(|word| word.len())?;
         (word.len() < self.0.len()).then(|| Self(word.to_vec()))
     }
 
-    /// Its first place in a message or note.
+    /// The first match in a message or note.
     pub fn hit(&self, text: &str, in_note: bool) -> Option<Hit> {
         let (places, written): (Vec<usize>, Vec<char>) = letters(text).unzip();
         let first = written.windows(self.0.len().max(1)).position(|part| part == self.0)?;
@@ -70,7 +68,7 @@ impl Search {
     }
 }
 
-/// The plain letters of a text, each with the byte at which it is written.
+/// The normalised letters of a text, each with its byte offset.
 fn letters(text: &str) -> impl Iterator<Item = (usize, char)> {
     let is_accent = |written: char| is_combining_mark(written) && written <= '\u{36f}';
     text.char_indices().filter(move |(_, written)| !is_accent(*written)).flat_map(|(place, written)| {
@@ -86,7 +84,7 @@ fn plain(written: char) -> char {
     let mut base = None;
     decompose_canonical(written, |part| base = base.or(Some(part)));
     match base.and_then(|base| base.to_lowercase().next()).unwrap_or(written) {
-        // Unicode does not take these apart.
+        // These have no Unicode decomposition.
         'ø' => 'o',
         'ł' => 'l',
         'đ' => 'd',

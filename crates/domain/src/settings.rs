@@ -1,4 +1,4 @@
-//! What the owner decides in the panel; kept as one JSON document in the database.
+//! The owner's notification settings, stored as one JSON document.
 
 use std::collections::BTreeSet;
 
@@ -16,70 +16,60 @@ use crate::time::Timestamp;
 use crate::time_zone::NamedTimeZone;
 use crate::urgency::UrgentWords;
 
-/// Longest [`NotificationSettings::customer_reply_after_s`], in seconds.
 pub const CUSTOMER_REPLY_AFTER_S_MAX: u32 = 3_600;
-/// Bounds of [`NotificationSettings::unassigned_after_s`], in seconds.
 pub const UNASSIGNED_AFTER_S: std::ops::RangeInclusive<u32> = 60..=86_400;
-/// Most segments a day that can be allowed.
 pub const DAILY_CAP_SEGMENTS_MAX: u32 = 100_000;
-/// Longest business name, in characters.
+/// In characters.
 pub const BUSINESS_NAME_MAX: usize = 60;
 
-/// What Twilio lists for a segment sent within the United States (in USD), without the carriers' fees.
+/// Twilio's list price in USD for a segment within the United States, without carrier fees.
 const LIST_PRICE: Amount = Amount::from_millionths(8_300);
 
-/// Who is told what, when, and for how much. A release reads what another one has stored, so fields that it does not
-/// know are passed over.
+/// Unknown fields are ignored, because another release may have stored the document.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NotificationSettings {
     /// Whether anybody is texted at all.
     pub enabled: bool,
-    /// The company's name, as texts begin with it.
+    /// Every text begins with it.
     pub business_name: String,
-    /// Where the company is, for times that people read; none: where its opening hours are, or else its country.
+    /// `None` falls back to the zone of the opening hours, then to that of the country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<NamedTimeZone>,
-    /// The country of telephone numbers that are written without it; none: the installation's.
+    /// For phone numbers without a country code; `None` uses the installation's default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub country: Option<Country>,
-    /// The types of notice that are switched on.
     #[serde(deserialize_with = "known_types")]
     pub types: BTreeSet<NoticeType>,
-    /// Seconds in which what a customer writes after an answer can be read, until people are told of it.
+    /// How long a customer's reply may stay unread before recipients are notified.
     #[serde(default = "customer_reply_after_s")]
     pub customer_reply_after_s: u32,
-    /// Seconds that a customer may wait for an answer until people are reminded.
+    /// How long a customer may wait for an answer before the first reminder.
     pub unassigned_after_s: u32,
-    /// The words that make a message urgent, per language. Stored only if the owner has changed them, so that all others get
-    /// better ones with a new release.
+    /// Stored only if the owner has changed them, so that everyone else gets a new release's defaults.
     #[serde(default, skip_serializing_if = "UrgentWords::is_default")]
     pub urgent_words: UrgentWords,
-    /// What texts say of words that are not in the Latin script.
     #[serde(default)]
     pub other_scripts: OtherScripts,
-    /// Whether a visitor may mark a message as urgent.
     pub visitor_may_mark_urgent: bool,
-    /// When nobody wants to be woken; urgent notices pass.
+    /// Urgent notices ignore them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quiet_hours: Option<QuietHours>,
-    /// When the company is open; none means always.
+    /// `None` means always open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub opening_hours: Option<OpeningHours>,
-    /// Most segments sent in a day of the company's.
+    /// Per day in the company's time zone.
     pub daily_cap_segments: u32,
-    /// Texts to customers who have not seen an answer.
     #[serde(default)]
     pub customer_texts: CustomerTexts,
-    /// Whether those whom no text reaches get the answer by mail.
+    /// Whether customers who cannot be texted get the answer by mail.
     #[serde(default = "on")]
     pub mail_customers: bool,
     /// Whether somebody who texts the company is told "We have it".
     #[serde(default = "on")]
     pub acknowledge_texts: bool,
-    /// What a segment costs; none: costs are not shown.
+    /// `None` hides costs.
     #[serde(default = "list_price")]
     pub price_per_segment: Option<Amount>,
-    /// The currency of that price.
     #[serde(default = "list_currency")]
     pub currency: Currency,
 }
@@ -125,20 +115,13 @@ impl Default for NotificationSettings {
     }
 }
 
-/// A value that the settings cannot take.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {expected}")]
 pub struct SettingsError {
-    /// The field's name.
     pub field: &'static str,
-    /// What it must be.
     pub expected: String,
 }
 
-/// Checks a company's name.
-///
-/// # Errors
-/// [`SettingsError`] when it is empty, too long or of several lines.
 pub fn check_business_name(name: &str) -> Result<(), SettingsError> {
     let name = name.trim();
     if (1..=BUSINESS_NAME_MAX).contains(&name.chars().count()) && !name.chars().any(char::is_control) {
@@ -149,7 +132,6 @@ pub fn check_business_name(name: &str) -> Result<(), SettingsError> {
 }
 
 impl NotificationSettings {
-    /// Checks what the types of the fields cannot.
     pub fn validate(&self) -> Result<(), SettingsError> {
         let refuse = |field, expected: String| Err(SettingsError { field, expected });
         check_business_name(&self.business_name)?;
@@ -166,19 +148,17 @@ impl NotificationSettings {
         self.customer_texts.validate()
     }
 
-    /// The day on which an instant falls for the company.
     pub fn day_at(&self, at: Timestamp) -> CompanyDay {
         CompanyDay::at(at, &self.local_time_zone())
     }
 
-    /// Where the company is, as far as anybody has said so.
     pub fn known_time_zone(&self) -> Option<NamedTimeZone> {
         let of_hours = || self.opening_hours.as_ref()?.time_zone().parse().ok();
         let of_country = || NamedTimeZone::of_country(self.country?);
         self.time_zone.clone().or_else(of_hours).or_else(of_country)
     }
 
-    /// The time zone for times that people read; UTC while it is not known.
+    /// Falls back to UTC.
     pub fn local_time_zone(&self) -> TimeZone {
         self.known_time_zone().map_or(TimeZone::UTC, TimeZone::from)
     }

@@ -1,4 +1,4 @@
-//! The chat on the company's websites: which pages may hold it, and how it looks there.
+//! The widget's settings: which websites may embed it, and how it looks.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,22 +8,20 @@ use url::Url;
 
 use crate::phone::{Country, dialled};
 
-/// Most websites that may be listed.
 pub const ORIGINS_MAX: usize = 50;
-/// Longest greeting, in characters.
+/// In characters.
 pub const GREETING_MAX: usize = 200;
-/// Longest text with a telephone number, in characters: when it is answered may stand beside it.
+/// Leaves room for a note beside the number, such as the hours when it is answered.
 const PHONE_CHARS_MAX: usize = 100;
 const ORIGIN_CHARS_MAX: usize = 255;
 const LOCALE_CHARS_MAX: usize = 35;
 
-/// A website, as browsers name it: scheme, host, and the port where it is not the scheme's own. In a list,
-/// `https://*.example.com` stands for every name below `example.com`, and not for that itself.
+/// An origin as browsers serialise it: scheme, host, and the port unless it is the default. In a list,
+/// `https://*.example.com` matches every subdomain of `example.com`, but not `example.com` itself.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct WebOrigin(String);
 
-/// A text that names no website.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "a website's address without a path, such as https://www.example.com, or https://*.example.com for all names below"
@@ -31,21 +29,16 @@ pub struct WebOrigin(String);
 pub struct WebOriginError;
 
 impl WebOrigin {
-    /// Of the page with this address.
-    ///
-    /// # Errors
-    /// [`WebOriginError`] when it is no page of a website.
     pub fn of_page(address: &str) -> Result<Self, WebOriginError> {
         Self::of(&Url::parse(address).map_err(|_| WebOriginError)?)
     }
 
-    /// As browsers write it.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
     fn of(url: &Url) -> Result<Self, WebOriginError> {
-        // A URL's host may hold quotes and the like, which no name has and which a page or a header is made of.
+        // A URL's host may contain quotes and the like, which would be unsafe in HTML or a header.
         let is_name = |c: char| c.is_ascii_alphanumeric() || ".-_:[]".contains(c);
         let is_site = matches!(url.scheme(), "http" | "https")
             && url.host_str().is_some_and(|host| host.chars().all(is_name));
@@ -54,14 +47,14 @@ impl WebOrigin {
     }
 }
 
-/// Nothing but the origin: a path would say that only pages below it are meant, which browsers do not tell.
+/// Rejects a path: it would suggest a restriction to certain pages, and browsers only send the origin.
 impl FromStr for WebOrigin {
     type Err = WebOriginError;
 
     fn from_str(text: &str) -> Result<Self, WebOriginError> {
         if let Some((scheme, parent)) = text.split_once("://*.") {
             let parent: Self = format!("{scheme}://{parent}").parse()?;
-            // All of `.com` is nobody's website.
+            // Rejects wildcards over a top-level domain, such as `*.com`.
             let is_domain = parent.0.contains('.') && !parent.0.contains('*');
             return if is_domain {
                 Ok(Self(parent.0.replacen("://", "://*.", 1)))
@@ -99,32 +92,28 @@ impl From<WebOrigin> for String {
     }
 }
 
-/// What the owner decides about the chat on websites; one JSON document in the database. A release reads what another
-/// one has written, so fields that it does not know are passed over.
+/// Stored as one JSON document. Unknown fields are ignored, because another release may have written it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SiteSettings {
-    /// The websites whose pages may hold the chat, beside those of `ALLOWED_ORIGINS`.
+    /// Websites that may embed the widget, in addition to `ALLOWED_ORIGINS`.
     #[serde(default)]
     pub allowed_origins: Vec<WebOrigin>,
-    /// The number that customers call in an emergency, as they read it.
+    /// Free text with the number that customers call in an emergency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub emergency_phone: Option<String>,
-    /// How it looks.
     #[serde(default)]
     pub widget: WidgetLook,
 }
 
-/// How the chat looks and speaks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WidgetLook {
     /// The accent, as `#rrggbb`.
     pub colour: String,
-    /// The corner.
     pub position: WidgetPosition,
-    /// What is said before the customer has written; none: the widget's own words.
+    /// Shown before the customer has written; `None` uses the widget's default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub greeting: Option<String>,
-    /// The language tag; none: the page's language.
+    /// `None` uses the page's language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locale: Option<String>,
     /// Whether customers are asked for their name and number before they write, and not afterwards.
@@ -159,27 +148,21 @@ impl Default for WidgetLook {
     }
 }
 
-/// A value that the chat's settings cannot take.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {expected}")]
 pub struct SiteError {
     /// The field's path, with `/`.
     pub field: &'static str,
-    /// What it must be.
     pub expected: String,
 }
 
 impl SiteSettings {
-    /// Checks what the types of the fields cannot.
-    ///
-    /// # Errors
-    /// [`SiteError`] for the first field that is not right.
     pub fn validate(&self) -> Result<(), SiteError> {
         let refuse = |field, expected: String| Err(SiteError { field, expected });
         if self.allowed_origins.len() > ORIGINS_MAX {
             return refuse("allowed_origins", format!("at most {ORIGINS_MAX} websites"));
         }
-        // Which number is meant depends on the country, which stands elsewhere; that there is one does not.
+        // The country is stored elsewhere, but is not needed to check that the text contains a number.
         if self.emergency_phone.as_ref().is_some_and(|text| !is_phone(text)) {
             let expected =
                 format!("a number that customers can call, in at most {PHONE_CHARS_MAX} characters");
@@ -215,7 +198,7 @@ fn is_colour(text: &str) -> bool {
         .is_some_and(|digits| digits.len() == 6 && digits.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
-/// By its shape (RFC 5646): parts of 1 to 8 letters and digits, the first of letters only.
+/// Checks the shape only (RFC 5646).
 fn is_language_tag(tag: &str) -> bool {
     let mut parts = tag.split('-');
     let is_language =

@@ -1,4 +1,4 @@
-//! The text of an SMS: which characters it may use, what it costs, and how a notice is worded; the same words as a mail.
+//! Composes texts and their mail equivalents: character set, segment count and wording.
 
 mod customer;
 mod direction;

@@ -1,4 +1,4 @@
-//! Notices that were held back until the same moment reach a phone as one text: "3 customers wait, the longest since 21:40".
+//! Bundles notices that were held back until the same moment: "3 customers wait, the longest since 21:40".
 
 use std::time::Duration;
 
@@ -7,30 +7,27 @@ use crate::notice::{NoticeFacts, NoticeKind};
 use crate::sms_answer::label;
 use crate::time::Timestamp;
 
-/// Among more customers, the words of those without a name would crowd out the names.
+/// With more customers than this, quotes for the nameless ones would crowd out the names.
 const QUOTED_MAX: usize = 3;
 
-/// What one text says of several customers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// How many they are.
     pub customers: usize,
-    /// Their names, or else their first words; whoever has waited for longest comes first.
+    /// Their names, or else their first words; longest wait first.
     pub names: Vec<String>,
-    /// Since when that one has waited, as the company says times.
+    /// When the longest wait began, formatted for the company.
     pub longest_since: String,
-    /// The name of whoever has waited for the shortest time, if they gave one, and what they say.
+    /// The name, if given, and the words of the customer with the shortest wait.
     pub latest: (Option<String>, String),
 }
 
-/// Whether a notice that became due so long after it was planned shares its text with others: emergencies with emergencies,
-/// all others with all others.
+/// Whether a notice held back for this long is bundled. Emergencies are only bundled with other emergencies.
 pub const fn is_shared(kind: NoticeKind, held_back: Duration) -> bool {
     matches!(kind, NoticeKind::Chat(_)) && !held_back.is_zero()
 }
 
 impl Summary {
-    /// Sums up notices about different customers, each with when it was planned.
+    /// Takes one notice per customer, each with the time it was planned.
     pub fn of(notices: &[(&NoticeFacts, Timestamp)], clock: &CompanyClock) -> Self {
         let since = |(facts, planned_at): &(&NoticeFacts, Timestamp)| {
             planned_at.minus(Duration::from_secs(facts.waiting_s))

@@ -1,4 +1,4 @@
-//! Instants and the clock that hands them out. Nothing else in the product asks the operating system for the time.
+//! Timestamps and clocks. Nothing else in the product reads the system time.
 
 use std::fmt;
 use std::str::FromStr;
@@ -16,18 +16,15 @@ pub const CLOCK_SKEW_MAX: Duration = Duration::from_secs(5);
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(value_type = String, format = DateTime))]
 pub struct Timestamp(i64);
 
-/// A text that is not an RFC 3339 instant.
 #[derive(Debug, thiserror::Error)]
 #[error("expected an RFC 3339 instant such as 2026-05-04T09:30:00Z")]
 pub struct TimestampError;
 
 impl Timestamp {
-    /// From microseconds since the epoch.
     pub const fn from_micros(micros: i64) -> Self {
         Self(micros)
     }
 
-    /// Microseconds since the epoch.
     pub const fn as_micros(self) -> i64 {
         self.0
     }
@@ -42,36 +39,36 @@ impl Timestamp {
         self.0.div_euclid(DAY_US)
     }
 
-    /// The midnight (UTC) with which a day begins; stays within range.
+    /// The UTC midnight that starts the day; saturates.
     pub const fn of_utc_day(day: i64) -> Self {
         Self(day.saturating_mul(DAY_US))
     }
 
-    /// This instant, `by` later; stays within range.
+    /// Saturates.
     #[must_use]
     pub fn plus(self, by: Duration) -> Self {
         Self(self.0.saturating_add(micros(by)))
     }
 
-    /// This instant, `by` earlier; stays within range.
+    /// Saturates.
     #[must_use]
     pub fn minus(self, by: Duration) -> Self {
         Self(self.0.saturating_sub(micros(by)))
     }
 
-    /// Whether something that has happened at this instant lies ahead: the clock that said so has been set back since.
+    /// Whether a past event is dated in the future, beyond clock skew: the clock has since been set back.
     pub fn is_ahead_of(self, now: Self) -> bool {
         self > now.plus(CLOCK_SKEW_MAX)
     }
 
-    /// An instant that was stored, as far ahead as its rule can put it. One further ahead was written by a clock that has been set
-    /// back since, and counts as now.
+    /// Returns `now` for a stored instant that is more than `most` ahead, which means that the clock has since
+    /// been set back.
     #[must_use]
     pub fn within(self, most: Duration, now: Self) -> Self {
         if self > now.plus(most) { now } else { self }
     }
 
-    /// How long ago `earlier` was; zero when it lies ahead.
+    /// Zero if `earlier` is later.
     #[must_use]
     pub fn since(self, earlier: Self) -> Duration {
         Duration::from_micros(u64::try_from(self.0.saturating_sub(earlier.0)).unwrap_or(0))
@@ -113,13 +110,11 @@ impl<'de> Deserialize<'de> for Timestamp {
     }
 }
 
-/// Tells the time. Passed in wherever time matters, so that tests decide what time it is.
+/// Passed in wherever time matters, so that tests control it.
 pub trait Clock: fmt::Debug + Send + Sync {
-    /// The current instant.
     fn now(&self) -> Timestamp;
 }
 
-/// The operating system's clock.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct SystemClock;
 
@@ -135,17 +130,14 @@ impl Clock for SystemClock {
 pub struct ManualClock(AtomicI64);
 
 impl ManualClock {
-    /// A clock that shows `start`.
     pub fn new(start: Timestamp) -> Self {
         Self(AtomicI64::new(start.as_micros()))
     }
 
-    /// Moves the clock ahead.
     pub fn advance(&self, by: Duration) {
         self.0.fetch_add(micros(by), Ordering::SeqCst);
     }
 
-    /// Sets the clock.
     pub fn set(&self, to: Timestamp) {
         self.0.store(to.as_micros(), Ordering::SeqCst);
     }

@@ -1,5 +1,3 @@
-//! Time zones by their names in the IANA database.
-
 use std::str::FromStr;
 
 use jiff::tz::TimeZone;
@@ -7,24 +5,23 @@ use serde::{Deserialize, Serialize};
 
 use crate::phone::Country;
 
-/// Longest name that is looked up; the longest of the database has 32 characters.
+/// The longest name in the IANA database has 32 characters.
 const NAME_MAX_BYTES: usize = 64;
-/// A country and its time zone in each line, by `zone.tab` of the IANA database. Of several zones it is the one that nearly
-/// all people there live in; countries without such a one are missing.
+/// One country and zone per line, from IANA's `zone.tab`. A country with several zones is listed only if nearly
+/// everyone lives in one of them.
 const COUNTRIES: &str = include_str!("time_zone/countries.txt");
 
-/// A time zone that has a name, such as `America/New_York`.
+/// A time zone with an IANA name, such as `America/New_York`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct NamedTimeZone(TimeZone);
 
-/// A text that names no time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected an IANA name such as America/New_York or Europe/Berlin")]
 pub struct TimeZoneError;
 
 impl NamedTimeZone {
-    /// The time zone of a country. None where people have to say which one is theirs, as in the United States.
+    /// `None` for countries without a dominant zone, such as the United States.
     pub fn of_country(country: Country) -> Option<Self> {
         COUNTRIES
             .lines()
@@ -33,7 +30,6 @@ impl NamedTimeZone {
             .and_then(|(_, name)| name.parse().ok())
     }
 
-    /// The name.
     pub fn name(&self) -> &str {
         self.0.iana_name().expect("it was found by its name")
     }

@@ -1,4 +1,4 @@
-//! Secrets that open something: a visitor's chat, a single chat from an SMS, a session or an account of the panel.
+//! Bearer tokens for a customer's conversation, a link in an SMS, and the panel's sessions and accounts.
 //!
 //! A token is random bytes, shown once as base64url without padding (RFC 4648 §5) and stored only as its SHA-256.
 //! A plain hash suffices: with 128 bits or more there is nothing to guess. `Debug` never shows a token.
@@ -12,7 +12,7 @@ use rand::CryptoRng;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
-/// A text that is not a token. It says no more, so that a guesser learns nothing.
+/// Deliberately has no detail, so that guessing reveals nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a valid token")]
 pub struct TokenError;
@@ -24,20 +24,18 @@ pub struct TokenError;
 pub struct TokenHash([u8; 32]);
 
 impl TokenHash {
-    /// The hash of no token. A chat that began by text has it.
+    /// Matches no token. Used for conversations that began by SMS.
     pub const NONE: Self = Self([0; 32]);
 
-    /// A hash from the store.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
-    /// The bytes to store.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
 
-    /// Whether both are of the same token; takes the same time whatever the answer.
+    /// Constant-time comparison.
     pub fn matches(&self, other: &Self) -> bool {
         self.0.ct_eq(&other.0).into()
     }
@@ -67,17 +65,13 @@ macro_rules! tokens {
             /// Length of the text form.
             pub const CHARS: usize = $chars;
 
-            /// A new token from the given source of randomness.
             pub fn generate(rng: &mut impl CryptoRng) -> Self {
                 let mut bytes = [0; $bytes];
                 rng.fill_bytes(&mut bytes);
                 Self(bytes)
             }
 
-            /// Reads the text form: exactly the right length, canonical, no padding, no white space.
-            ///
-            /// # Errors
-            /// [`TokenError`] for every other text.
+            /// Accepts only the canonical text form: exact length, no padding, no white space.
             pub fn parse(text: &str) -> Result<Self, TokenError> {
                 if text.len() != Self::CHARS {
                     return Err(TokenError);
@@ -89,12 +83,11 @@ macro_rules! tokens {
                 }
             }
 
-            /// The text form, for the one who may hold the token. Never for a log.
+            /// The text form. Never log it.
             pub fn reveal(&self) -> String {
                 URL_SAFE_NO_PAD.encode(self.0)
             }
 
-            /// What to store and to compare.
             pub fn hash(&self) -> TokenHash {
                 TokenHash(Sha256::digest(self.0).into())
             }
@@ -109,28 +102,28 @@ macro_rules! tokens {
 }
 
 tokens! {
-    /// Opens one conversation for the visitor who began it.
+    /// Opens one conversation for the customer who began it.
     VisitorToken: 32 bytes, 43 chars;
-    /// Opens one chat for one recipient from the link in an SMS; short, because every character there is paid for.
+    /// Opens one conversation for one recipient from the link in an SMS; short, because SMS space costs money.
     LinkToken: 16 bytes, 22 chars;
     /// A session of the panel, held in its cookie.
     SessionToken: 32 bytes, 43 chars;
-    /// Makes a user of the panel, or gives one a new password.
+    /// Creates a user of the panel, or resets a password.
     InvitationToken: 32 bytes, 43 chars;
-    /// Makes the first user of the panel; shown in the log of whoever runs the service.
+    /// Creates the first user of the panel; printed in the service's log.
     SetupCode: 16 bytes, 22 chars;
 }
 
 impl LinkToken {
-    /// Length of a [`reference`](Self::reference): enough to tell texts apart, and what is left, 80 bits, cannot be guessed.
+    /// Enough to tell texts apart, while the remaining 80 bits cannot be guessed.
     const REFERENCE_CHARS: usize = 8;
 
-    /// How the token begins. It tells the text with this token from all others, for whoever may not hold the token.
+    /// A prefix of the token that identifies its text without granting access.
     pub fn reference(&self) -> String {
         self.reveal()[..Self::REFERENCE_CHARS].to_owned()
     }
 
-    /// A text that holds this token, with no more of it than its reference.
+    /// Replaces the token in a text with its reference.
     pub fn hide_in(&self, text: &str) -> String {
         text.replace(&self.reveal(), &format!("{}…", self.reference()))
     }

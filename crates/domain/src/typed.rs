@@ -1,12 +1,12 @@
-//! What people type and paste into fields of one line, freed of what only machines see.
+//! Cleans up text typed or pasted into single-line fields.
 
-/// Marks that take no place and join no letters: directions, soft hyphens and the like. Copied numbers and names have them.
+/// Zero-width characters other than joiners: direction marks, soft hyphens and the like. Common in pasted text.
 pub(crate) fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}')
         || matches!(c, '\u{2060}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-/// A text with a number in it, as every telephone reads it: the digits of all scripts are 0 to 9, invisible marks are gone.
+/// Converts digits of any script to ASCII and drops invisible marks.
 pub fn plain_digits(typed: &str) -> String {
     typed.chars().filter(|&c| !is_invisible(c)).map(|c| ascii_digit(c).unwrap_or(c)).collect()
 }

@@ -1,13 +1,13 @@
-//! Which messages are urgent: those with one of the owner's words or phrases, kept as a list per language.
+//! Detects urgent messages by the owner's words and phrases, kept as one list per language.
 //!
-//! In English, Spanish, French, German, Portuguese and Arabic a phrase is found as people say it: in any form, with a few
-//! words between ("pipe burst" in "the pipe has burst"), and not where it is denied ("it is not an emergency"). In other
-//! languages it is found as it stands. Case and accents make no difference anywhere (`Überschwemmung`, `uberschwemmung`),
-//! and nothing is found inside other words (`gas leak`, not `Vegas leakage`). All lists are searched, whatever the visitor's
-//! locale says: people write in the language they panic in.
+//! In English, Spanish, French, German, Portuguese and Arabic a phrase matches in any inflection and with a few
+//! words between ("pipe burst" in "the pipe has burst"), but not when negated ("it is not an emergency"). Other
+//! languages match literally. Case and accents are ignored (`Überschwemmung`, `uberschwemmung`), and only whole
+//! words match (`gas leak`, not `Vegas leakage`). All lists are searched whatever the customer's locale, because
+//! people in a panic may write in another language.
 //!
-//! Of the built-in phrases more is known than their words. They are also found in words that say the same (`synonyms`), and
-//! not where the customer tells of another time or only asks (`calm`). An owner's own phrase is found whenever it is said.
+//! Built-in phrases also match their synonyms (`synonyms`), and do not match when the customer speaks of another
+//! time or only asks a question (`calm`). Neither applies to an owner's own phrases.
 
 mod arabic;
 mod calm;
@@ -29,11 +29,9 @@ use crate::fold::{fold_phrase, fold_text};
 use language::without_digraphs;
 use rule::{Parts, Rule};
 
-/// Most languages.
 pub const LANGUAGES_MAX: usize = 32;
-/// Most words and phrases of all languages together.
+/// Across all languages.
 pub const WORDS_MAX: usize = 1_000;
-/// Most characters of one word or phrase.
 pub const WORD_MAX_CHARS: usize = 60;
 
 /// The owner's urgent words and phrases, ready to search with.
@@ -45,12 +43,12 @@ pub struct UrgentWords(Arc<Lists>);
 
 struct Lists {
     by_language: BTreeMap<String, Vec<String>>,
-    /// Made by the first search: most who read the settings never search.
+    /// Built on the first search: most readers of the settings never search.
     matcher: OnceLock<Matcher>,
 }
 
 struct Matcher {
-    /// Finds the signs of all rules.
+    /// A prefilter that finds the signs of all rules in one pass.
     signs: AhoCorasick,
     rules: Vec<Candidate>,
 }
@@ -59,37 +57,27 @@ struct Candidate {
     /// As the owner wrote it.
     word: String,
     rule: Rule,
-    /// The numbers of its signs: one of each row is in every text that it is in.
+    /// Pattern indexes of its signs: a matching text contains at least one from each row.
     signs: Vec<Vec<usize>>,
 }
 
-/// Why a list is refused; the message names the language.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UrgentWordsError {
-    /// More than [`LANGUAGES_MAX`].
     #[error("urgent_words: at most 32 languages")]
     TooManyLanguages,
-    /// A key that is not a language tag.
     #[error("urgent_words: the keys must be language tags such as en or pt-BR")]
     Language,
-    /// More than [`WORDS_MAX`].
     #[error("urgent_words: at most 1,000 words and phrases")]
     TooManyWords,
     /// A word that is empty, without letters or digits, with control characters, or longer than [`WORD_MAX_CHARS`].
     #[error("urgent_words: {word:?} ({language}) is no word or phrase of 1 to 60 characters")]
     Word {
-        /// The language of the list.
         language: String,
-        /// The word.
         word: String,
     },
 }
 
 impl UrgentWords {
-    /// Takes lists by language.
-    ///
-    /// # Errors
-    /// An [`UrgentWordsError`] that names what is wrong.
     pub fn new(by_language: BTreeMap<String, Vec<String>>) -> Result<Self, UrgentWordsError> {
         if by_language.len() > LANGUAGES_MAX {
             return Err(UrgentWordsError::TooManyLanguages);
@@ -111,12 +99,10 @@ impl UrgentWords {
         self.0.matcher.get_or_init(|| Matcher::new(&self.0.by_language)).find(text, |_| true)
     }
 
-    /// The lists by language.
     pub fn by_language(&self) -> &BTreeMap<String, Vec<String>> {
         &self.0.by_language
     }
 
-    /// Whether they are those that a new installation begins with.
     pub fn is_default(&self) -> bool {
         *self == *DEFAULT
     }
@@ -149,7 +135,7 @@ impl Matcher {
         Self { signs, rules }
     }
 
-    /// The first of the words that are sought.
+    /// The first matching phrase among those that `is_sought` accepts.
     fn find(&self, text: &str, is_sought: impl Fn(&str) -> bool) -> Option<&str> {
         let folded = fold_text(text);
         let without_digraphs = match without_digraphs(&folded) {
@@ -168,7 +154,7 @@ impl Matcher {
     }
 }
 
-/// Shared, since every reading of the settings begins with it.
+/// Shared, because every read of the settings uses it.
 static DEFAULT: LazyLock<UrgentWords> =
     LazyLock::new(|| UrgentWords::new(defaults::by_language()).expect("the built-in lists are well-formed"));
 

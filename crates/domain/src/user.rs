@@ -1,5 +1,3 @@
-//! The people who work with the panel.
-
 use serde::{Deserialize, Serialize};
 
 /// What a user may do.

@@ -1,4 +1,4 @@
-//! What visitors may tell about themselves, and what their browser tells: all optional, none of it trusted.
+//! Details supplied by a customer or their browser: all optional, all untrusted.
 
 use std::fmt;
 
@@ -8,69 +8,62 @@ use url::Url;
 use super::single_line;
 use crate::typed::{is_invisible, plain_digits};
 
-/// Most characters of a name.
 pub const NAME_MAX_CHARS: usize = 100;
-/// Most characters of what stands in the field for a mail address: the longest address there is has 254 (RFC 5321
-/// §4.5.3.1.3, without the angle brackets).
+/// The longest possible address (RFC 5321 §4.5.3.1.3, without the angle brackets).
 pub const EMAIL_MAX_CHARS: usize = 254;
-/// Most characters of what stands in the field for a phone number.
 pub const PHONE_MAX_CHARS: usize = 100;
-/// Most bytes of a page's address.
 pub const PAGE_URL_MAX_BYTES: usize = 2_048;
-/// Most bytes of a language tag: what RFC 5646 §4.4.1 asks implementations to allow for.
+/// The length that RFC 5646 §4.4.1 asks implementations to allow for.
 pub const LOCALE_MAX_BYTES: usize = 35;
 
-/// Why something that a program says is refused. What a person typed never is: see [`CustomerName::new`].
+/// Only values supplied by a program are rejected, never typed input: see [`CustomerName::new`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DetailError {
-    /// Not an absolute http or https address, or longer than [`PAGE_URL_MAX_BYTES`].
     #[error("the page must be an http or https address of at most 2,048 characters")]
     PageUrl,
-    /// Not the form of a language tag.
     #[error("the locale must be a BCP 47 language tag such as en or pt-BR")]
     Locale,
 }
 
-/// What a visitor calls himself: one line of at most 100 characters.
+/// One line of at most 100 characters.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct CustomerName(String);
 
-/// How a visitor can be written to, for people to read: a mail address, or whatever else was typed in its place.
+/// Free text for people to read; not necessarily a valid mail address.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct ContactEmail(String);
 
-/// How a visitor can be called, for people to read: a phone number with all that was typed around it.
+/// Free text for people to read: a phone number and anything typed around it.
 ///
-/// It is never the destination of an SMS: only listed recipients are, whose numbers are
-/// [`PhoneNumber`](crate::phone::PhoneNumber)s. There is no conversion from one to the other on purpose.
+/// Never used directly as an SMS destination, so there is deliberately no conversion to
+/// [`PhoneNumber`](crate::phone::PhoneNumber).
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct ContactPhone(String);
 
-/// The page a visitor wrote from: http or https, without user name, password and fragment.
+/// The page a customer wrote from: http or https, without user name, password and fragment.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct PageUrl(String);
 
-/// The language of a visitor's page or browser: a BCP 47 tag of the right shape, in its canonical case.
+/// A well-formed BCP 47 tag in canonical case.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Locale(String);
 
 impl CustomerName {
-    /// Takes a name as it was typed: a customer with a leak is not sent back to a form for the sake of a detail. White
-    /// space and control characters become single spaces, marks that nobody sees are dropped, and what is too long is
-    /// cut off. `None` when nothing is left.
+    /// Cleans the input instead of rejecting it, so that a detail never holds up a customer in an emergency:
+    /// collapses white space and control characters, drops invisible marks, truncates. `None` if nothing is left.
     pub fn new(typed: &str) -> Option<Self> {
         line(typed, NAME_MAX_CHARS).map(Self)
     }
 }
 
 impl ContactEmail {
-    /// Takes what was typed, as [`CustomerName::new`] does. A mail address loses the punctuation around it, and its host
-    /// becomes lower case.
+    /// Cleans the input like [`CustomerName::new`]. An address loses surrounding punctuation and its host is
+    /// lowercased.
     pub fn new(typed: &str) -> Option<Self> {
         let text = line(typed, EMAIL_MAX_CHARS)?;
         let address = text.trim_matches(|c: char| c.is_whitespace() || ".,;:<>()\"'".contains(c));
@@ -84,13 +77,12 @@ impl ContactEmail {
 }
 
 impl ContactPhone {
-    /// Takes what was typed, as [`CustomerName::new`] does. Digits of all scripts become those that every phone dials.
+    /// Cleans the input like [`CustomerName::new`] and converts digits of any script to ASCII.
     pub fn new(typed: &str) -> Option<Self> {
         line(typed, PHONE_MAX_CHARS).map(|text| Self(plain_digits(&text)))
     }
 }
 
-/// One line of what somebody typed into a field.
 fn line(typed: &str, max_chars: usize) -> Option<String> {
     let visible: String = typed.chars().filter(|&c| !is_invisible(c)).collect();
     let line: String = single_line(&visible).take(max_chars).collect();
@@ -99,11 +91,7 @@ fn line(typed: &str, max_chars: usize) -> Option<String> {
 }
 
 impl PageUrl {
-    /// Takes an address and leaves out its user name and password, which are secrets, and its fragment, in which
-    /// single sign-on leaves tokens.
-    ///
-    /// # Errors
-    /// [`DetailError::PageUrl`] unless it is an absolute http or https address of at most 2,048 bytes.
+    /// Strips the credentials and the fragment, where single sign-on leaves tokens.
     pub fn parse(raw: &str) -> Result<Self, DetailError> {
         if raw.len() > PAGE_URL_MAX_BYTES {
             return Err(DetailError::PageUrl);
@@ -124,11 +112,7 @@ impl PageUrl {
 }
 
 impl Locale {
-    /// Takes a tag of the shape of RFC 5646 §2.1: a language of 2 to 8 letters, then subtags of 1 to 8 letters and
-    /// digits, joined by hyphens. Whether the subtags are registered is not looked up.
-    ///
-    /// # Errors
-    /// [`DetailError::Locale`].
+    /// Checks the shape only (RFC 5646 §2.1), not whether the subtags are registered.
     pub fn parse(raw: &str) -> Result<Self, DetailError> {
         let tag = raw.trim();
         if tag.len() > LOCALE_MAX_BYTES {
@@ -161,7 +145,7 @@ impl Locale {
     }
 }
 
-/// RFC 5646 §2.1.1: regions in capitals, scripts with one capital, everything else small.
+/// RFC 5646 §2.1.1: regions in upper case, scripts in title case, everything else in lower case.
 fn push_in_canonical_case(tag: &mut String, subtag: &str, may_be_region_or_script: bool) {
     let small = subtag.to_ascii_lowercase();
     match small.len() {
@@ -177,12 +161,10 @@ fn push_in_canonical_case(tag: &mut String, subtag: &str, may_be_region_or_scrip
 macro_rules! details {
     ($($name:ident)*) => {$(
         impl $name {
-            /// The text.
             pub fn as_str(&self) -> &str {
                 &self.0
             }
 
-            /// The text, for the store.
             pub fn into_string(self) -> String {
                 self.0
             }

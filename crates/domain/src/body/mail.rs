@@ -1,8 +1,6 @@
-//! Mail addresses in what people wrote.
-
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-/// All but what may stand in an address of a `mailto:` link (RFC 6068 §2) and means nothing else there.
+/// Everything except characters that are safe in the address of a `mailto:` link (RFC 6068 §2).
 const ESCAPED: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'@').remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'+');
 
@@ -13,12 +11,12 @@ pub fn mail_address(text: &str) -> Option<&str> {
         .find(|word| word.split_once('@').is_some_and(|(name, host)| is_address(name, host)))
 }
 
-/// The address that writes a mail to it (RFC 6068).
+/// An RFC 6068 link to the first address in the text.
 pub fn mailto_uri(text: &str) -> Option<String> {
     mail_address(text).map(|address| format!("mailto:{}", utf8_percent_encode(address, ESCAPED)))
 }
 
-/// The first address in a text as every mail server takes it: in ASCII and small letters, at a domain with a dot.
+/// The first address in the text, in a form every mail server accepts: lower-case ASCII, with a dotted domain.
 pub fn mailable(text: &str) -> Option<String> {
     let text = text.replace(crate::typed::is_invisible, "");
     let (name, host) = mail_address(&text)?.split_once('@')?;
@@ -28,7 +26,7 @@ pub fn mailable(text: &str) -> Option<String> {
             !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric() || signs.contains(c))
         })
     };
-    // The lengths are those of RFC 5321. With `%` or `!` some servers pass a mail on to a further host.
+    // Length limits from RFC 5321. `%` and `!` are excluded: some servers relay such mail to another host.
     let fits = name.len() <= 64 && name.len() + host.len() < 254;
     (fits && host.contains('.') && is_made_of(name, "#$&'*+-=^_~") && is_made_of(&host, "-"))
         .then(|| format!("{}@{host}", name.to_ascii_lowercase()))

@@ -1,23 +1,18 @@
-//! Waiting times that grow, with jitter.
-
 use std::time::Duration;
 
 /// Exponential backoff: `first`, twice that, and so on up to `most`.
 #[derive(Clone, Copy, Debug)]
 pub struct Backoff {
-    /// The first waiting time.
     pub first: Duration,
-    /// The longest waiting time.
     pub most: Duration,
 }
 
-/// A random share of a waiting time, drawn by the caller: 0 is none of it, 255 nearly all.
+/// A random fraction drawn by the caller: 0 is none, 255 nearly all.
 #[derive(Clone, Copy, Debug)]
 pub struct Jitter(pub u8);
 
 impl Backoff {
-    /// How long to wait after the `attempts`-th attempt (1 is the first): between half and the whole of the step, so
-    /// that many waiting at once spread out.
+    /// The delay after attempt number `attempts` (from 1): between half and all of the step, to spread out retries.
     pub fn after(&self, attempts: u32, jitter: Jitter) -> Duration {
         let doublings = attempts.saturating_sub(1).min(16);
         let step = self.first.saturating_mul(1 << doublings).min(self.most);

@@ -1,20 +1,19 @@
-//! What becomes of a delivery whose turn has come.
+//! Transitions of a delivery that a worker has claimed.
 
 use std::time::Duration;
 
 use super::{DeliveryPolicy, DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::time::Timestamp;
 
-/// The sender's budget has room: an attempt begins, and nobody else may take the delivery for a while.
+/// Starts an attempt admitted by the budget, with a lease that keeps other workers off the delivery.
 pub fn begin(policy: &DeliveryPolicy, now: Timestamp) -> Transition {
     Transition { next_at: Some(now.plus(policy.lease)), ..Transition::to(DeliveryState::Sending) }
 }
 
-/// For so long a notice that is held back is left alone; then it is looked at again, as texts that were not sent give back their
-/// room.
+/// A held-back notice is rechecked at least this often, because refunds may have freed up budget.
 const HELD_BACK_MAX: Duration = Duration::from_secs(10 * 60);
 
-/// Its turn has not come: it goes out later, in one text with whatever else waits for the same phone.
+/// Postpones the notice; it is later bundled with the others waiting for the same phone.
 pub fn hold_back(reason: DeliveryReason, until: Timestamp, now: Timestamp) -> Transition {
     Transition {
         next_at: Some(until.min(now.plus(HELD_BACK_MAX))),
@@ -23,18 +22,17 @@ pub fn hold_back(reason: DeliveryReason, until: Timestamp, now: Timestamp) -> Tr
     }
 }
 
-/// It is late, and must not wake anybody: it goes out when the quiet hours end.
+/// Postpones a late notice until the quiet hours end.
 pub fn let_sleep(until: Timestamp) -> Transition {
     Transition { next_at: Some(until), due_at: Some(until), ..Transition::to(DeliveryState::Ready) }
 }
 
-/// Nobody is to be told any more.
 pub fn withdraw(reason: DeliveryReason) -> Transition {
     Transition::because(DeliveryState::Suppressed, reason)
 }
 
-/// The customer does not wait any more, or this recipient is not to be told. Where a text was to be sent once more, the first one
-/// may have arrived all the same.
+/// For a notice that is no longer needed. If a resend was pending, the first text may still have arrived, so
+/// the state is unknown rather than suppressed.
 pub fn no_longer_due(progress: &Progress, reason: DeliveryReason) -> Transition {
     match progress.resend {
         Some(Resend::PossibleDuplicate) => Transition::because(DeliveryState::Unknown, reason),
@@ -42,7 +40,6 @@ pub fn no_longer_due(progress: &Progress, reason: DeliveryReason) -> Transition 
     }
 }
 
-/// The notice waited so long that it is of no use any more.
 pub fn if_too_old(progress: &Progress, policy: &DeliveryPolicy, now: Timestamp) -> Option<Transition> {
     policy
         .is_too_old(progress, now)

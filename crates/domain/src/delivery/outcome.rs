@@ -1,4 +1,4 @@
-//! What a request's end means for its delivery.
+//! Transitions that follow from the outcome of a request to the provider.
 
 use std::time::Duration;
 
@@ -12,33 +12,29 @@ use crate::budget::CIRCUIT_MAX;
 use crate::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use crate::time::Timestamp;
 
-/// How a request to the provider ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SendOutcome {
-    /// The provider took it (HTTP 201).
+    /// HTTP 201.
     Accepted {
         /// The provider's id of the message.
         sid: String,
-        /// What it answered.
         report: StatusReport,
     },
     /// Not one byte of the request left this machine.
     NotSent,
-    /// The provider refused to look at it (HTTP 429) and says when to come back, if it does.
+    /// HTTP 429.
     RateLimited {
         /// From `Retry-After`.
         retry_after: Option<Duration>,
     },
-    /// The provider refused it for good (HTTP 4xx).
+    /// A permanent refusal (HTTP 4xx).
     Rejected {
-        /// The provider's error code.
         code: Option<u32>,
-        /// What kind of refusal it is.
         rejection: Rejection,
     },
-    /// The request may or may not have been taken: 5xx, timeout, reset, unreadable answer.
+    /// The provider may or may not have accepted it: 5xx, timeout, reset, unreadable response.
     Ambiguous,
-    /// The dry run showed it.
+    /// Dry run.
     Simulated,
 }
 
@@ -74,7 +70,7 @@ crate::stable_names!(AttemptOutcome {
 });
 
 impl AttemptOutcome {
-    /// Whether the provider certainly asks no money for it.
+    /// Whether the provider certainly does not charge for it.
     pub const fn is_free(self) -> bool {
         matches!(self, Self::NotSent | Self::RateLimited | Self::Rejected | Self::Simulated)
     }
@@ -93,7 +89,7 @@ impl From<&SendOutcome> for AttemptOutcome {
     }
 }
 
-/// The kinds of refusal, by what helps against them.
+/// Refusals, grouped by remedy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rejection {
     /// The number cannot receive texts, now or later.
@@ -102,21 +98,19 @@ pub enum Rejection {
     Address,
     /// The recipient opted out; only they can opt in again.
     OptedOut,
-    /// The account, its sender or its permissions are not right: nothing can be sent until that is mended.
+    /// The account, its sender or its permissions are wrong: nothing can be sent until that is fixed.
     Configuration,
-    /// This sender cannot text this number as things stand; others get theirs all the same.
+    /// This sender may not currently text this number; other numbers are unaffected.
     NotAllowed,
-    /// The sender may not be fit for this number, or not at all; whether others get theirs is open.
+    /// The sender may be unsuitable for this number or for all; other numbers may be affected too.
     Sender,
     /// The account's own daily allowance is used up.
     DailyLimit,
-    /// Something about this one request.
+    /// Specific to this one request.
     Request,
 }
 
-/// What follows from the end of the attempt in flight.
-///
-/// `current` is false when a later attempt of the same delivery exists: then only good news counts.
+/// `current` is false if a later attempt of the same delivery exists; then only success counts.
 pub fn after_send(
     progress: &Progress,
     current: bool,
@@ -128,7 +122,7 @@ pub fn after_send(
     if let SendOutcome::Accepted { report, .. } = outcome {
         return after_status(progress, current, report, policy, now);
     }
-    // A callback that came before the answer has already told the truth about this attempt.
+    // A status callback that arrived before the response takes precedence.
     if !current || !matches!(progress.state, DeliveryState::Sending | DeliveryState::Ambiguous) {
         return None;
     }
@@ -147,8 +141,8 @@ pub fn after_send(
     })
 }
 
-/// For a text from a chat's own number. If it fails, that number may be at fault: nothing is concluded about the recipient or the
-/// account, and the main number tries at once.
+/// If a text from a conversation's own number fails, that number may be at fault: retries at once from the
+/// main number, without any effect on the recipient or the account.
 pub fn or_from_main_number(transition: Transition, now: Timestamp) -> Transition {
     let has_failed = matches!(transition.state, DeliveryState::Failed | DeliveryState::Undelivered);
     if !has_failed && transition.reason != Some(DeliveryReason::Configuration) {
@@ -170,10 +164,10 @@ fn again(reason: DeliveryReason, next_at: Timestamp) -> Transition {
     Transition { next_at: Some(next_at), refund: true, ..ready }
 }
 
-/// The longest pause of a text that its sender may not be fit for.
+/// The longest retry delay after a [`Rejection::Sender`].
 const HELD_UP_MAX: Duration = Duration::from_secs(3_600);
 
-/// Others may get theirs: this one is tried again after ever longer pauses, and soon counts as not reaching its recipient.
+/// Retries with backoff, without opening the circuit. After a few attempts the recipient counts as unreachable.
 fn held_up(progress: &Progress, policy: &DeliveryPolicy, now: Timestamp) -> Transition {
     let pauses = Backoff { first: policy.circuit_open * 2, most: HELD_UP_MAX };
     let next_at = now.plus(pauses.after(progress.attempts, Jitter(u8::MAX)));
@@ -203,7 +197,7 @@ fn refused(rejection: Rejection, progress: &Progress, policy: &DeliveryPolicy, n
         Rejection::Configuration => {
             paused(DeliveryReason::Configuration, now.plus(policy.circuit_open.min(CIRCUIT_MAX)))
         }
-        // It counts the last 24 hours (Twilio, error 63038), so there may be room at any time.
+        // The limit covers a rolling 24 hours (Twilio, error 63038), so there may be room at any time.
         Rejection::DailyLimit => paused(DeliveryReason::ProviderDailyLimit, now.plus(CIRCUIT_MAX)),
     }
 }

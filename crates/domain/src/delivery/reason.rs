@@ -1,6 +1,4 @@
-//! Why a delivery stands where it stands: the one list, with what each reason means and what can be done about it.
-//!
-//! [`crate::planning`] gives the reasons for telling somebody nothing, [`crate::delivery`] all others.
+//! Every reason for a delivery's state, with its explanation and remedy.
 
 use serde::{Deserialize, Serialize};
 
@@ -163,17 +161,17 @@ crate::stable_names!(DeliveryReason {
 });
 
 impl DeliveryReason {
-    /// Whether a notice waits, for this reason, until it shares a text with others.
+    /// Whether the notice is waiting to be bundled with others.
     pub const fn is_held_back(self) -> bool {
         matches!(self, Self::ManyChats | Self::DailyCap)
     }
 
-    /// What happened, in a sentence for people.
+    /// What happened, as a sentence for users.
     pub const fn title(self) -> &'static str {
         self.words().0
     }
 
-    /// What they can do about it, or what happens by itself.
+    /// What users can do about it, or what happens automatically.
     pub const fn remedy(self) -> &'static str {
         self.words().1
     }

@@ -1,5 +1,3 @@
-//! The states of a delivery and their order.
-
 use serde::{Deserialize, Serialize};
 
 /// Where a delivery stands.
@@ -46,14 +44,14 @@ crate::stable_names!(DeliveryState {
 });
 
 impl DeliveryState {
-    /// Whether this product still has work to do on it.
+    /// Whether Deskbell still has work to do on it.
     pub const fn is_unsettled(self) -> bool {
         matches!(self, Self::Ready | Self::Sending | Self::Ambiguous)
     }
 
-    /// Position in the order in which a provider's word may move it; equal or lower never replaces higher.
+    /// A status from the provider replaces a state only if it ranks higher.
     ///
-    /// [`DeliveryState::Unknown`] ranks lowest: a late word of the provider is welcome.
+    /// [`DeliveryState::Unknown`] ranks lowest, so that a late status still applies.
     pub(super) const fn rank(self) -> u8 {
         match self {
             Self::Ready | Self::Sending | Self::Ambiguous | Self::Unknown => 0,

@@ -1,4 +1,4 @@
-//! What the provider's later word about a message means for its delivery.
+//! Transitions that follow from the provider's status reports.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use super::{DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Progress, Rej
 use crate::recipient::DisabledReason;
 use crate::time::Timestamp;
 
-/// A message's status in the provider's words (Twilio, Messages resource).
+/// A message's status as the provider reports it (Twilio, Messages resource).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProviderStatus {
     /// `accepted`, `scheduled`, `queued`, `sending`: taken, not out yet; also any status this product does not know.
@@ -15,14 +15,12 @@ pub enum ProviderStatus {
     Sent,
     /// `delivered`, `read`, `partially_delivered`.
     Delivered,
-    /// `undelivered`.
     Undelivered,
     /// `failed`, `canceled`.
     Failed,
 }
 
 impl ProviderStatus {
-    /// The state it puts a delivery in.
     pub const fn state(self) -> DeliveryState {
         match self {
             Self::Accepted => DeliveryState::Accepted,
@@ -34,34 +32,30 @@ impl ProviderStatus {
     }
 }
 
-/// A status with what explains it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StatusReport {
-    /// The status.
     pub status: ProviderStatus,
     /// The provider's error code, on failures.
     pub code: Option<u32>,
-    /// What the code says of the recipient or the account.
+    /// What the code says about the recipient or the account.
     pub rejection: Option<Rejection>,
-    /// For a failure of the passing kind, which is worth one more try (30003, 30008, …): how long to wait at least.
+    /// The minimum delay before the one retry of a transient failure (30003, 30008, …).
     pub repeat_after: Option<Duration>,
 }
 
 impl From<ProviderStatus> for StatusReport {
-    /// A status that came without an error code.
     fn from(status: ProviderStatus) -> Self {
         Self { status, code: None, rejection: None, repeat_after: None }
     }
 }
 
-/// What lasts longer than this, the others should know of.
+/// If the retry is further off than this, the other recipients are told that texts fail.
 const PASSES_WITHIN: Duration = Duration::from_secs(10 * 60);
 
-/// What follows from a status: nothing, unless it ranks higher than what is known already. Where a message is sent once more
-/// after the carrier's failure, late and doubled words about the first one count only if it was delivered after all.
+/// Ignores a status that does not outrank the current state. After a resend for a carrier failure, late or
+/// duplicate reports about the first message count only if it was delivered after all.
 ///
-/// `current` is false when a later attempt exists: bad news of an earlier one then says nothing of the delivery. Nor does it once
-/// a later one is decided on.
+/// `current` is false if a later attempt exists. A failure is ignored then, and also once a resend is scheduled.
 pub fn after_status(
     progress: &Progress,
     current: bool,

@@ -1,13 +1,12 @@
-//! The engine: which stretches of time a weekly schedule covers.
+//! Computes the time spans that a weekly schedule covers.
 
 use jiff::civil::{Date, Time};
 use jiff::tz::TimeZone;
 
 use crate::time::Timestamp;
 
-/// Minutes of a day by the clock on the wall.
 pub(super) const DAY_MIN: u16 = 24 * 60;
-/// How far ahead the next change is looked for: past any run of holidays.
+/// How far ahead to search for the next change: past any run of holidays.
 const HORIZON_DAYS: usize = 731;
 
 /// A stretch of local time on one day of the week, in minutes since its midnight.
@@ -30,10 +29,10 @@ pub(super) struct Schedule {
 }
 
 impl Schedule {
-    /// If the instant is covered: the end of the slot that lasts longest. Another may follow on without a gap.
+    /// The latest end among the slots that cover the instant. Another slot may follow without a gap.
     pub(super) fn covered_until(&self, at: Timestamp) -> Option<Timestamp> {
         let today = self.local_date(at);
-        // A slot of yesterday may last into today; where clocks go back over midnight, one of tomorrow has begun.
+        // Yesterday's slot may last into today; if clocks go back over midnight, tomorrow's may have begun.
         [today.yesterday().ok(), Some(today), today.tomorrow().ok()]
             .into_iter()
             .flatten()
@@ -43,7 +42,6 @@ impl Schedule {
             .max()
     }
 
-    /// When covered turns into uncovered or the other way round.
     pub(super) fn next_change(&self, at: Timestamp) -> Option<Timestamp> {
         match self.covered_until(at) {
             None => self.next_start(at),
@@ -52,7 +50,7 @@ impl Schedule {
         }
     }
 
-    /// Whether no minute of a week without holidays is left out.
+    /// Ignores holidays.
     pub(super) fn covers_whole_week(&self) -> bool {
         let week = usize::from(DAY_MIN) * 7;
         let mut covered = vec![false; week];
@@ -71,7 +69,7 @@ impl Schedule {
         self.zone.iana_name().unwrap_or("UTC")
     }
 
-    /// Follows slots that join on to each other from the end of the first.
+    /// The end of a run of adjoining slots.
     fn end_of_run(&self, first_end: Timestamp) -> Option<Timestamp> {
         let last_day = self.days_from(first_end).last()?;
         let mut end = first_end;
@@ -93,7 +91,7 @@ impl Schedule {
         std::iter::successors(Some(self.local_date(at)), |date| date.tomorrow().ok()).take(HORIZON_DAYS)
     }
 
-    /// Begin and end of the slots that begin on a date; those that a change of the clocks swallows are left out.
+    /// Start and end of the slots that begin on a date, except those skipped by a clock change.
     fn spans(&self, date: Date) -> impl Iterator<Item = (Timestamp, Timestamp)> {
         let is_holiday = self.holidays.binary_search(&date).is_ok();
         let slots = &self.weekly[usize::from(date.weekday().to_monday_zero_offset().unsigned_abs())];
@@ -123,7 +121,7 @@ impl Schedule {
     }
 }
 
-/// Which end of a slot a local time is; they differ when the clock shows it twice.
+/// Which end of a slot a local time is; matters in the repeated hour.
 #[derive(Clone, Copy)]
 enum Edge {
     Start,

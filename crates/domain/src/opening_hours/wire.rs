@@ -1,4 +1,4 @@
-//! The JSON form of schedules, and what can be wrong with it.
+//! The JSON form of schedules, and its validation.
 
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -8,56 +8,38 @@ use super::schedule::{DAY_MIN, Schedule, Slot};
 use super::{OpeningHours, QuietHours};
 use crate::time_zone::{NamedTimeZone, TimeZoneError};
 
-/// Most slots of one day.
 const SLOTS_PER_DAY_MAX: usize = 12;
-/// Most holidays.
 const HOLIDAYS_MAX: usize = 366;
 
-/// Why a schedule is refused. The message names the place in the JSON.
+/// The message gives the path in the JSON; indexes count from 0.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ScheduleError {
-    /// The time zone is not in the IANA database.
     #[error("time_zone: {0}")]
     TimeZone(#[from] TimeZoneError),
-    /// A text that is not a time of day.
     #[error("weekly.{day}[{slot}].{field}: expected HH:MM between 00:00 and {latest}")]
     Time {
-        /// Name of the day.
         day: &'static str,
-        /// Which slot of the day, from 0.
         slot: usize,
-        /// `from` or `to`.
         field: &'static str,
-        /// The last time that may stand there.
         latest: &'static str,
     },
-    /// A slot that begins when it ends.
     #[error("weekly.{day}[{slot}]: from and to are the same; for the whole day use 00:00 to 24:00")]
     EmptySlot {
-        /// Name of the day.
         day: &'static str,
-        /// Which slot of the day, from 0.
         slot: usize,
     },
-    /// More slots than a day can sensibly have.
     #[error("weekly.{day}: at most 12 slots a day")]
     TooManySlots {
-        /// Name of the day.
         day: &'static str,
     },
-    /// A text that is not a date.
     #[error("holidays[{index}]: expected a date such as 2026-12-25")]
     Holiday {
-        /// Which holiday, from 0.
         index: usize,
     },
-    /// More holidays than a year has days.
     #[error("holidays: at most 366 dates")]
     TooManyHolidays,
-    /// Not a single slot.
     #[error("weekly: give at least one slot, or leave the setting out altogether (null)")]
     NoSlots,
-    /// Quiet hours without an end.
     #[error("weekly: quiet hours that cover the whole week would hold back every notice; leave a gap")]
     NeverEnds,
 }
@@ -204,7 +186,7 @@ fn slots(day: &'static str, slots: &[SlotJson]) -> Result<Vec<Slot>, ScheduleErr
     Ok(parsed)
 }
 
-/// Minutes since midnight of exactly `HH:MM`, up to `24:00`.
+/// Accepts exactly `HH:MM`, up to `24:00`.
 fn minute_of_day(text: &str) -> Option<u16> {
     let (hour, minute) = text.split_once(':')?;
     let number = |digits: &str| match digits.as_bytes() {

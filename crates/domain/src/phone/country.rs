@@ -1,27 +1,20 @@
-//! The country that numbers without `+` belong to, and the calling codes of ITU-T E.164.
-
 use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A country or territory by its ISO 3166-1 alpha-2 code, of those that have a telephone numbering plan.
+/// The ISO 3166-1 alpha-2 code of a country or territory that has a telephone numbering plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Country(phonenumber::country::Id);
 
-/// A text that is not a country code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected a country code of two letters (ISO 3166-1), such as US, GB or DE")]
 pub struct CountryError;
 
 impl Country {
-    /// The United States, the default.
     pub const US: Self = Self(phonenumber::country::Id::US);
 
-    /// Reads a two-letter code in either case; `UK` is what nearly everybody writes for `GB`.
-    ///
-    /// # Errors
-    /// [`CountryError`] for anything that is not the code of a country with a numbering plan.
+    /// Case-insensitive. Accepts `UK`, which nearly everybody writes for `GB`.
     pub fn parse(code: &str) -> Result<Self, CountryError> {
         let code = code.trim();
         if code.len() != 2 {
@@ -32,7 +25,6 @@ impl Country {
         code.parse().map(Self).map_err(|_| CountryError)
     }
 
-    /// The two capital letters.
     pub fn code(&self) -> &str {
         self.0.as_ref()
     }

@@ -1,4 +1,4 @@
-//! Numbers for people to call: what a stranger or the owner has typed, as a telephone understands it.
+//! Extracts a dialable number from free text.
 
 use std::ops::RangeInclusive;
 
@@ -8,7 +8,7 @@ use phonenumber::metadata::{DATABASE, Descriptor};
 use super::{Country, E164_MAX_DIGITS, read};
 use crate::typed::plain_digits;
 
-/// Digits of what is worth dialling although no numbering plan knows it.
+/// How many digits a number that no numbering plan knows must have to be worth dialling.
 const DIALLED_DIGITS: RangeInclusive<usize> = 5..=E164_MAX_DIGITS + 3;
 /// What people write between two numbers, and hardly ever within one.
 const BETWEEN_NUMBERS: [&str; 4] = [" / ", " - ", " – ", "&"];
@@ -22,18 +22,18 @@ pub fn dialled(text: &str, country: Country) -> Option<String> {
     parts(&plain_digits(text)).find_map(|part| number(part, country))
 }
 
-/// The address that calls that number (RFC 3966).
+/// An RFC 3966 link to the first number in the text.
 pub fn tel_uri(text: &str, country: Country) -> Option<String> {
     dialled(text, country).map(|number| format!("tel:{number}"))
 }
 
-/// Whether there is a number in a text that exists, as far as libphonenumber knows. For texts that others will call by.
+/// Whether the text contains a number that is valid by libphonenumber. For numbers published to others.
 pub fn names_a_number(text: &str, country: Country) -> bool {
     parts(&plain_digits(text)).any(|part| first_known_number(part, country).is_some())
 }
 
-/// Digits of the shortest number that somebody of that country can be called at from anywhere: 10 in the United States, 5 in
-/// Germany. What has fewer lacks its area code, or digits.
+/// Digits of the country's shortest full number: 10 in the United States, 5 in Germany. A shorter one lacks its
+/// area code or other digits.
 pub fn fewest_digits(country: Country) -> usize {
     let shortest = DATABASE.by_id(country.code()).and_then(|metadata| {
         let descriptors = metadata.descriptors();
@@ -44,7 +44,7 @@ pub fn fewest_digits(country: Country) -> usize {
 }
 
 fn parts(text: &str) -> impl Iterator<Item = &str> {
-    // Who can be called day and night says so with digits, too.
+    // "24/7" is not part of the number.
     let text = text.trim().trim_start_matches("24/7");
     text.split(|c: char| c.is_alphabetic() || ",;:#*".contains(c)).map(str::trim)
 }
@@ -63,14 +63,14 @@ fn number(part: &str, country: Country) -> Option<String> {
 fn first_known_number(part: &str, country: Country) -> Option<String> {
     let known = |text: &str| known_number(text, country);
     let before = |between: &&str| known(part.split_once(*between)?.0);
-    // What also stands within numbers, such as the slash in `0151/23456789`, ends one only where nothing else does.
+    // Characters that also occur within numbers, like the slash in `0151/23456789`, are the last resort.
     let beginning = || part.rmatch_indices([' ', '/', '-', '(']).find_map(|(end, _)| known(&part[..end]));
     known(part).or_else(|| BETWEEN_NUMBERS.iter().find_map(before)).or_else(beginning)
 }
 
 /// In E.164 form.
 fn known_number(part: &str, country: Country) -> Option<String> {
-    // `+44 (0)20`: the zero is for those who call from within the country.
+    // `+44 (0)20`: the zero is only for domestic calls.
     let part = if part.contains('+') { part.replace("(0)", "") } else { part.to_owned() };
     let number = read(&part, country).ok().filter(phonenumber::PhoneNumber::is_valid)?;
     Some(number.format().mode(Mode::E164).to_string())
@@ -104,7 +104,7 @@ mod tests {
             ("US", "(415) 555-2671 & 2672", Some("+14155552671")),
             ("DE", "0151/23456789 / 030/123456", Some("+4915123456789")),
             ("DE", "030 123456 - 0151 23456789", Some("+4930123456")),
-            // No number of the country: dialled as it stands.
+            // Not valid in that country: dialled as typed.
             ("US", "0171 2345678", Some("01712345678")),
             ("US", "ask next door", None),
             ("US", "555", None),

@@ -1,9 +1,8 @@
-//! Numbers as they were written before their country changed its plan, or as only callers within it write them. Address books and
-//! WhatsApp still have them.
+//! Converts numbers in outdated or domestic-only formats, which address books and WhatsApp still contain.
 
 use phonenumber::{ParseError, PhoneNumber};
 
-/// Parses the digits of an international number, its country's code first.
+/// `digits` starts with the country code.
 pub(super) fn parse(digits: &str) -> Result<PhoneNumber, ParseError> {
     let number = phonenumber::parse(None, format!("+{digits}"));
     if number.as_ref().is_ok_and(PhoneNumber::is_valid) {
@@ -16,11 +15,11 @@ pub(super) fn parse(digits: &str) -> Result<PhoneNumber, ParseError> {
 fn todays_forms(digits: &str) -> Vec<String> {
     let Some((country, rest)) = digits.split_at_checked(2) else { return Vec::new() };
     match country {
-        // Mexico: a 1 stood before mobile numbers until 2019.
+        // Mexico: mobile numbers had a leading 1 until 2019.
         "52" => rest.strip_prefix('1').map(|rest| format!("+52{rest}")).into_iter().collect(),
-        // Brazil: no 9 stood before mobile numbers until 2016.
+        // Brazil: mobile numbers had no leading 9 until 2016.
         "55" if rest.len() == 10 => vec![format!("+55{}9{}", &rest[..2], &rest[2..])],
-        // Argentina: the 15 behind the area code of 2 to 4 digits is for calls within the country; from abroad it is a 9 before it.
+        // Argentina: domestic calls put 15 after the area code (2 to 4 digits), international ones 9 before it.
         "54" => {
             let rest = rest.strip_prefix('9').unwrap_or(rest);
             let mobile = |area: usize| {

@@ -91,8 +91,8 @@ fn what_cannot_be_texted_is_refused_with_the_reason() {
     assert_eq!(us(&"4".repeat(65)), Err(PhoneError::TooLong));
 }
 
-/// libphonenumber takes the provider's magic test numbers for personal numbers of area code 500, which they are by
-/// form; so they can stand as recipients, and the provider's own answer to them can be tried out.
+/// libphonenumber treats the provider's magic test numbers as personal numbers in area code 500, so they can be
+/// used as recipients to test the provider's responses.
 #[test]
 fn magic_test_numbers_are_valid() {
     for last in 1..=9 {

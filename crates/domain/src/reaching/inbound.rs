@@ -1,21 +1,21 @@
-//! What a customer's text is in a chat.
+//! Turns a customer's SMS into a message.
 
 use crate::body::MessageBody;
 use crate::phone::PhoneNumber;
 
 const PICTURE: &str = "(Sent a picture, which cannot be shown here)";
-/// More than a provider passes on, and fewer than a message may have.
+/// More than a provider passes on, and less than the limit for a message.
 const CHARS_MAX: usize = 3_000;
 const NAMED_DIGITS: usize = 4;
 
-/// None if it is empty, or if its sender is no telephone number: short codes and names are machines.
+/// `None` if it is empty or the sender is not a phone number: short codes and sender names are machines.
 pub fn message_of_text(from: &str, body: &str, has_picture: bool) -> Option<MessageBody> {
     PhoneNumber::from_e164_stored(from).ok()?;
     let words: String = body.chars().take(CHARS_MAX).collect();
     MessageBody::parse(&if has_picture { format!("{words} {PICTURE}") } else { words }).ok()
 }
 
-/// "Phone 0199". Names travel in events, which hold no customer's number.
+/// "Phone 0199". Names appear in events, which must not contain a customer's number.
 pub fn name_of_texter(e164: &str) -> String {
     format!("Phone {}", e164.get(e164.len().saturating_sub(NAMED_DIGITS)..).unwrap_or(e164))
 }

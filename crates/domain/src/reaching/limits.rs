@@ -1,4 +1,4 @@
-//! How much customers may be texted. It is counted apart from alerts, so that neither uses up what the other needs.
+//! Limits on texts to customers. They are counted separately from notices, so that neither starves the other.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -8,9 +8,9 @@ use crate::delivery::DeliveryReason;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// For so long texts to one number count.
+/// The window of the monthly limit per number.
 pub const LIMITS_LOOK_BACK: Duration = Duration::from_secs(30 * 86_400);
-/// A number from which nobody has reacted may be a stranger's.
+/// An unconfirmed number may be a stranger's.
 const UNCONFIRMED_PER_DAY: usize = 3;
 const UNCONFIRMED_PER_MONTH: usize = 10;
 const UNCONFIRMED_NUMBERS_PER_DAY: usize = 40;
@@ -23,16 +23,12 @@ pub struct SentText {
     pub phone: String,
     /// Whether somebody had texted from that number by then, or opened a link that was sent there.
     pub is_confirmed: bool,
-    /// What it is billed as.
     pub segments: u32,
     /// When its request began.
     pub at: Timestamp,
 }
 
-/// Whether there is room for a text after those of that day, and those to the same number within [`LIMITS_LOOK_BACK`].
-///
-/// # Errors
-/// The limit that is reached.
+/// `earlier` holds that day's texts, and those to the same number within [`LIMITS_LOOK_BACK`].
 pub fn check_limits(
     text: &SentText,
     earlier: &[SentText],
@@ -64,10 +60,7 @@ pub fn check_limits(
     Ok(())
 }
 
-/// Anybody can make a receipt go out, so receipts leave half of the day's limit to answers.
-///
-/// # Errors
-/// That the other half is used up.
+/// Anyone can trigger a receipt, so receipts leave half of the day's limit for answers.
 pub fn check_receipt_limit(
     receipt: &SentText,
     earlier: &[SentText],
@@ -82,10 +75,7 @@ pub fn check_receipt_limit(
     }
 }
 
-/// Whether there is room for a mail after those of that day.
-///
-/// # Errors
-/// That there is none.
+/// `earlier` holds that day's mails.
 pub fn check_mail_limits(
     mail: &SentText,
     earlier: &[SentText],

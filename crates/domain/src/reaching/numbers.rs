@@ -48,7 +48,6 @@ impl CustomerTexts {
         matches!(country.code(), "US" | "CA")
     }
 
-    /// The addresses of terms and privacy policy, if both are given.
     fn terms(&self) -> Option<(&str, &str)> {
         self.terms_url.as_deref().zip(self.privacy_url.as_deref())
     }
@@ -78,41 +77,38 @@ fn is_page(address: &str) -> bool {
         && Url::parse(address).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
 }
 
-/// What the notifier can do for customers.
+/// How the notifier can text customers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SenderKind {
-    /// It only shows texts, to somebody who tries Deskbell out.
+    /// Only displays texts, for trying Deskbell out.
     Simulated,
-    /// It sends under a name, which nobody can answer, not even with STOP.
+    /// Sends under a name, which nobody can reply to, not even with STOP.
     OneWay,
-    /// It sends from a number.
+    /// Sends from a number.
     TwoWay,
 }
 
 crate::stable_names!(SenderKind { Simulated = "simulated", OneWay = "one_way", TwoWay = "two_way" });
 
-/// All that decides whether a number is texted or an address mailed, but for its owner's wish and the limits.
+/// Everything that decides whether a customer is texted or mailed, except opt-outs and limits.
 #[derive(Clone, Copy, Debug)]
 pub struct Texting<'a> {
-    /// What the company has decided.
     pub settings: &'a NotificationSettings,
-    /// For a company that has not said where it is.
+    /// Applies if the settings have no country.
     pub default_country: Country,
     /// None while no notifier can text customers.
     pub sender: Option<SenderKind>,
     /// None while no notifier has a mail server.
     pub mail: Option<MailAudience>,
-    /// Their numbers are not texted as customers': what they answer is meant for a customer.
+    /// Their numbers are never texted as customers: their replies are treated as answers to customers.
     pub recipients: &'a [Recipient],
 }
 
 impl Texting<'_> {
-    /// Where the company is.
     pub fn country(&self) -> Country {
         self.settings.country.unwrap_or(self.default_country)
     }
 
-    /// Whether any customer is texted.
     pub fn is_on(&self) -> bool {
         let texts = &self.settings.customer_texts;
         let lacks_terms = CustomerTexts::need_terms_in(self.country()) && texts.terms().is_none();
@@ -123,7 +119,7 @@ impl Texting<'_> {
             && !lacks_terms
     }
 
-    /// The addresses of terms and privacy policy, if they have to stand under the field for the number.
+    /// The URLs of terms and privacy policy, if they must be shown under the phone number field.
     pub fn terms_to_show(&self) -> Option<(&str, &str)> {
         self.settings
             .customer_texts
@@ -131,15 +127,12 @@ impl Texting<'_> {
             .filter(|_| self.is_on() && CustomerTexts::need_terms_in(self.country()))
     }
 
-    /// Names the sentence that the chat window has there, for the proof of consent. Other words need another name.
+    /// Identifies the widget's consent sentence, as proof of consent. New wording needs a new id.
     pub fn consent_sentence(&self) -> Option<&'static str> {
         self.is_on().then_some(if self.terms_to_show().is_some() { "carriers-1" } else { "short-1" })
     }
 
-    /// Where answers are texted to a customer who typed this, such as "(415) 555-0101, after five".
-    ///
-    /// # Errors
-    /// Why they are not.
+    /// The number to text, from input such as "(415) 555-0101, after five", or why there is none.
     pub fn number(&self, typed: Option<&str>) -> Result<PhoneNumber, DeliveryReason> {
         let country = self.country();
         let first = typed.and_then(|typed| dialled(typed, country)).ok_or(DeliveryReason::NoNumber)?;

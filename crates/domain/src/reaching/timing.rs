@@ -7,15 +7,15 @@ use jiff::civil::time;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// Only the night puts a text off for longer.
+/// The longest delay of a text, except at night.
 pub const GRACE_MAX: Duration = Duration::from_secs(5 * 60);
-/// A text that has not got out by then is given up, so that the company calls instead.
+/// A text not sent within this time is given up, so that the company calls instead.
 pub const TRIED_FOR: Duration = Duration::from_secs(3_600);
-/// So long the provider may keep a text: a late "I'm at the door" helps nobody.
+/// How long the provider may queue a text: a late "I'm at the door" is useless.
 pub const TEXT_VALIDITY: Duration = Duration::from_secs(4 * 3_600);
-/// How often it is looked whether somebody has left the page.
+/// How often to check whether the customer has left the page.
 const PRESENCE_GAP: Duration = Duration::from_secs(10);
-/// Whoever wrote within this time is taken to be awake.
+/// A customer who wrote within this time is assumed to be awake.
 const AWAKE: Duration = Duration::from_secs(2 * 3_600);
 const MORNING_HOUR: i8 = 8;
 const NIGHT_HOUR: i8 = 21;
@@ -23,16 +23,14 @@ const NIGHT_HOUR: i8 = 21;
 /// Where a customer would read an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whereabouts {
-    /// They have the website open.
     OnWebsite,
-    /// They have closed it.
     Left,
-    /// They wrote last by text.
+    /// Their last message came by SMS.
     Texting,
 }
 
 impl Whereabouts {
-    /// How long a text waits after the company's last sentence, and at most after its first.
+    /// How long a text waits after the company's last answer, and at most after its first.
     const fn grace(self) -> (Duration, Duration) {
         match self {
             Self::OnWebsite => (Duration::from_secs(120), GRACE_MAX),
@@ -42,25 +40,21 @@ impl Whereabouts {
     }
 }
 
-/// Answers that a customer has not seen, and that were not sent after them yet.
+/// Answers that a customer has not seen and that have not been forwarded yet.
 #[derive(Clone, Copy, Debug)]
 pub struct UnseenAnswers {
-    /// When the first of them was written.
     pub first_at: Timestamp,
-    /// When the last was.
     pub last_at: Timestamp,
-    /// Where the customer is.
     pub whereabouts: Whereabouts,
     /// When the customer last wrote.
     pub asked_at: Timestamp,
-    /// Whether they have an emergency.
     pub is_urgent: bool,
-    /// Whether they can be texted. That they cannot is not kept from the company until the morning.
+    /// If false, the company is told without waiting for the morning.
     pub can_be_texted: bool,
 }
 
 impl UnseenAnswers {
-    /// When to look at them again; none if it is time to send them.
+    /// When to check again; `None` if it is time to send.
     pub fn wait_until(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
         let due_at = self.due_at();
         if due_at > now && !self.last_at.is_ahead_of(now) {
@@ -86,7 +80,7 @@ impl UnseenAnswers {
     }
 }
 
-/// None by day, and where the company's time zone is not known.
+/// `None` during the day, or if the company's time zone is unknown.
 fn end_of_night(settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
     let zone = settings.known_time_zone()?.into();
     let local = jiff::Timestamp::from_microsecond(now.as_micros()).ok()?.to_zoned_datetime(zone);

@@ -1,4 +1,4 @@
-//! Who is told that an answer has not reached its customer, when, and in which words.
+//! The notice that an answer has not reached its customer.
 
 use std::time::Duration;
 
@@ -12,36 +12,31 @@ use crate::recipient::Recipient;
 use crate::sms_answer::quoted;
 use crate::time::Timestamp;
 
-/// For so long whoever answered at a desk can see to it there, and in an emergency.
+/// Time for a user who answered in the panel to deal with it there; shorter in an emergency.
 const DESK_GRACE: Duration = Duration::from_secs(15 * 60);
 const URGENT_DESK_GRACE: Duration = Duration::from_secs(3 * 60);
-/// Whoever answered within this time is awake.
+/// A recipient who answered within this time is assumed to be awake.
 const AWAKE: Duration = Duration::from_secs(30 * 60);
 
-/// An answer that has not reached its customer.
 #[derive(Clone, Copy, Debug)]
 pub struct Unreached<'a> {
-    /// The chat's mark for it. The notice is dropped once the chat has another.
+    /// The conversation's marker for this answer. The notice is dropped once the marker changes.
     pub seq: i64,
-    /// When it was written.
     pub answered_at: Timestamp,
-    /// Who wrote it on their phone; none at a desk.
+    /// The recipient who answered from their phone; `None` for the panel.
     pub by_phone: Option<RecipientId>,
-    /// Whether the customer has an emergency.
     pub is_urgent: bool,
-    /// The customer's name.
     pub name: Option<&'a str>,
-    /// With what they began the chat, by which those without a name are told apart.
+    /// The conversation's first words, which identify a customer without a name.
     pub first_words: &'a str,
-    /// Their number, as they typed it.
+    /// As the customer typed it.
     pub phone: Option<&'a str>,
-    /// Whether they left a mail address.
     pub has_email: bool,
 }
 
 impl Unreached<'_> {
-    /// The notice, and who gets it when: whoever answered from their phone, or else everybody who is told of replies, if
-    /// there is anything that they could do.
+    /// The notice's facts, and who gets it when: the recipient who answered from their phone, or else everyone who
+    /// is told of replies, provided they can call or mail the customer.
     pub fn notices<'a>(
         &self,
         texting: &Texting<'a>,
@@ -88,7 +83,7 @@ impl Unreached<'_> {
     }
 }
 
-/// Why a customer gets no text, in a sentence for whoever answers them.
+/// Why a customer gets no text, as a sentence for the person answering.
 pub const fn why_not(reason: DeliveryReason) -> &'static str {
     match reason {
         DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),

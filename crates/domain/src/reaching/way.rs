@@ -1,4 +1,4 @@
-//! Which way an answer takes: a text if the customer's number may get one, or else a mail.
+//! Chooses an answer's channel: a text if the customer's number may get one, otherwise a mail.
 
 use super::Texting;
 use crate::body::mailable;
@@ -8,39 +8,32 @@ use crate::delivery::DeliveryReason;
 /// Whom a notifier with a mail server can write to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MailAudience {
-    /// No customers: their links would lead nowhere.
+    /// Not customers: their links would not work.
     Recipients,
-    /// Customers too.
     Everybody,
 }
 
 crate::stable_names!(MailAudience { Recipients = "mail_to_recipients", Everybody = "mail_to_everybody" });
 
-/// Where an answer is sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Destination {
-    /// As a text or as a mail.
     pub via: Via,
     /// E.164, or a mail address.
     pub address: String,
 }
 
 impl Texting<'_> {
-    /// Whether any customer is mailed.
     pub fn mails(&self) -> bool {
         self.mail == Some(MailAudience::Everybody) && self.settings.enabled && self.settings.mail_customers
     }
 
-    /// Where answers are mailed to a customer who typed this.
-    ///
-    /// # Errors
-    /// Why they are not.
+    /// The address to mail, from what the customer typed, or why there is none.
     pub fn mailbox(&self, typed: Option<&str>) -> Result<String, DeliveryReason> {
         mailable(typed.filter(|_| self.mails()).ok_or(DeliveryReason::MailOff)?)
             .ok_or(DeliveryReason::BadAddress)
     }
 
-    /// Those of a customer's number and address of which it matters whether they are silenced.
+    /// The customer's usable number and address, to look up whether they are silenced.
     pub fn addresses(&self, phone: Option<&str>, email: Option<&str>) -> Vec<String> {
         self.number(phone)
             .map(|number| number.as_e164().to_owned())
@@ -49,10 +42,8 @@ impl Texting<'_> {
             .collect()
     }
 
-    /// `silenced` has the numbers and addresses that get nothing, each with its reason.
-    ///
-    /// # Errors
-    /// What is wrong with the number, or with the address of somebody who left none.
+    /// `silenced` lists the numbers and addresses that get nothing, each with its reason. The error is about the
+    /// number, or about the address if the customer left no number.
     pub fn destination(
         &self,
         phone: Option<&str>,

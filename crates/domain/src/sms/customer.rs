@@ -1,6 +1,6 @@
 //! The text that brings an answer to a customer: `Miller Plumbing: Tomorrow at ten. Answer here: https://chat.example/c/…`
 //!
-//! It is made of the company's words and ours. Nothing that a visitor has written is in it: the number may be a stranger's.
+//! It never contains anything the customer wrote, because the number may be a stranger's.
 
 use super::segments::Encoding;
 use super::text::shorten;
@@ -13,7 +13,7 @@ pub(super) fn language(locale: &str) -> String {
     locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
 }
 
-/// Our words in one of the chat window's languages.
+/// The fixed wording, in one of the widget's languages.
 struct Words {
     answer_here: &'static str,
     answer_this: &'static str,
@@ -22,7 +22,7 @@ struct Words {
 }
 
 impl Words {
-    /// Those in Latin letters keep to GSM-7.
+    /// Wording in Latin script stays within GSM-7.
     fn of(locale: &str) -> Self {
         let [answer_here, answer_this, all_of_it, stop] = match &*language(locale) {
             "es" => {
@@ -45,25 +45,21 @@ impl Words {
     }
 }
 
-/// What a text to a customer is made of.
 #[derive(Clone, Copy)]
 pub struct CustomerText<'a> {
-    /// Who writes.
     pub business_name: &'a str,
-    /// What they have answered.
     pub answers: &'a str,
-    /// The chat's language tag.
     pub locale: &'a str,
-    /// Opens the chat, and tells this text from all others when the provider's list is searched for it.
+    /// Opens the conversation, and identifies this text in the provider's message list.
     pub link: &'a str,
     /// Whether the sender can receive texts.
     pub can_be_answered: bool,
-    /// Whether the customer has reacted to a text before, and need not be told again how.
+    /// Whether the customer has reacted to a text before, and so needs no instructions.
     pub is_confirmed: bool,
 }
 
 impl CustomerText<'_> {
-    /// Words it in three segments at most.
+    /// Three segments at most.
     pub fn compose(&self) -> SmsText {
         let Self { link, can_be_answered, is_confirmed, .. } = *self;
         let words = Words::of(self.locale);
@@ -85,7 +81,7 @@ impl CustomerText<'_> {
             if gsm7::is_gsm7(&answers) && gsm7::is_gsm7(&around) { Encoding::Gsm7 } else { Encoding::Ucs2 };
         let room =
             (encoding.max_in_segment(SEGMENTS_MAX) * SEGMENTS_MAX).saturating_sub(encoding.cost(&around));
-        // A character of several units is not split, so that segments may stay partly empty.
+        // Multi-unit characters are not split across segments, so `room` may not be fully usable.
         let mut cut = (0..=room)
             .rev()
             .map(|room| SmsText::new(text(&shorten(encoding, &answers, room), words.all_of_it)));
@@ -93,7 +89,7 @@ impl CustomerText<'_> {
     }
 }
 
-/// Whether answers leave room for the company's name, our words and the link, at their usual lengths.
+/// Whether the answers leave room for a typical company name, the fixed wording and the link.
 pub fn fits_a_text(answers: &str) -> bool {
     let answers = SmsText::new(faithful(answers));
     answers.segments() <= if gsm7::is_gsm7(answers.body()) { 2 } else { 1 }
@@ -109,7 +105,7 @@ pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>)
         "ar" => ["وصلت رسالتك وسنرد هنا.", "للطوارئ اتصل على"],
         _ => ["We have it and answer here.", "Emergency? Call"],
     };
-    // Among Arabic words the groups of a number would stand in reverse.
+    // In Arabic text the number's digit groups would otherwise be shown in reverse order.
     let mark = if gsm7::is_gsm7(call) { String::new() } else { super::LEFT_TO_RIGHT.to_string() };
     let emergency =
         emergency_phone.map(|phone| format!("{call} {mark}{}. ", faithful(phone))).unwrap_or_default();

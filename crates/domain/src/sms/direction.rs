@@ -1,18 +1,18 @@
-//! Words that are read from right to left, in texts that are read from left to right.
+//! Right-to-left words inside left-to-right texts.
 
 use unicode_bidi::{BidiClass, bidi_class};
 
-/// The left-to-right mark, which nobody sees. Without it a number, or a colon, that follows an Arabic or a Hebrew name is shown on
-/// the name's other side (Unicode Standard Annex 9).
+/// The invisible left-to-right mark. Without it, a number or colon after an Arabic or Hebrew name is shown on the
+/// wrong side of the name (Unicode Standard Annex 9).
 pub(crate) const LEFT_TO_RIGHT: char = '\u{200e}';
 
-/// A name, or a list of names in words of ours, that leaves the order of what follows as it is.
+/// Adds marks to a name or list of names, so that right-to-left names do not reorder what follows.
 pub(super) fn names_apart(text: &str) -> String {
     let mut apart = String::with_capacity(text.len());
     let (mut runs_left, mut is_quoted) = (false, false);
     for (at, c) in text.char_indices() {
         is_quoted ^= c == '"';
-        // The comma of a customer's sentence separates nothing. Before a number it may, whatever the quotes say.
+        // A comma inside a customer's quoted words is not a list separator, unless a number follows.
         if runs_left && c == ',' && (!is_quoted || is_number(&text[at + 1..])) {
             apart.push(LEFT_TO_RIGHT);
             runs_left = false;
@@ -30,7 +30,7 @@ fn is_number(text: &str) -> bool {
     text.trim_start().starts_with(|c: char| c.is_ascii_digit())
 }
 
-/// Which way a letter is read; none for what is read as its neighbours are.
+/// `None` for characters without a strong direction.
 pub(super) fn is_right_to_left(c: char) -> Option<bool> {
     match bidi_class(c) {
         BidiClass::R | BidiClass::AL => Some(true),

@@ -18,12 +18,11 @@ pub const fn septets(c: char) -> Option<u32> {
     }
 }
 
-/// Whether every character is in the alphabet or its extension.
 pub fn is_gsm7(text: &str) -> bool {
     text.chars().all(|c| septets(c).is_some())
 }
 
-/// Septets of a whole text; characters outside the alphabet count nothing.
+/// Septets of a whole text; characters outside the alphabet count as 0.
 pub(crate) fn cost(text: &str) -> u32 {
     text.chars().filter_map(septets).sum()
 }

@@ -1,4 +1,4 @@
-//! What a text says, as a mail: nothing is cut or spelt out.
+//! The mail version of a text: nothing is truncated or transliterated.
 
 use std::fmt;
 
@@ -7,7 +7,7 @@ use super::unlink::unlink;
 use super::{ComposeInput, CustomerText};
 use crate::body::single_line;
 
-/// Displays as it stands in the log: the subject, an empty line, the body.
+/// `Display` gives the form stored in the log: subject, empty line, body.
 pub struct MailText {
     subject: String,
     body: String,
@@ -32,7 +32,7 @@ impl MailText {
         }
     }
 
-    /// To a customer, without a word of theirs: the address may be a stranger's.
+    /// To a customer. Contains nothing they wrote, because the address may be a stranger's.
     pub fn answer(&CustomerText { business_name, answers, locale, link, .. }: &CustomerText<'_>) -> Self {
         let [subject, answer_here, no_more] = match &*language(locale) {
             "es" => [
@@ -70,7 +70,7 @@ impl MailText {
         }
     }
 
-    /// Subject and body of one that was displayed.
+    /// Splits the `Display` form into subject and body.
     pub fn parts(displayed: &str) -> (&str, &str) {
         displayed.split_once("\n\n").unwrap_or((displayed, ""))
     }

@@ -1,15 +1,15 @@
-//! How many segments an SMS is billed as. Agrees with Twilio's own calculator, by its vectors.
+//! Counts the segments an SMS is billed as. Tested against vectors from Twilio's calculator.
 //!
-//! One difference is known: that calculator knows the grapheme clusters of Unicode 10. Newer emoji sequences and
-//! Indic conjuncts that fall on the end of a UCS-2 segment are kept whole here and split there, so the count here may
-//! be higher by one. GSM-7 is not concerned.
+//! One known difference: the calculator uses Unicode 10 grapheme clusters. It splits newer emoji sequences and
+//! Indic conjuncts at the end of a UCS-2 segment; they are kept whole here, so this count may be higher by one.
+//! GSM-7 is not affected.
 
 use serde::Serialize;
 use unicode_segmentation::UnicodeSegmentation;
 
 use super::gsm7;
 
-/// Septets of a message in one segment, and of each segment of several, whose header takes six octets
+/// Septets in a single-segment message, and in each part of a longer one, whose header takes six octets
 /// (3GPP TS 23.040 §9.2.3.24.1).
 pub(super) const GSM7_SINGLE: u32 = 160;
 pub(super) const GSM7_PART: u32 = 153;
@@ -29,7 +29,7 @@ pub enum Encoding {
 }
 
 impl Encoding {
-    /// Units that fit into each segment of a text of so many.
+    /// Units per segment in a text of that many segments.
     pub const fn max_in_segment(self, segments: u32) -> u32 {
         match (self, segments) {
             (Self::Gsm7, 0 | 1) => GSM7_SINGLE,
@@ -39,7 +39,7 @@ impl Encoding {
         }
     }
 
-    /// What a text takes of the room in a message that is sent so: septets, or UTF-16 code units.
+    /// In septets for GSM-7, in UTF-16 code units for UCS-2.
     pub(super) fn cost(self, text: &str) -> u32 {
         match self {
             Self::Gsm7 => gsm7::cost(text),
@@ -48,12 +48,10 @@ impl Encoding {
     }
 }
 
-/// What a text costs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SegmentCount {
-    /// How it is sent.
     pub encoding: Encoding,
-    /// Segments it is billed as; 1 for an empty text, which the provider refuses.
+    /// 1 for an empty text, which the provider refuses.
     pub segments: u32,
     /// Septets in GSM-7, UTF-16 code units in UCS-2.
     pub units: u32,

@@ -1,10 +1,10 @@
-//! The words of a notice: `Acme Plumbing: New chat from Maria: Water is leaking... https://chat.acme.example/r/…`
+//! Composes a notice: `Acme Plumbing: New chat from Maria: Water is leaking... https://chat.acme.example/r/…`
 //!
 //! It fits the budget, one GSM-7 segment by default. When it is too long, the customer's words are cut first, then
 //! the two names; the headline and the link never are. The link is the only thing in it that can be clicked.
 //!
-//! Words in other scripts than the Latin one are sent as they are, which takes UCS-2 and twice the segments. Whoever wants to
-//! pay for one only reads "New chat in Arabic", and the link.
+//! Non-Latin scripts are sent as written, which takes UCS-2 and twice the segments. With
+//! [`OtherScripts::Named`] the text is just "New chat in Arabic" and the link, in one segment.
 
 use std::borrow::Cow;
 
@@ -18,59 +18,40 @@ use super::unlink::unlink;
 use super::{count, gsm7};
 use crate::notice::{NoticeKind, NoticeType};
 
-/// Marks that something was cut off.
 const ELLIPSIS: &str = "...";
-/// Fewest septets in which a cut text still says something; below, it is left out.
+/// A text that would be truncated to fewer septets is left out.
 const WORTH_SHOWING_SEPTETS: u32 = 8;
-/// What the business name keeps of the room while it competes with the customer's name.
+/// The business name's minimum when it competes with the customer's name for room.
 const BUSINESS_KEEPS_SEPTETS: u32 = 24;
-/// Most segments that a budget can have; the provider refuses bodies of more than 1,600 characters.
+/// The provider refuses bodies of more than 1,600 characters.
 const BUDGET_MAX_SEGMENTS: u32 = 10;
 
-/// What happened, as the first words of the notice.
+/// The first words of a notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Headline<'a> {
-    /// A customer began a chat.
     NewChat,
-    /// A chat is urgent, by the owner's words or the visitor's tick.
     UrgentChat,
-    /// Nobody has answered an urgent chat.
     UrgentUnanswered {
-        /// For how long, in whole minutes.
         waiting_min: u32,
     },
-    /// A customer wrote outside opening hours.
     OfflineHours,
-    /// A customer writes again.
     CustomerReply,
-    /// Nobody has answered.
     UnassignedChat {
-        /// For how long, in whole minutes.
         waiting_min: u32,
     },
-    /// The owner tries out the notifications.
     Test,
-    /// Somebody asked for another link to a chat.
     NewLink,
-    /// Somebody has the chat.
     ChatTaken,
-    /// The texts that are allowed in a day run out, or have.
     DailyLimit,
-    /// Texts do not reach another recipient any more.
     RecipientUnreachable,
-    /// What became of an answer by SMS.
     AnswerReceipt,
-    /// An answer has not reached its customer.
     CustomerUnreached,
-    /// A colleague gives the reader a chat.
     HandedOver,
-    /// Several customers wait, and were not told of before.
+    /// A bundle: several customers are waiting who have not been reported yet.
     SeveralWaiting {
-        /// Whether each of them has an emergency.
         is_urgent: bool,
-        /// How many.
         customers: usize,
-        /// Since when the first of them does, as people say it.
+        /// When the longest wait began, already formatted.
         longest_since: &'a str,
     },
 }
@@ -81,7 +62,7 @@ fn duration(minutes: u32) -> String {
 }
 
 impl Headline<'_> {
-    /// Of a notice; `waiting_s` is for how long the customer has waited, in seconds.
+    /// `waiting_s` is how long the customer has waited.
     pub fn of(kind: NoticeKind, waiting_s: u64) -> Self {
         // To the nearest minute.
         let waiting_min = u32::try_from((waiting_s.saturating_add(30) / 60).max(1)).unwrap_or(u32::MAX);
@@ -134,7 +115,7 @@ impl Headline<'_> {
         }
     }
 
-    /// The headline of a customer's words that are not shown, as they are in this script. None where the words are ours.
+    /// The headline that names the script in place of the customer's words. `None` if the preview is our wording.
     fn in_script(self, script: &str) -> Option<String> {
         let joint = match self {
             Self::NewChat | Self::UrgentChat | Self::CustomerReply => " in ",
@@ -144,7 +125,6 @@ impl Headline<'_> {
         Some(format!("{}{joint}{script}", self.words()))
     }
 
-    /// What stands between the headline and the customer's name.
     pub(super) const fn joint(self) -> &'static str {
         match self {
             Self::NewChat | Self::UrgentChat | Self::OfflineHours | Self::CustomerReply => " from ",
@@ -165,10 +145,9 @@ impl Headline<'_> {
 pub struct Budget(u32);
 
 impl Budget {
-    /// 160 septets, the default.
     pub const ONE_SEGMENT: Self = Self(GSM7_SINGLE);
 
-    /// Room for that many segments (1 to 10). Each leaves one septet aside, since a character of two is not split.
+    /// Clamped to 1 to 10. Each part reserves one septet, because two-septet characters are not split.
     pub fn segments(segments: u32) -> Self {
         match segments.clamp(1, BUDGET_MAX_SEGMENTS) {
             1 => Self::ONE_SEGMENT,
@@ -189,29 +168,24 @@ pub enum OtherScripts {
     Named,
 }
 
-/// A segment in another script holds less than half as much.
+/// A UCS-2 segment holds less than half as much as a GSM-7 one.
 const OTHER_SCRIPTS_SEGMENTS: u32 = 2;
 
-/// What a notice is made of. All texts but the link may be anything; they are transliterated and made unclickable.
+/// All texts but the link may be untrusted; they are transliterated and made unclickable.
 #[derive(Clone, Copy)]
 pub struct ComposeInput<'a> {
-    /// Who is notified: the business.
     pub business_name: &'a str,
-    /// What happened.
     pub headline: Headline<'a>,
-    /// What the customer calls himself.
     pub customer_name: Option<&'a str>,
     /// The customer's words; as much of them as fits is shown.
     pub preview: &'a str,
-    /// Where the chat opens. Made by us, in ASCII without white space; goes out as it is.
+    /// Must be ASCII without white space; it is sent unchanged.
     pub link: &'a str,
-    /// How long the whole may be, in the Latin script.
+    /// The length limit for Latin script.
     pub budget: Budget,
-    /// What is sent of other scripts.
     pub other_scripts: OtherScripts,
 }
 
-/// The text of a notice, ready to send.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SmsText {
     body: String,
@@ -219,12 +193,11 @@ pub struct SmsText {
 }
 
 impl SmsText {
-    /// Takes the words as they are.
     pub fn new(body: String) -> Self {
         Self { segments: count(&body).segments, body }
     }
 
-    /// Words a notice. Exceeds the budget only when headline and link alone do.
+    /// Exceeds the budget only when headline and link alone do.
     pub fn compose(input: &ComposeInput<'_>) -> Self {
         let customer = input.customer_name.unwrap_or_default();
         let words = [input.business_name, customer, input.preview].map(|text| plain(text, input.budget));
@@ -238,7 +211,7 @@ impl SmsText {
         }
         match input.other_scripts {
             OtherScripts::AsWritten => Self::in_other_script(input, &headline, &words),
-            // Nobody can choose among names that cannot be read, whatever the text costs.
+            // The recipient has to choose among these names, so they must be readable whatever the cost.
             OtherScripts::Named if input.headline == Headline::AnswerReceipt => {
                 Self::in_other_script(input, &headline, &words)
             }
@@ -255,13 +228,13 @@ impl SmsText {
             if text.segments <= segments_max || room == 0 {
                 return text;
             }
-            // A character of several code units is not split, so that the first segment may stay partly empty.
+            // Multi-unit characters are not split across segments, so `room` may not be fully usable.
             room = room.saturating_sub(4);
         }
     }
 
-    /// Of a customer's words in another script, and of the name, only the script is told. Names in words of ours are spelt out,
-    /// since they tell one customer from another.
+    /// Drops a customer's non-Latin words and name, and only names the script. Names within our own wording are
+    /// transliterated, since they tell customers apart.
     fn in_latin(
         input: &ComposeInput<'_>,
         headline: &str,
@@ -270,7 +243,7 @@ impl SmsText {
         let naming = |text: &str| other_script(text).and_then(|script| input.headline.in_script(&script));
         let spelt_out = |text: &str| unlink(&to_gsm7(text, usize::MAX));
         let shown = |text: &str| if naming(text).is_some() { String::new() } else { spelt_out(text) };
-        // Arabic and Hebrew are written without vowels: spelt out, a company's name is only a riddle.
+        // Arabic and Hebrew are written without vowels, so a transliterated company name is unreadable.
         let is_riddle = business.chars().find_map(is_right_to_left) == Some(true);
         let business = if is_riddle { String::new() } else { spelt_out(&business) };
         let words = [business, shown(&customer), shown(&preview)];
@@ -290,7 +263,7 @@ impl SmsText {
         let joint = input.headline.joint();
         let (business, customer) = fit_names(encoding, business, customer, joint, room);
         let mut body = String::with_capacity(input.budget.0 as usize);
-        // Phones lay a text out as its first letter is read. Ours are English, whatever the company is called.
+        // Phones take a text's direction from its first letter. Ours are English, whatever the company's name.
         if business.chars().find_map(is_right_to_left) == Some(true) {
             body.push(LEFT_TO_RIGHT);
             room = room.saturating_sub(1);
@@ -306,17 +279,14 @@ impl SmsText {
         Self::new(body)
     }
 
-    /// What is sent.
     pub fn body(&self) -> &str {
         &self.body
     }
 
-    /// What it is billed as.
     pub fn segments(&self) -> u32 {
         self.segments
     }
 
-    /// What is sent, for the store and the request.
     pub fn into_body(self) -> String {
         self.body
     }
@@ -328,7 +298,7 @@ impl std::fmt::Debug for SmsText {
     }
 }
 
-/// Somebody else's text as it may have been sent: as it is, and spelt out in Latin letters.
+/// The forms in which a name or quote may appear in a sent text: as written, and transliterated.
 pub fn as_sent(text: &str) -> [String; 2] {
     [plain(text, Budget::ONE_SEGMENT), unlink(&to_gsm7(text, GSM7_SINGLE as usize))]
 }
@@ -337,8 +307,8 @@ fn plain(text: &str, budget: Budget) -> String {
     unlink(&readable(text, budget.0 as usize))
 }
 
-/// The names as they fit into `room`, with what joins them to the rest. Where both do not fit, the business's name,
-/// which its owner knows, gives way first, down to what lets him tell several businesses apart.
+/// Fits both names and their separators into `room`. The business name, which its owner knows, is shortened
+/// first, down to enough to tell several businesses apart.
 fn fit_names<'a>(
     encoding: Encoding,
     business: &'a str,
@@ -357,7 +327,7 @@ fn fit_names<'a>(
     (business, shorten(encoding, customer, for_customer))
 }
 
-/// What a part takes with what joins it; an empty part needs no joint.
+/// Includes the separator, unless the part is empty.
 fn part_cost(encoding: Encoding, part: &str, joint: &str) -> u32 {
     if part.is_empty() { 0 } else { encoding.cost(part) + encoding.cost(joint) }
 }
@@ -368,7 +338,7 @@ fn push_part(body: &mut String, part: &str, before: &str, behind: &str) {
     }
 }
 
-/// The text within `max`: whole, cut and marked, or nothing when too little would be left.
+/// Truncates to `max` with an ellipsis; empty if too little would be left.
 pub(super) fn shorten(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str> {
     if encoding.cost(text) <= max {
         return text.into();

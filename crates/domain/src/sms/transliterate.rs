@@ -1,4 +1,4 @@
-//! Any text as an SMS can say it: `“Déjà vu – ça va?” 😀` becomes `"Déjà vu - ca va?"`.
+//! Converts text for SMS: `“Déjà vu – ça va?” 😀` becomes `"Déjà vu - ca va?"`.
 //!
 //! One character outside of the GSM 7-bit alphabet more than halves what fits into a segment. What the alphabet has is kept
 //! (`é`, `ñ`, `Ω`); typography has plain equivalents; Latin letters lose the accents that the alphabet lacks; emoji go. Other
@@ -15,12 +15,12 @@ pub(super) fn readable(text: &str, enough: usize) -> String {
     translate(text, enough, true)
 }
 
-/// As [`readable`], and in the alphabet: other scripts are spelt out.
+/// Like [`readable`], but also transliterates other scripts, so that the result is GSM-7.
 pub(super) fn to_gsm7(text: &str, enough: usize) -> String {
     translate(text, enough, false)
 }
 
-/// As [`readable`], line by line, and only where no sign would be lost or changed: "1½ hours ✅" is worth its segments.
+/// Applies [`readable`] line by line, unless a symbol would be lost or changed, as in "1½ hours ✅".
 pub(super) fn faithful(text: &str) -> String {
     let is_plain = |c: char| {
         c.is_alphabetic() || c.is_whitespace() || gsm7::septets(c).is_some() || typography(c).is_some()
@@ -31,7 +31,7 @@ pub(super) fn faithful(text: &str) -> String {
     text.lines().map(|line| readable(line, usize::MAX)).collect::<Vec<_>>().join("\n")
 }
 
-/// What people call the script that most of a text is written in, if it is not the Latin one.
+/// The everyday name of the text's main script; `None` for Latin.
 pub(super) fn other_script(text: &str) -> Option<String> {
     let (latin, other): (Vec<char>, Vec<char>) =
         text.chars().filter(|c| c.is_alphabetic()).partition(|c| !is_other_script(*c));
@@ -70,19 +70,19 @@ fn translate(text: &str, enough: usize, keeps_scripts: bool) -> String {
     line.text
 }
 
-/// Whether it belongs to other scripts only: punctuation and accents that Latin letters have as well do not.
+/// False for punctuation and accents that are shared with the Latin script.
 fn is_other_script(c: char) -> bool {
     !c.is_ascii() && c.script() != Script::Unknown && !c.script_extension().contains_script(Script::Latin)
 }
 
-/// Plain forms of what keyboards and word processors put in by themselves, and of what must vanish without a trace.
+/// Plain equivalents of typographic characters; empty for invisible ones.
 fn typography(c: char) -> Option<&'static str> {
     Some(match c {
         '\u{2018}'..='\u{201b}' | '\u{2032}' | '\u{2035}' | '`' | '´' | 'ʼ' => "'",
         '\u{201c}'..='\u{201f}' | '\u{2033}' | '\u{2036}' | '«' | '»' => "\"",
         '\u{2010}'..='\u{2015}' | '\u{2212}' | '•' | '·' => "-",
         '…' => "...",
-        // To a browser these are dots of an address.
+        // Browsers treat these as dots in a host name.
         '。' | '｡' => ".",
         // Zero-width and direction marks, soft hyphen, variation selectors, skin tones, keycap frame, tags.
         '\u{ad}'
@@ -96,7 +96,7 @@ fn typography(c: char) -> Option<&'static str> {
     })
 }
 
-/// Symbols and emoji: their names say something else than they do.
+/// Symbols and emoji, which would transliterate to misleading names.
 fn is_pictograph(c: char) -> bool {
     matches!(c, '\u{2190}'..='\u{2bff}' | '\u{1f000}'..='\u{1faff}')
 }

@@ -5,11 +5,11 @@
 //! `evil. com`, `https://evil.com` becomes `https: //evil. com`. It costs one septet, can be read, and leaves prices
 //! (`9.30`), times (`9:30`) and dates (`24.12.2026`) alone. Phone numbers stay, so that the owner can tap to call.
 
-/// Dots within a run of digits from which on it is an IPv4 address.
+/// A run of digits with this many dots counts as an IPv4 address.
 const IPV4_DOTS: usize = 3;
 
-/// The text without anything that a phone would make a link of. Expects a single line whose only dots and colons are those of
-/// ASCII, as [`readable`](super::transliterate::readable) makes it.
+/// Expects a single line whose dots and colons are all ASCII, as [`readable`](super::transliterate::readable)
+/// returns it.
 pub(super) fn unlink(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut before = ' ';
@@ -53,7 +53,7 @@ pub(super) mod tests {
     use super::*;
 
     /// Anything that the link detectors of Android (`Patterns.WEB_URL`, `EMAIL_ADDRESS`, `IP_ADDRESS`) and iOS might
-    /// take for a link: written the other way round from `unlink`, and stricter than they are.
+    /// take for a link. Stricter than they are, and implemented independently of `unlink`.
     pub(in crate::sms) fn looks_like_a_link(text: &str) -> bool {
         text.split_whitespace().any(|word| {
             let core = word.trim_matches(|c: char| !c.is_alphanumeric());

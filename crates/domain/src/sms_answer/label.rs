@@ -1,16 +1,16 @@
-//! What customers are called in a question.
+//! How customers are labelled in a question.
 
 use crate::body::single_line;
 use crate::fold::fold_text;
 
-/// How much is shown of a name: six customers have to fit into a text.
+/// Short enough for six customers to fit into a text.
 const NAME_CHARS: usize = 14;
-/// How much is shown of words, and of a name beside them.
+/// Characters shown of quoted words, and of a name next to them.
 const BESIDE_CHARS: usize = 10;
-/// How much is shown of words where nobody else is listed.
+/// Characters shown of quoted words when only one customer is listed.
 const ALONE_CHARS: usize = 40;
 
-/// A customer among others: by name; by what they wrote last if they gave none, and by both if the name does not tell.
+/// A customer's name, or their last words if they gave none; both if `needs_words` marks the name as ambiguous.
 pub fn label(name: Option<&str>, last_words: Option<&str>, needs_words: bool) -> String {
     let first = |text, chars| single_line(text).take(chars).collect::<String>();
     let words = last_words.map(|words| format!("\"{}\"", first(words, BESIDE_CHARS).trim_end()));
@@ -21,13 +21,13 @@ pub fn label(name: Option<&str>, last_words: Option<&str>, needs_words: bool) ->
     }
 }
 
-/// A customer alone, by their words.
+/// Labels a single customer by their words.
 pub fn quoted(words: &str) -> String {
     let words: String = single_line(words.trim_end_matches('.')).take(ALONE_CHARS).collect();
     format!("\"{}\"", words.trim_end())
 }
 
-/// How many bytes these words begin with alike, to the end of a word; none if one of them is no more than that.
+/// Bytes of the common prefix, in whole words; 0 if the prefix is all of one of the texts.
 pub fn same_beginning(all: &[&str]) -> usize {
     let Some((first, others)) = all.split_first() else { return 0 };
     let ends = first.match_indices(char::is_whitespace).map(|(at, space)| at + space.len());

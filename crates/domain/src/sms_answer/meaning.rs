@@ -1,4 +1,4 @@
-//! Who can be meant by what a phone writes.
+//! Works out which customer a reply can be meant for.
 
 use std::cmp::Reverse;
 use std::time::Duration;
@@ -7,39 +7,38 @@ use super::{Choice, KnownChat, Meaning, Question, Said, Thread, automatic, choic
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
-/// For so long words wait for a choice, numbers keep their customers, and who was told of is meant while they wait.
+/// How long replies are held, numbers stay assigned, and an announced customer who waits remains a candidate.
 const IN_MIND: Duration = Duration::from_secs(2 * 3_600);
-/// For so long whoever was told of or written to is meant all the same, and further words wait without another question.
+/// How long an announced or answered customer is a candidate even if not waiting, and a question stays fresh.
 const JUST_NOW: Duration = Duration::from_secs(15 * 60);
-/// What comes so soon after a question was written before it was read, and waits with the rest.
+/// A reply this soon after a question was written before the question was read, and is held with the rest.
 const UNREAD: Duration = Duration::from_secs(10);
-/// If there is nobody of that kind, a chat is still meant as long as the link in its text would open it.
+/// Without a more recent candidate, a conversation remains one for as long as its link is valid.
 const REMEMBERED: Duration = Duration::from_secs(48 * 3_600);
-/// Most chats that a text offers; the latest ones.
+/// Most conversations that a question lists; the latest come first.
 const CHOICES_MAX: usize = 6;
-/// So long it takes to read a text, and so many letters somebody types in a second after that. A machine is faster.
+/// Human reading time for a text, and typing speed after that. A faster reply is assumed to be automatic.
 const READING: Duration = Duration::from_secs(4);
 const LETTERS_PER_SECOND: u64 = 5;
 
-/// What a phone was told and asked when it sends a text message.
+/// A phone's notices and questions at the time it sends a reply.
 #[derive(Clone, Copy, Debug)]
 pub struct Phone<'a> {
-    /// The chats that the links in its texts open.
+    /// The conversations that the links in its texts open.
     pub known: &'a [KnownChat],
-    /// The chats that it shows in any thread, whether or not they can be written to from this one.
+    /// Its conversations in any SMS thread, whether or not they can be answered from this one.
     pub others: &'a [KnownChat],
-    /// For whom its words are, as it was asked last.
+    /// The latest question that it was asked.
     pub choice: Option<&'a Choice>,
-    /// What it wrote before and waits for a choice.
+    /// Earlier replies that are held until a customer is chosen.
     pub waiting: &'a [&'a str],
-    /// The names of those who are texted, too: people forget who reads their answer.
+    /// The other recipients' names: people forget that their reply goes to a customer.
     pub colleagues: &'a [String],
     /// When the message came in.
     pub now: Timestamp,
 }
 
 impl Phone<'_> {
-    /// What a text message of this phone means.
     pub fn meaning<'w>(&self, said: Said<'w>) -> Meaning<'w> {
         match said {
             Said::Nothing => Meaning::Nothing,
@@ -53,8 +52,8 @@ impl Phone<'_> {
         }
     }
 
-    /// Whether words that wait since then still do, or go to whom this chooses. All others reach nobody: what was written before there
-    /// was this customer, what names another one, and what a machine may have written, if somebody has written since.
+    /// Whether a held reply stays held or goes to the chosen customer. It is dropped if it predates that customer,
+    /// names another one, or may be automatic while a person's reply is held too.
     pub fn keeps(&self, written_at: Timestamp, words: &str, meaning: &Meaning<'_>) -> bool {
         let age = self.now.since(written_at);
         match meaning {
@@ -74,12 +73,12 @@ impl Phone<'_> {
         }
     }
 
-    /// Whether a machine may have written the words, or they ask a colleague something.
+    /// Whether the words may be automatic, or are a question to a colleague.
     fn is_doubtful(&self, words: &str) -> bool {
         automatic::is_likely(words) || self.colleagues.iter().any(|name| names::is_asked(words, name))
     }
 
-    /// What a number chooses; none if it can only be an answer.
+    /// `None` if the number cannot be a choice and so is an answer.
     fn chosen_by<'w>(&self, number: usize) -> Option<Meaning<'w>> {
         let asked = self.choice().filter(|choice| !choice.offered.is_empty());
         let is_open = asked.is_some_and(|asked| asked.chosen.is_none());
@@ -100,7 +99,7 @@ impl Phone<'_> {
             return (number == 1 || is_open).then(|| self.take());
         };
         let known: Vec<_> = asked.offered.iter().copied().filter(|id| self.chat(*id).is_some()).collect();
-        // Once the question is settled, a number may as well answer whatever came since.
+        // Once the question is settled, a number could also be a reply to a later notice.
         let fits = |id: &ConversationId| {
             if is_open { asked.offered.contains(id) } else { asked.offered.get(number - 1) == Some(id) }
         };
@@ -109,13 +108,12 @@ impl Phone<'_> {
             Some(chosen) if is_told_of_others && is_open => self.ask(&[*chosen], None),
             _ if is_told_of_others => self.ask(&[], None),
             Some(chosen) => Meaning::Chosen(*chosen),
-            // What was for a customer who is not there any more is for nobody else.
+            // A reply meant for a customer who is gone must not go to another one.
             None if known.is_empty() => Meaning::NoChat,
             None => self.ask(&known, None),
         })
     }
 
-    /// Takes the only chat there is.
     fn take<'w>(&self) -> Meaning<'w> {
         match &self.meant()[..] {
             [] => Meaning::NoChat,
@@ -124,7 +122,7 @@ impl Phone<'_> {
         }
     }
 
-    /// What begins with a customer's name and a colon, or is no more than a name.
+    /// Handles a reply that starts with a customer's name and a colon, or is only a name.
     fn addressed<'w>(&self, words: &'w str) -> Option<Meaning<'w>> {
         if choices::yes_or_no(words).is_some() {
             return None;
@@ -150,7 +148,7 @@ impl Phone<'_> {
         })
     }
 
-    /// What answers an open question in other ways than by a number or a name alone.
+    /// Handles replies to an open question other than a lone number or name.
     fn answer_to_question<'w>(&self, words: &'w str) -> Option<Meaning<'w>> {
         let asked = self.open_question(IN_MIND)?;
         let is_latest_text = self.here().all(|chat| chat.told_at <= asked.at);
@@ -178,16 +176,16 @@ impl Phone<'_> {
         })
     }
 
-    /// Whom the number chooses that words begin with, and what stands behind it.
+    /// The customer chosen by a leading number, and the rest of the words.
     fn chosen_first<'w>(&self, asked: &Choice, words: &'w str) -> Option<(ConversationId, &'w str)> {
         let (number, rest) = choices::first(words)?;
         let chosen = asked.offered.get(number - 1).filter(|id| self.chat(**id).is_some())?;
         Some((*chosen, rest))
     }
 
-    /// Whether words name somebody else than whom they would go to, or begin with the number of somebody else: "2: yes".
+    /// Whether the words name a customer other than `chosen`, or start with another's number: "2: yes".
     fn is_for_another(&self, words: &str, chosen: ConversationId) -> bool {
-        // Whoever chooses for one text means that text, unless it speaks to another: "Anna, a tap is 80".
+        // A single held reply follows the choice, unless it addresses someone else: "Anna, a tap is 80".
         let spoken_to =
             words.split_once(',').map(|(name, _)| name).filter(|name| name.split_whitespace().count() <= 2);
         let named = self.named_in(if self.waiting.len() > 1 { words } else { spoken_to.unwrap_or("") });
@@ -196,12 +194,12 @@ impl Phone<'_> {
         (!named.is_empty() && !named.contains(&chosen)) || numbered.is_some_and(|other| *other != chosen)
     }
 
-    /// Words go to the only one who can be meant.
+    /// Routes the words if there is exactly one candidate, and otherwise asks.
     fn of_words<'w>(&self, words: &'w str) -> Meaning<'w> {
         let meant = self.meant();
         let one = match meant[..] {
             [one] => Some(one),
-            // "Not reached" is no answer of the customer, and ends no question.
+            // A "not reached" notice is not a reply from the customer, so it does not close a question.
             _ => self.in_conversation().filter(|chat| chat.waits || self.open_question(JUST_NOW).is_none()),
         };
         let is_automatic = self.is_doubtful(words)
@@ -210,7 +208,7 @@ impl Phone<'_> {
             });
         let named: Vec<_> = self.named_in(words);
         match one {
-            // Whoever lets texts come again says so with the same word.
+            // "Yes" is also the keyword for opting back in to texts.
             _ if meant.is_empty() && words.eq_ignore_ascii_case("yes") => Meaning::Nothing,
             _ if meant.is_empty() && self.was_told_of_nobody() => Meaning::Nothing,
             _ if meant.is_empty() => Meaning::NoChat,
@@ -266,7 +264,7 @@ impl Phone<'_> {
         Meaning::Ask(self.question(first, words))
     }
 
-    /// Who is meant: one of these, or anybody else who can be?
+    /// Offers the conversations in `first`, then the other candidates.
     fn question<'w>(&self, first: &[ConversationId], words: Option<&'w str>) -> Question<'w> {
         let before = self.choice().filter(|choice| self.now.since(choice.at) < IN_MIND);
         let before = before.map(|choice| choice.offered.clone()).unwrap_or_default();
@@ -278,12 +276,12 @@ impl Phone<'_> {
         let offered = choices::give(before, &shown);
         let number = |id| offered.iter().position(|offered| offered == id).map(|place| place + 1);
         let mut shown: Vec<usize> = shown.iter().filter_map(number).collect();
-        // Whoever reads "2 Lou, 1 Kim" with one eye takes Lou for the first.
+        // At a glance, "2 Lou, 1 Kim" reads as if Lou were number 1.
         shown.sort_unstable();
         Question { words, shown, offered, wants_number_alone: false }
     }
 
-    /// The chats that somebody may mean. One that is over is meant only if nothing was told of since.
+    /// The candidates for a reply. A conversation that is over counts only if it is the latest.
     fn meant(&self) -> Vec<&KnownChat> {
         let mut meant = self.meant_among(&[Thread::Shared, Thread::Own, Thread::Both]);
         for chat in self.meant_among(&[Thread::Shared]) {
@@ -294,7 +292,6 @@ impl Phone<'_> {
         meant
     }
 
-    /// The chats of which texts stand in this thread.
     fn here(&self) -> impl Iterator<Item = &KnownChat> {
         self.known.iter().filter(|chat| chat.thread != Thread::Elsewhere)
     }
@@ -321,7 +318,7 @@ impl Phone<'_> {
         latest
     }
 
-    /// Whose answer the phone's latest text is, to the last words that were written on it, while nobody else waits.
+    /// The conversation whose customer's reply to this phone's last answer is the latest text, if no other waits.
     fn in_conversation(&self) -> Option<&KnownChat> {
         let latest =
             self.here().max_by_key(|chat| chat.told_at).filter(|chat| chat.thread != Thread::Both)?;
@@ -331,7 +328,7 @@ impl Phone<'_> {
         (is_answer && had_last_words && !others().any(|chat| self.waits(chat))).then_some(latest)
     }
 
-    /// The customers whom words address, or name and who were told of lately.
+    /// Customers whom the words address, or who are mentioned in them and were announced recently.
     fn named_in(&self, words: &str) -> Vec<ConversationId> {
         let is_named = |chat: &&KnownChat| {
             let is_in_mind = self.now.since(chat.told_at) < IN_MIND;
@@ -342,7 +339,7 @@ impl Phone<'_> {
         self.known.iter().filter(is_named).map(|chat| chat.id).collect()
     }
 
-    /// One that a clock has dated that was ahead would hold for too long.
+    /// Ignores a choice dated in the future by a wrong clock, which would stay valid for too long.
     fn choice(&self) -> Option<&Choice> {
         self.choice.filter(|choice| !choice.at.is_ahead_of(self.now))
     }
@@ -360,13 +357,12 @@ impl Phone<'_> {
         self.waiting.iter().any(|waiting| fold(waiting) == fold(words))
     }
 
-    /// The latest question, if it is not older and nobody has chosen.
     fn open_question(&self, age_max: Duration) -> Option<&Choice> {
         let is_open = |choice: &&Choice| choice.chosen.is_none() && !choice.offered.is_empty();
         self.choice().filter(is_open).filter(|choice| self.now.since(choice.at) < age_max)
     }
 
-    /// Whether it was said lately that there is nobody to answer, and nothing has been told of since.
+    /// Whether "nobody to answer" was sent recently, with no notice since.
     fn was_told_of_nobody(&self) -> bool {
         self.choice().is_some_and(|choice| {
             choice.offered.is_empty()
@@ -375,12 +371,12 @@ impl Phone<'_> {
         })
     }
 
-    /// Whether somebody has taken this chat with the phone, and so is there. They may have begun to type before our latest text.
+    /// Whether this phone has just chosen the conversation: a person is there, and may have been typing already.
     fn has_just_chosen(&self, id: ConversationId) -> bool {
         self.choice().is_some_and(|choice| choice.chosen == Some(id) && self.now.since(choice.at) < JUST_NOW)
     }
 
-    /// Whether nobody can have read the phone's latest text and typed this since.
+    /// Whether the reply came too soon for a person to have read the latest text and typed it.
     fn is_too_fast(&self, words: &str) -> bool {
         let asked_at = self.open_question(IN_MIND).map(|choice| choice.at);
         let Some(text_at) = self.here().map(|chat| chat.told_at).chain(asked_at).max() else {

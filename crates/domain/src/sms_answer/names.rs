@@ -1,25 +1,24 @@
-//! Customers' names in what somebody writes on the road.
+//! Matches customers' names in hastily typed replies.
 
 use crate::fold::fold_text;
 use crate::sms;
 
-/// So many letters of a name tell it, in a text on the road.
+/// The fewest letters that identify a name.
 const TELLING_LETTERS: usize = 3;
-/// How the names of all begin who have only texted: "Phone 0199".
+/// The name prefix of customers who have only texted: "Phone 0199".
 const TEXTER: &str = "phone";
-/// Names that are words as well.
+/// Names that are also ordinary words.
 const WORDS: [&str; 5] = [TEXTER, "the", "will", "may", "mark"];
 
-/// How well words fit a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fit {
-    /// They are the beginnings of its parts: "Jose N", "ann" for Anna.
+    /// The words are prefixes of the name's parts: "Jose N", "ann" for Anna.
     Begun,
-    /// They are whole parts of it: "ann" for Ann, "to Ivan".
+    /// The words are whole parts of the name: "ann" for Ann, "to Ivan".
     Whole,
 }
 
-/// Whether words are no more than a name, as the customer or a text of ours writes it.
+/// `None` unless the words are only the name, as written or as transliterated in our texts.
 pub(super) fn fit(words: &str, name: &str) -> Option<Fit> {
     sms::as_sent(name).iter().filter_map(|name| fit_one(words, name)).max()
 }
@@ -38,7 +37,7 @@ fn fit_one(words: &str, name: &str) -> Option<Fit> {
     (is_told && words.iter().all(|word| begins_part(word))).then_some(Fit::Begun)
 }
 
-/// Whether words begin with the first name, whole. "Mon" may be a day, and "Price" no surname.
+/// Requires the whole first name: "Mon" may be a day, and "Price" may not be a surname.
 pub(super) fn begins_with_first_name(words: &str, name: &str) -> bool {
     let words = fold_text(words);
     let first = words.split_whitespace().find(|word| !matches!(*word, "to" | "for"));

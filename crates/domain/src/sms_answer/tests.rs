@@ -6,7 +6,7 @@ use crate::time::{Clock as _, ManualClock};
 const MINUTE: Duration = Duration::from_secs(60);
 const COMPANY: &str = "Acme Plumbing";
 
-/// Somebody's phone: what it was told and asked, and when it is.
+/// A recipient's phone: its notices, its questions and a clock.
 struct Road {
     clock: ManualClock,
     known: Vec<KnownChat>,
@@ -99,7 +99,7 @@ impl Road {
         self.phone().meaning(read(body, COMPANY))
     }
 
-    /// Whom a question offers, by number and in the order in which they are shown; nobody if none is asked.
+    /// The numbers and customers that the resulting question lists, in order; empty if none is asked.
     fn offers(&self, body: &str) -> Vec<(usize, ConversationId)> {
         let Meaning::Ask(question) = self.writes(body) else { return Vec::new() };
         question.shown.iter().map(|number| (*number, question.offered[number - 1])).collect()

@@ -1,6 +1,6 @@
-//! Arabic words, whose forms change at their beginning and within, and which each country writes in its own way.
+//! Arabic stemming: words inflect at the start and in the middle, and spelling varies by country.
 
-/// What all spellings of a word have in common, for words that stand in most emergencies.
+/// The part shared by all spellings of "water" and "electricity", which occur in most emergencies.
 pub(super) fn common_part(word: &str) -> Option<&'static str> {
     match word.strip_prefix("ال").unwrap_or(word) {
         "ماء" | "مياه" | "مي" | "ميه" | "مية" | "موية" | "مويه" => Some("م"),
@@ -9,8 +9,8 @@ pub(super) fn common_part(word: &str) -> Option<&'static str> {
     }
 }
 
-/// The three letters that a stem is built around, if it is built in one of the commonest ways: "comes down", "coming down" and
-/// "came down" have the same.
+/// The three-letter root of a stem that follows one of the commonest patterns: "comes down", "coming down" and
+/// "came down" share one.
 pub(super) fn root(stem: String) -> String {
     let letters: Vec<char> = stem.chars().collect();
     match letters[..] {

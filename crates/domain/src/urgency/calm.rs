@@ -1,7 +1,7 @@
-//! What is told of another time, or only asked: "the flood last year", "what does a burst pipe cost?"
+//! Ignores phrases about another time, or in a mere question: "the flood last year", "what does a flood cost?"
 //!
-//! In doubt a message is urgent: one false alarm is better than a missed emergency. So only what stands near a phrase can
-//! silence it, within the same part of a sentence, and nothing can where somebody speaks of now.
+//! In doubt a message is urgent: a false alarm is better than a missed emergency. So only nearby words in the same
+//! clause can cancel a match, and never if they refer to the present.
 
 use std::sync::LazyLock;
 
@@ -10,18 +10,18 @@ use aho_corasick::AhoCorasick;
 use super::language::without_digraphs;
 use crate::fold::fold_text;
 
-/// Most words before a phrase among which another time is looked for: "last week I smelled gas".
+/// Words before a phrase that are searched for another time: "last week I smelled gas".
 const BEFORE_MAX: usize = 4;
-/// Most words on either side among which all else is looked for: "the flood in our cellar last year".
+/// Words on either side that are searched for all other cues: "the flood in our cellar last year".
 const AROUND_MAX: usize = 10;
 
-/// Words that begin something else: what is calm before them says nothing of what follows.
+/// Words that start a new clause: cues do not carry across them.
 #[rustfmt::skip]
 const CONJUNCTIONS: &[&str] = &[
     "and", "but", "because", "y", "pero", "porque", "et", "mais", "car", "und", "aber", "weil", "e", "mas", "بس", "لكن",
 ];
 
-/// What is said of times that are over or to come, and of what might be or is only weak.
+/// Cues for the past, the future, hypotheticals and minor faults.
 #[rustfmt::skip]
 const OTHER_TIMES: &[&str] = &[
     "last year", "last month", "last week", "last winter", "last spring", "last summer", "last autumn", "last time",
@@ -77,7 +77,7 @@ const OTHER_TIMES: &[&str] = &[
     "التسريب تصلح", "يسكر زين",
 ];
 
-/// What is asked of prices, goods and services.
+/// Cues for questions about prices, goods and services.
 #[rustfmt::skip]
 const QUESTIONS: &[&str] = &[
     "how much", "price", "quote", "cost", "invoice", "do you", "can you fit", "install", "sell", "recommend", "cover",
@@ -99,7 +99,7 @@ const QUESTIONS: &[&str] = &[
     "barbacoa", "churrasco",
 ];
 
-/// What is said of things that happen, whatever else is said.
+/// Cues that something is happening now; they override all others.
 #[rustfmt::skip]
 const NOW: &[&str] = &[
     "now", "tonight", "still", "again", "since", "help", "urgent", "urgently", "asap", "is it safe",
@@ -112,7 +112,7 @@ const NOW: &[&str] = &[
     "حالة طارئة",
 ];
 
-/// Words by which people speak of what is theirs, or ask for somebody to come: "how much do you charge my kitchen is flooded".
+/// Cues for the customer's own problem or a call for help: "how much do you charge my kitchen is flooded".
 #[rustfmt::skip]
 const OWN: &[&str] = &[
     "my", "our", "i have", "we have", "anyone", "someone", "somebody", "mi", "tengo", "tenemos", "alguien", "ma", "mon",
@@ -121,7 +121,7 @@ const OWN: &[&str] = &[
     "um encanador", "um canalizador",
 ];
 
-/// A date behind these is that of a thing, and not of what it does: "gas leak at the boiler you installed last year".
+/// A date after these belongs to the equipment, not the incident: "gas leak at the boiler you installed last year".
 #[rustfmt::skip]
 const INSTALLED: &[&str] = &[
     "installed", "fitted", "bought", "serviced", "instalaron", "instalado", "instalada", "pusieron", "compramos", "installe",
@@ -129,7 +129,7 @@ const INSTALLED: &[&str] = &[
     "ركبتوه", "ركبتوها", "ركبتم",
 ];
 
-/// The same where they stand before the phrase: "the pipe you fixed last year has burst".
+/// Like [`INSTALLED`], but only before the phrase: "the pipe you fixed last year has burst".
 #[rustfmt::skip]
 const REPAIRED: &[&str] = &[
     "fixed", "repaired", "replaced", "from", "arreglaron", "repararon", "cambiaron", "del", "repare", "reparee", "remplace",
@@ -146,8 +146,8 @@ fn signs(words: &[&str]) -> AhoCorasick {
         .expect("a few hundred short patterns are far below the automaton's limits")
 }
 
-/// Whether the phrase that begins at this place tells of nothing that happens now. One word alone may also be the topic of a
-/// question ("do you sell fire doors?"); a row of words tells what happens.
+/// Whether the phrase at `place` is not about something happening now. Only a one-word phrase can also be
+/// dismissed as the topic of a question ("do you sell fire doors?").
 pub(super) fn is_calm(words: &[String], place: usize, is_one_word: bool) -> bool {
     let is_apart = |word: &String| CONJUNCTIONS.contains(&word.as_str());
     let before = words[..place].iter().rev().take(AROUND_MAX).take_while(|word| !is_apart(word)).count();

@@ -1,6 +1,6 @@
-//! The lists a new installation begins with: what a household-services business would want to be woken for.
+//! The default urgent phrases: what a household-services business would want to be woken for.
 //!
-//! They are held to how customers write, in `tests/sentences.tsv`.
+//! Tested against the sample messages in `tests/sentences.tsv`.
 
 use std::collections::BTreeMap;
 
@@ -183,7 +183,6 @@ const AR: &[&str] = &[
     "الباب ما يفتح", "الباب مقفول", "ضاعت المفاتيح", "القفل معلق", "كسروا باب", "ما تقدر تفتح",
 ];
 
-/// The phrases of a language.
 pub(super) fn of(language: &str) -> &'static [&'static str] {
     match language {
         "ar" => AR,

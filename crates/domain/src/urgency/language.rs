@@ -1,4 +1,4 @@
-//! What is known of the languages in which urgent words are understood, and not only found.
+//! Stemming, negation and language detection for the languages with grammar support.
 
 use std::borrow::Cow;
 
@@ -6,11 +6,11 @@ use rust_stemmers::{Algorithm, Stemmer};
 
 use super::arabic;
 
-/// A language. Its words are folded as [`crate::fold::fold_text`] does: small, without accents, apostrophes are spaces.
+/// All word lists are folded: lower case, no accents, apostrophes as spaces.
 pub(super) struct Language {
     pub(super) tag: &'static str,
     algorithm: Algorithm,
-    /// Words that nearly every sentence has, and that stand in no other of these languages.
+    /// Very common words that occur in none of the other languages.
     small_words: &'static [&'static str],
 }
 
@@ -42,8 +42,8 @@ pub(super) static LANGUAGES: [Language; 6] = [
     },
 ];
 
-/// Words that say of the next one that it is not so, or not now: "not urgent", "servicio de urgencias", "you fixed a burst
-/// pipe".
+/// Words that negate the next one or show that it is not current: "not urgent", "servicio de urgencias", "you
+/// fixed a burst pipe".
 #[rustfmt::skip]
 const NEGATIONS: &[&str] = &[
     "no", "non", "not", "nothing", "never", "hardly", "without",
@@ -55,7 +55,7 @@ const NEGATIONS: &[&str] = &[
     "لا", "ليس", "ليست", "مو", "مش", "ما", "غير", "بدون", "مب", "مافي", "خدمة", "خدمات",
 ];
 
-/// Words that may stand between: "not an emergency", "nothing really urgent".
+/// Words that may come between a negation and the phrase: "not an emergency", "nothing really urgent".
 #[rustfmt::skip]
 const FILLERS: &[&str] = &[
     "a", "an", "the", "any", "at", "all", "so", "such", "that", "too", "very", "really", "super", "yet",
@@ -66,17 +66,17 @@ const FILLERS: &[&str] = &[
     "حالة", "في", "شي", "شيء", "هو", "هي", "جدا", "كثير",
 ];
 
-/// Words behind "emergency" with which it is a service that is asked for, or a lamp.
+/// Words after "emergency" that make it a service or a fixture.
 const OF_A_SERVICE: &[&str] = &[
     "callout", "callouts", "service", "services", "fee", "fees", "line", "number", "repairs", "work",
     "light", "lighting", "lights", "exit",
 ];
 
-/// Words before "urgent" with which it is a question.
+/// Words before "urgent" that make it a question.
 const ASKED: [(&str, &str); 3] = [("is", "it"), ("est", "ce"), ("ist", "es")];
 
-/// Whether the words before a phrase, or those from its first on, say that it is not so. Those of all languages count, since
-/// "urgent" is a word of several.
+/// Whether the context negates a phrase; `from` starts at its first word. Uses the lists of all languages,
+/// since "urgent" is a word in several.
 pub(super) fn deny(before: &[String], from: &[String]) -> bool {
     let mut said = before.iter().rev().map(String::as_str).skip_while(|word| FILLERS.contains(word));
     let is_denied = said.next().is_some_and(|word| NEGATIONS.contains(&word));
@@ -88,7 +88,7 @@ pub(super) fn deny(before: &[String], from: &[String]) -> bool {
     is_service || is_asked || (is_denied && !is_cry)
 }
 
-/// The words of a folded text. "Cannot" and "can't" are the same two, however they are written.
+/// Splits a folded text into words; "cannot", "can't" and "cant" all become "can", "not".
 pub(super) fn words(folded: &str) -> Vec<String> {
     let apart = |word| match word {
         "cant" | "cannot" => ["can", "not"],
@@ -108,18 +108,17 @@ impl Language {
         LANGUAGES.iter().find(|language| language.tag.eq_ignore_ascii_case(primary))
     }
 
-    /// Its place among [`LANGUAGES`].
+    /// Its index in [`LANGUAGES`].
     pub(super) fn place(&self) -> usize {
         LANGUAGES.iter().take_while(|language| language.tag != self.tag).count()
     }
 
-    /// What all forms of a word have in common: "leak" for "leaking".
     pub(super) fn stem(&self, word: &str) -> String {
         let word = match self.tag {
             "de" => without_digraphs(word),
-            // It shares no letter with "not", so that no sign is asked of a text that has "cant".
+            // The stem "t" shares no prefix with "not", so the sign is empty and "cant" passes the prefilter.
             "en" if word == "not" => "t".into(),
-            // "And the" is one word with what follows.
+            // Arabic attaches "and the" to the next word.
             "ar" => word.strip_prefix('و').filter(|rest| rest.starts_with("ال")).unwrap_or(word).into(),
             _ => word.into(),
         };
@@ -127,17 +126,17 @@ impl Language {
             return common.to_owned();
         }
         let stemmer = Stemmer::create(self.algorithm);
-        // Twice, since endings that are known by their accent are shortened step by step without it: inondee, inonde, inond.
+        // Stem twice: without accents some endings only come off in steps: inondee, inonde, inond.
         let stem = stemmer.stem(&stemmer.stem(&word)).into_owned();
         if self.tag == "ar" { arabic::root(stem) } else { stem }
     }
 
-    /// Whether its stems are found within words: Arabic puts articles and persons before them.
+    /// Whether stems can start inside a word: Arabic prefixes articles and person markers.
     pub(super) fn has_prefixes(&self) -> bool {
         self.tag == "ar"
     }
 
-    /// Whether a sentence with these words may be in this language: nothing in it says that it is in another.
+    /// False only if the words are clearly in another language.
     pub(super) fn may_have(&self, words: &[String]) -> bool {
         let count = |language: &Self| {
             words.iter().filter(|word| language.small_words.contains(&word.as_str())).count()
@@ -146,10 +145,10 @@ impl Language {
     }
 }
 
-/// So many small words of a language leave no doubt.
+/// This many common words identify a language.
 const SURE: usize = 2;
 
-/// German as it is typed without umlauts: "ueber" for "über".
+/// Folds German typed without umlauts, so that "ueber" matches "über".
 pub(super) fn without_digraphs(word: &str) -> Cow<'_, str> {
     if ["ae", "oe", "ue"].iter().any(|digraph| word.contains(digraph)) {
         word.replace("ae", "a").replace("oe", "o").replace("ue", "u").into()

@@ -1,4 +1,4 @@
-//! One urgent word or phrase, ready to be found.
+//! Matches one urgent word or phrase.
 
 use std::cell::OnceCell;
 use std::iter;
@@ -8,41 +8,37 @@ use super::language::{LANGUAGES, Language, deny, words};
 use super::{defaults, synonyms};
 use crate::fold::{fold_phrase, fold_text};
 
-/// Most words that may stand between two of a phrase: "pipe burst" is in "the pipe has just now burst".
+/// Most words allowed between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
 const BETWEEN_MAX: usize = 3;
-/// Most letters of a sign.
 const SIGN_CHARS: usize = 5;
 
-/// A phrase to look for.
 pub(super) enum Rule {
-    /// As it stands, folded: in languages that are not known, in scripts without spaces, and what is no row of words.
+    /// A literal match on folded text: for unsupported languages, unspaced scripts and phrases with punctuation.
     Exact(String),
-    /// Its words in this order, in any form and with a few others between them, within one part of a sentence.
+    /// The words in order, in any inflection and with a few others between them, within one clause.
     Words(Phrase),
 }
 
-/// A row of words.
 pub(super) struct Phrase {
     language: &'static Language,
-    /// Each with those that may stand in its place.
+    /// Each with its synonyms.
     words: Vec<(Word, &'static [Word])>,
-    /// Whether it is one of the built-in ones. Those say more than their words, and less where nothing happens now.
+    /// Built-in phrases also match synonyms, and are ignored when not about the present.
     is_built_in: bool,
 }
 
-/// A word of a phrase.
 pub(super) struct Word {
     pub(super) stem: String,
-    /// What all its forms begin with, or a letter that they have where articles stand before them: seen faster than the stem.
+    /// A prefix of all its forms (one letter in Arabic), for the prefilter: cheaper than stemming the text.
     sign: String,
 }
 
-/// The parts of a text's sentences.
+/// A text split into clauses.
 pub(super) struct Parts(Vec<Part>);
 
 struct Part {
     words: Vec<String>,
-    /// Their stems in each language, made when the first phrase asks for them.
+    /// The stems in each language, computed on first use.
     stems: [OnceCell<Vec<String>>; LANGUAGES.len()],
 }
 
@@ -75,7 +71,7 @@ impl Rule {
         })
     }
 
-    /// What a folded text has that holds the phrase, one of each row: by these most texts are passed over.
+    /// Substrings for the prefilter: a folded text can match only if it contains one from each row.
     pub(super) fn signs(&self) -> Vec<Vec<String>> {
         match self {
             Self::Exact(folded) => vec![vec![folded.clone()]],
@@ -89,7 +85,7 @@ impl Rule {
         }
     }
 
-    /// Whether it is in a text that has its signs.
+    /// Assumes that the text has passed the prefilter.
     pub(super) fn is_in(&self, Parts(parts): &Parts) -> bool {
         let Self::Words(phrase) = self else { return true };
         // One word alone may mean something else in another language: "brand" is a fire in German.
@@ -110,7 +106,7 @@ impl Phrase {
         Self { language, words: words.iter().map(meant).collect(), is_built_in }
     }
 
-    /// Whether it is in these words, and they do not say that it is not so, or not now.
+    /// Whether the clause contains the phrase, not negated and not about another time.
     fn is_said(&self, part: &Part) -> bool {
         let Some((first, rest)) = self.words.split_first() else { return false };
         let (words, stems) = (&part.words, part.stems(self.language));

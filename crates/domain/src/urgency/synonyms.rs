@@ -1,6 +1,6 @@
-//! Words that say the same as one of a built-in phrase: "water pouring" is also "water gushing".
+//! Synonyms for the words of built-in phrases: "water pouring" also matches "water gushing".
 //!
-//! The first of each row is the one that phrases are written with.
+//! The first word of each row is the one that phrases use.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -123,7 +123,7 @@ const AR: &[&str] = &[
     "الحين دلوقتي هلق حالا الان الليلة",
 ];
 
-/// By language and stem of the first word, ready to be found.
+/// Keyed by language and the stem of the row's first word.
 static ROWS: LazyLock<HashMap<(&str, String), Vec<Word>>> = LazyLock::new(|| {
     let rows = [("ar", AR), ("de", DE), ("en", EN), ("es", ES), ("fr", FR), ("pt", PT)];
     let rows = rows.into_iter().filter_map(|(tag, rows)| Some((Language::find(tag)?, rows)));
@@ -135,7 +135,6 @@ fn ready(language: &'static Language, row: &str) -> ((&'static str, String), Vec
     ((language.tag, words[0].stem.clone()), words)
 }
 
-/// The words that say the same as one with this stem.
 pub(super) fn of(language: &Language, stem: &str) -> &'static [Word] {
     ROWS.get(&(language.tag, stem.to_owned())).map_or(&[], Vec::as_slice)
 }

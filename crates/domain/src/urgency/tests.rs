@@ -39,8 +39,8 @@ fn the_defaults_find_emergencies_in_five_languages() {
     }
 }
 
-/// Messages as customers write them, written and labelled by a model, a line each: language, `u` for urgent or `n` for not, and
-/// the text. An empty line parts two halves, which are held to the same; the calm messages of the second sound like emergencies.
+/// Sample messages written and labelled by a model, one per line: language, `u` (urgent) or `n` (not), text. An
+/// empty line separates two halves with the same pass mark; calm messages in the second sound like emergencies.
 const SENTENCES: &str = include_str!("tests/sentences.tsv");
 
 #[test]
@@ -241,7 +241,7 @@ proptest! {
         behind in "([ .,!?]\\PC{0,30})?",
         upper in any::<bool>(),
     ) {
-        // In a language whose grammar is not known: "no" before it would say that it is not so.
+        // Uses a language without grammar support, where a random "no" cannot negate the word.
         let words = UrgentWords::new([("sv".to_owned(), vec!["Überflutung".to_owned()])].into()).unwrap();
         let word = if upper { "ÜBERFLUTUNG" } else { "uberflutung" };
         let text = format!("{before}{word}{behind}");

@@ -1,10 +1,10 @@
-//! What a customer adds while they wait already.
+//! Notices for further messages during a wait.
 //!
-//! Whoever has the conversation on their phone hears all of it: "my mother is still inside" cannot wait for a reminder. Words of
-//! the same moment come together, and the more they were told and have not read, the longer that moment is.
+//! The recipient who has the conversation on their phone gets all of them: "my mother is still inside" cannot wait
+//! for a reminder. Messages are batched, and the delay grows with the number that were sent on but not read.
 //!
-//! Everybody is told if somebody at a desk has an emergency and does not read it, and if nobody would be reminded of the customer
-//! any more who comes back.
+//! Everyone is told if a user in the panel has an emergency and does not read it, or if a customer comes back when
+//! no reminder is pending.
 
 use std::time::Duration;
 
@@ -13,41 +13,35 @@ use crate::notice::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::{CLOCK_SKEW_MAX, Timestamp};
 
-/// For so long words to whoever has the conversation wait for the next.
+/// The initial batching delay for the recipient who has the conversation.
 const MOMENT: Duration = Duration::from_secs(10);
-/// The longest such moment.
 const MOMENT_MAX: Duration = minutes(60);
-/// The latest instant for which a look can be due, counted from the one before.
+/// The longest time from one check to the next.
 pub const ADDED_LOOK_MAX: Duration = MOMENT_MAX.saturating_add(CLOCK_SKEW_MAX);
-/// The moment doubles with so many messages that were told and that nobody has read, in an ordinary chat and in an emergency.
+/// The delay doubles with each such number of unread messages: in an ordinary conversation, in an emergency.
 const DOUBLES_AFTER: [u32; 2] = [4, 8];
-/// Who writes again so long after they began to wait comes back.
+/// A customer who writes again this long into a wait counts as coming back.
 const COMES_BACK_AFTER: Duration = minutes(15);
 
-/// What a customer has added.
 #[derive(Clone, Copy, Debug)]
 pub struct AddedWords {
-    /// When they wrote the first of it.
+    /// When the first added message was written.
     pub since: Timestamp,
-    /// How many of their messages before it were told, and nobody has read them.
+    /// Earlier messages that raised a notice and are still unread.
     pub told_unread: u32,
-    /// Whether a reminder of the customer is to come.
+    /// Whether a reminder is still pending.
     pub is_reminder_due: bool,
 }
 
-/// What follows from a look at it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AddedLook {
-    /// What is told now.
     pub notice: Option<WaitNotice>,
-    /// When to look again.
     pub again_at: Option<Timestamp>,
     /// When everybody is to be reminded at the latest.
     pub remind_at: Option<Timestamp>,
 }
 
 impl Wait {
-    /// Looks at what was added.
     pub fn look_at_added(
         &self,
         added: AddedWords,

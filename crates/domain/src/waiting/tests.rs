@@ -4,7 +4,7 @@ use crate::time::ManualClock;
 
 const BEGINNING: Timestamp = Timestamp::from_micros(0);
 
-/// A wait that the chat began with, and that nobody has done anything about.
+/// A conversation's first wait, which nobody has acted on.
 const FIRST: Wait = Wait {
     since: BEGINNING,
     began_chat: true,
@@ -30,7 +30,7 @@ fn anybody() -> RecipientId {
     RecipientId::mint(&ManualClock::new(BEGINNING))
 }
 
-/// What is told of a wait that nobody ends, and after how many seconds.
+/// The notices of a wait that never ends, each with its time in seconds.
 fn told(wait: Wait, settings: &NotificationSettings, first_look: u64) -> Vec<(u64, WaitNotice)> {
     let (mut wait, mut due_at, mut told) = (wait, Some(after(first_look)), Vec::new());
     while let Some(now) = due_at {
@@ -147,7 +147,7 @@ fn with_hours() -> NotificationSettings {
     }
 }
 
-/// What is told of a wait that begins at a time of day, with the times of day: `22:03 urgent`, `+1 08:05` for a day later.
+/// The notice times of a wait that begins at a time of day: `22:03 urgent`, or `+1 08:05` for the next day.
 fn evening(begins: &str, wait: Wait) -> Vec<String> {
     let begins: Timestamp = format!("2026-02-03T{begins}:00Z").parse().unwrap();
     let urgent_since = wait.urgent_since.map(|_| begins);
@@ -242,7 +242,7 @@ fn urgency_rings_once_in_half_an_hour_and_is_over_after_half_a_day() {
     assert!(stays_urgent(after(0), after(12 * 3_600 - 1)) && !stays_urgent(after(0), after(12 * 3_600)));
 }
 
-/// What is told of words that a customer adds after so many seconds, when it is looked at as often as that asks for.
+/// Runs the checks for added messages to the end; returns the elapsed seconds and the last result.
 fn told_of_added(wait: Wait, added: AddedWords, settings: &NotificationSettings) -> (u64, AddedLook) {
     let mut now = added.since;
     loop {

@@ -168,7 +168,7 @@ fn debug_shows_no_text() {
     assert_eq!(format!("{:?}", SmsText::compose(&input(None, "secret"))), "SmsText(1 segments)");
 }
 
-/// Texts as strangers write them: anything, and much that resembles links.
+/// Arbitrary input, much of it resembling links.
 fn words() -> impl Strategy<Value = String> {
     let piece = prop_oneof![
         any::<String>(),
