@@ -21,18 +21,11 @@ const SOCKET_IO_PATH: &str = "/socket.io/?EIO=4&transport=websocket";
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum Opening {
     /// The client sends `hello` and receives missed messages and the status.
-    Deskbell {
-        path: String,
-        hello: String,
-    },
+    Deskbell { path: String, hello: String },
     /// No handshake after the upgrade.
-    Bare {
-        path: String,
-    },
+    Bare { path: String },
     /// The server sends an open packet, and the client connects with `auth` as JSON.
-    SocketIo {
-        auth: String,
-    },
+    SocketIo { auth: String },
 }
 
 #[derive(Debug)]

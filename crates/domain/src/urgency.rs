@@ -71,10 +71,7 @@ pub enum UrgentWordsError {
     TooManyWords,
     /// A word that is empty, without letters or digits, with control characters, or longer than [`WORD_MAX_CHARS`].
     #[error("urgent_words: {word:?} ({language}) is no word or phrase of 1 to 60 characters")]
-    Word {
-        language: String,
-        word: String,
-    },
+    Word { language: String, word: String },
 }
 
 impl UrgentWords {

@@ -17,9 +17,7 @@ const NANOS_PER_MICRO: i32 = 1_000;
 pub enum DecodeError {
     /// Longer than [`MAX_ENVELOPE_BYTES`]; not parsed.
     #[error("the envelope has {bytes} bytes, at most {MAX_ENVELOPE_BYTES} are read")]
-    TooLarge {
-        bytes: usize,
-    },
+    TooLarge { bytes: usize },
     #[error("the envelope is malformed: {0}")]
     Malformed(#[from] prost::DecodeError),
     /// Without a valid id, duplicates cannot be detected.
@@ -27,9 +25,7 @@ pub enum DecodeError {
     InvalidEventId,
     /// A valid envelope with an event unknown to this build. Acknowledge and keep it; do not raise an alarm.
     #[error("event {event_id} is of a kind that this build does not know")]
-    UnknownEvent {
-        event_id: Uuid,
-    },
+    UnknownEvent { event_id: Uuid },
 }
 
 impl Envelope {

@@ -25,10 +25,7 @@ pub struct Origins(Arc<Allowed>);
 #[derive(Debug)]
 enum Allowed {
     Any,
-    Listed {
-        fixed: Vec<String>,
-        more: RwLock<Vec<String>>,
-    },
+    Listed { fixed: Vec<String>, more: RwLock<Vec<String>> },
 }
 
 impl Origins {

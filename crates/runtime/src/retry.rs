@@ -41,10 +41,7 @@ pub enum StartError {
         source: anyhow::Error,
     },
     /// Reachable but unusable.
-    Refused {
-        what: String,
-        source: anyhow::Error,
-    },
+    Refused { what: String, source: anyhow::Error },
     /// The process was told to stop while it waited.
     Interrupted,
 }

@@ -65,9 +65,7 @@ impl ErrorClass {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// In the response to the create request.
-    Create {
-        status: u16,
-    },
+    Create { status: u16 },
     /// Later, in a status callback or a fetched message: the message was accepted and then failed.
     Delivery,
 }

@@ -28,10 +28,7 @@ pub enum SendOutcome {
         retry_after: Option<Duration>,
     },
     /// A permanent refusal (HTTP 4xx).
-    Rejected {
-        code: Option<u32>,
-        rejection: Rejection,
-    },
+    Rejected { code: Option<u32>, rejection: Rejection },
     /// The provider may or may not have accepted it: 5xx, timeout, reset, unreadable response.
     Ambiguous,
     /// Dry run.

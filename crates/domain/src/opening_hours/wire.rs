@@ -17,25 +17,13 @@ pub enum ScheduleError {
     #[error("time_zone: {0}")]
     TimeZone(#[from] TimeZoneError),
     #[error("weekly.{day}[{slot}].{field}: expected HH:MM between 00:00 and {latest}")]
-    Time {
-        day: &'static str,
-        slot: usize,
-        field: &'static str,
-        latest: &'static str,
-    },
+    Time { day: &'static str, slot: usize, field: &'static str, latest: &'static str },
     #[error("weekly.{day}[{slot}]: from and to are the same; for the whole day use 00:00 to 24:00")]
-    EmptySlot {
-        day: &'static str,
-        slot: usize,
-    },
+    EmptySlot { day: &'static str, slot: usize },
     #[error("weekly.{day}: at most 12 slots a day")]
-    TooManySlots {
-        day: &'static str,
-    },
+    TooManySlots { day: &'static str },
     #[error("holidays[{index}]: expected a date such as 2026-12-25")]
-    Holiday {
-        index: usize,
-    },
+    Holiday { index: usize },
     #[error("holidays: at most 366 dates")]
     TooManyHolidays,
     #[error("weekly: give at least one slot, or leave the setting out altogether (null)")]

@@ -64,7 +64,10 @@ pub(super) enum Origin {
     Default,
     File(String),
     /// `place` is the environment or a `.env` file.
-    Variable { name: String, place: String },
+    Variable {
+        name: String,
+        place: String,
+    },
 }
 
 impl Origin {

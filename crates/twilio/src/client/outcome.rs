@@ -21,9 +21,7 @@ const RETRY_AFTER_MAX: Duration = Duration::from_hours(1);
 pub enum SendError {
     /// No byte of the request was sent: DNS, connection or TLS failure. Safe to retry.
     #[error("no connection to Twilio: {reason}")]
-    NotSent {
-        reason: String,
-    },
+    NotSent { reason: String },
     /// HTTP 429: nothing was accepted. Safe to retry later.
     #[error("Twilio asked to slow down (code {})", shown(*.code))]
     RateLimited {
@@ -46,9 +44,7 @@ pub enum SendError {
     },
     /// The message may have been accepted: look it up before retrying.
     #[error("Twilio's answer is unknown: {reason}")]
-    Ambiguous {
-        reason: String,
-    },
+    Ambiguous { reason: String },
 }
 
 impl SendError {
