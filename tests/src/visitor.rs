@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::token::VisitorToken;
+use deskbell_domain::people::token::VisitorToken;
 use reqwest::{Client, StatusCode};
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -6,8 +6,8 @@ use std::process::Command;
 use std::rc::Rc;
 
 use anyhow::Result;
+use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
 use deskbell_domain::{Clock as _, RecipientId, SystemClock};
 use deskbell_store::{Store, StoreOptions};

@@ -32,7 +32,7 @@ pub use status::{ProviderStatus, StatusReport, after_status};
 
 use std::time::Duration;
 
-use crate::recipient::DisabledReason;
+use crate::people::recipient::DisabledReason;
 use crate::time::Timestamp;
 
 /// The part of a delivery that determines its next transition.

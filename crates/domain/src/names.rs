@@ -47,12 +47,12 @@ mod tests {
 
     use serde::Serialize;
 
-    use crate::conversation::{Author, ConversationStatus};
+    use crate::company::site::WidgetPosition;
+    use crate::conversations::{Author, ConversationStatus};
     use crate::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
-    use crate::notice::NoticeType;
-    use crate::recipient::{DisabledReason, RecipientRole};
-    use crate::site::WidgetPosition;
-    use crate::user::UserRole;
+    use crate::notices::kind::NoticeType;
+    use crate::people::recipient::{DisabledReason, RecipientRole};
+    use crate::people::user::UserRole;
 
     fn round_trips<T>(values: &[T])
     where

@@ -4,8 +4,8 @@ use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::notice::NoticeKind;
-use crate::opening_hours::{OpeningHours, OpeningHoursJson, QuietHours, QuietHoursJson};
+use crate::company::opening_hours::{OpeningHours, OpeningHoursJson, QuietHours, QuietHoursJson};
+use crate::notices::kind::NoticeKind;
 
 macro_rules! written_as {
     ($($type:ident = $json:ident),+) => {$(

@@ -2,7 +2,7 @@
 //!
 //! A [`PhoneNumber`] is valid by Google's libphonenumber metadata (the `phonenumber` crate), in E.164 form,
 //! without extension, and never premium-rate or shared-cost. Numbers typed by customers stay
-//! [`ContactPhone`](crate::body::ContactPhone)s until they have been checked for texting.
+//! [`ContactPhone`](crate::conversations::body::ContactPhone)s until they have been checked for texting.
 
 mod country;
 mod dialled;
@@ -18,7 +18,7 @@ use phonenumber::metadata::DATABASE;
 use phonenumber::{Mode, Type};
 use serde::Serialize;
 
-use crate::typed::plain_digits;
+use crate::text::typed::plain_digits;
 
 /// Twice the longest real number with all its spaces and brackets.
 pub const INPUT_MAX_CHARS: usize = 64;

@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use crate::company_clock::CompanyDay;
-use crate::money::{Amount, Currency};
-use crate::notice::{NoticeType, known_types};
-use crate::opening_hours::{OpeningHours, QuietHours};
+use crate::company::clock::CompanyDay;
+use crate::company::money::{Amount, Currency};
+use crate::company::opening_hours::{OpeningHours, QuietHours};
+use crate::company::time_zone::NamedTimeZone;
+use crate::conversations::urgency::UrgentWords;
+use crate::notices::kind::{NoticeType, known_types};
+use crate::notices::wording::OtherScripts;
 use crate::phone::Country;
 use crate::reaching::CustomerTexts;
-use crate::sms::OtherScripts;
 use crate::time::Timestamp;
-use crate::time_zone::NamedTimeZone;
-use crate::urgency::UrgentWords;
 
 pub const CUSTOMER_REPLY_AFTER_S_MAX: u32 = 3_600;
 pub const UNASSIGNED_AFTER_S: std::ops::RangeInclusive<u32> = 60..=86_400;

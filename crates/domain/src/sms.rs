@@ -1,16 +1,10 @@
-//! Composes texts and their mail equivalents: character set, segment count and wording.
+//! The telephone network's rules for a text: character sets and segments (3GPP TS 23.038).
 
-mod customer;
-mod direction;
+pub(crate) mod direction;
 pub mod gsm7;
-mod mail;
-mod segments;
-mod text;
-mod transliterate;
-mod unlink;
+pub(crate) mod segments;
+pub(crate) mod transliterate;
+pub(crate) mod unlink;
 
-pub use customer::{CustomerText, fits_a_text, receipt};
 pub(crate) use direction::LEFT_TO_RIGHT;
-pub use mail::MailText;
 pub use segments::{Encoding, SegmentCount, count};
-pub use text::{Budget, ComposeInput, Headline, OtherScripts, SmsText, as_sent};

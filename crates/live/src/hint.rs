@@ -1,7 +1,7 @@
 //! Hints between processes. A hint may get lost, so it only says what to reload or carries short-lived state.
 
 use deskbell_bus::{Bus, Hint};
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_domain::{ConversationId, EventId, UserId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

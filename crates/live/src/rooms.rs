@@ -14,7 +14,7 @@ use std::collections::HashMap;
 use std::hash::{BuildHasher as _, RandomState};
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, Timestamp, UserId};
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::live::LiveView;

@@ -1,9 +1,9 @@
 //! Changes made by people. Each is committed in one transaction with its audit entry.
 
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
-use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, DeadLetterId, DeliveryId, RecipientId, Timestamp};
 
 use crate::backend::{Store, change};

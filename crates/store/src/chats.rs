@@ -1,5 +1,5 @@
 use deskbell_domain::ConversationId;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 
 use crate::backend::{Store, change, read};
 use crate::error::StoreResult;

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::quick_reply::QuickReplies;
-use deskbell_domain::search::Hit;
+use deskbell_domain::conversations::quick_reply::QuickReplies;
+use deskbell_domain::conversations::search::Hit;
 use deskbell_domain::{ConversationId, Timestamp, UserId};
 
 use crate::backend::{Store, change, read};

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversation::Author;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 
 use crate::backend::{Store, change, read};

@@ -1,6 +1,6 @@
 //! Per-network emergency limits. Data about customers' networks is kept for a day.
 
-use deskbell_domain::network::{DailySecret, EmergencyShare, NetworkShare};
+use deskbell_domain::notices::network::{DailySecret, EmergencyShare, NetworkShare};
 use deskbell_domain::{MessageId, Timestamp};
 
 use crate::backend::{Store, change};

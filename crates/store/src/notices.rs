@@ -1,13 +1,12 @@
 //! Events are recorded and their notices planned in one transaction. Attempts are committed before their
 //! requests. Every transition is decided by the domain's rules under the delivery's row lock.
 
-use deskbell_domain::budget::{CapNews, MAILS_PER_DAY, SenderBudget, SpendRules};
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryPolicy, Progress, Transition};
-use deskbell_domain::flood::FloodRules;
+use deskbell_domain::notices::budget::{CapNews, MAILS_PER_DAY, SenderBudget, SpendRules};
+use deskbell_domain::notices::bundling::{FloodRules, Summary};
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
-use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::summary::Summary;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 
 use crate::backend::{Store, change, read};

@@ -1,7 +1,7 @@
 //! Queries for the panel: settings, recipients, users, sessions, links, logs.
 
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{AuditId, ConversationId, EventId, RecipientId, Timestamp, UserId};
 
 use crate::backend::{Store, change, read};

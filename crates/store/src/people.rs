@@ -1,6 +1,6 @@
 //! Users of the panel: invitations, changes and login credentials.
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, Timestamp, UserId};
 use serde_json::Value;
 

@@ -1,8 +1,8 @@
 //! Sends unseen answers to customers, and handles their texts and links.
 
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::SenderKind;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 
 use crate::backend::{Store, change, read};

@@ -1,8 +1,8 @@
 use std::collections::BTreeMap;
 
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::company::site::SiteSettings;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::site::SiteSettings;
 
 use crate::backend::{Store, change, read};
 use crate::error::StoreResult;

@@ -200,17 +200,17 @@ macro_rules! enums {
 }
 
 enums! {
-    deskbell_domain::conversation::Author
-    deskbell_domain::conversation::ConversationStatus
-    deskbell_domain::conversation::TextPrivacy
+    deskbell_domain::conversations::Author
+    deskbell_domain::conversations::ConversationStatus
+    deskbell_domain::conversations::TextPrivacy
     deskbell_domain::delivery::AttemptOutcome
     deskbell_domain::delivery::DeliveryReason
     deskbell_domain::delivery::DeliveryState
     deskbell_domain::delivery::Resend
-    deskbell_domain::notice::NoticeKind
-    deskbell_domain::recipient::DisabledReason
-    deskbell_domain::recipient::RecipientRole
-    deskbell_domain::user::UserRole
+    deskbell_domain::notices::kind::NoticeKind
+    deskbell_domain::people::recipient::DisabledReason
+    deskbell_domain::people::recipient::RecipientRole
+    deskbell_domain::people::user::UserRole
 }
 
 impl FromSql<sql::Id, Pg> for SqlUuid {

@@ -1,5 +1,5 @@
 use deskbell_domain::Timestamp;
-use deskbell_domain::waiting::added::AddedLook;
+use deskbell_domain::notices::reminders::added::AddedLook;
 
 use crate::backend::{Store, change};
 use crate::error::StoreResult;

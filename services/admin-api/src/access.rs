@@ -15,8 +15,8 @@ use actix_web::middleware::Next;
 use actix_web::web::Data;
 use actix_web::{Error, FromRequest as _, HttpMessage as _};
 use deskbell_domain::ConversationId;
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::people::user::UserRole;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::Session;
 

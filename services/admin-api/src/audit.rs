@@ -1,7 +1,7 @@
 //! Audit log entries. They never contain a secret or a full phone number.
 
-use deskbell_domain::body::masked_address;
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::conversations::body::masked_address;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, InvitationId, UserId};
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;

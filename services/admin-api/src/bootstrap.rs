@@ -6,11 +6,11 @@ mod later_start;
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, bail};
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
+use deskbell_domain::people::token::SetupCode;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::SetupCode;
-use deskbell_domain::user::UserRole;
 use deskbell_domain::{Clock, RecipientId, UserId};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{FirstRecipients, NotificationSettings as FirstSettings};

@@ -8,7 +8,7 @@ use actix_web::HttpRequest;
 use actix_web::cookie::time::Duration as CookieDuration;
 use actix_web::cookie::{Cookie, SameSite};
 use deskbell_domain::UserId;
-use deskbell_domain::token::SessionToken;
+use deskbell_domain::people::token::SessionToken;
 
 use crate::state::Site;
 

@@ -1,6 +1,6 @@
 //! Customers do not log in, so their conversations are matched by mail address or phone number.
 
-use deskbell_domain::body::mail_address;
+use deskbell_domain::conversations::body::mail_address;
 use deskbell_domain::phone::{Country, dialled};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Contact, Conversation};

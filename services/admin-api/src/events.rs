@@ -1,4 +1,4 @@
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, RecipientId, UserId};
 use deskbell_events::v1::{
     AnswerReceipt, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,

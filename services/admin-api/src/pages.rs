@@ -5,7 +5,7 @@
 
 use actix_web::HttpRequest;
 use deskbell_domain::ConversationId;
-use deskbell_domain::company_clock::CompanyClock;
+use deskbell_domain::company::clock::CompanyClock;
 use deskbell_http::Problem;
 
 use crate::problems::store_problem;

@@ -5,7 +5,7 @@
 
 use actix_web::http::StatusCode;
 use deskbell_domain::Timestamp;
-use deskbell_domain::recovery_code::RecoveryCode;
+use deskbell_domain::people::recovery_code::RecoveryCode;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::User;
 use rand::Rng as _;

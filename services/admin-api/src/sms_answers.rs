@@ -5,9 +5,10 @@ mod receipt;
 
 use std::sync::Arc;
 
-use deskbell_domain::company_clock::CompanyClock;
-use deskbell_domain::conversation::Author;
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_domain::company::clock::CompanyClock;
+use deskbell_domain::conversations::Author;
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;

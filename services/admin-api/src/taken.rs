@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};

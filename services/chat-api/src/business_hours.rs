@@ -1,8 +1,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::waiting::stays_urgent;
-use deskbell_domain::{Clock, Timestamp, opening_hours};
+use deskbell_domain::company::opening_hours;
+use deskbell_domain::notices::reminders::stays_urgent;
+use deskbell_domain::{Clock, Timestamp};
 use deskbell_live::Rooms;
 use deskbell_runtime::CancellationToken;
 use tokio::time::MissedTickBehavior;

@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use std::time::Duration;
 
-use deskbell_domain::body::MessageBody;
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::sms_answer::is_automatic;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::reaching::name_of_texter;
-use deskbell_domain::sms_answer::is_automatic;
-use deskbell_domain::token::TokenHash;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::polling::poll;

@@ -8,8 +8,9 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use actix_web::http::header::{self, HeaderMap, HeaderName};
-use deskbell_domain::site::WebOrigin;
+use actix_web::http::header;
+use actix_web::http::header::{HeaderMap, HeaderName};
+use deskbell_domain::company::site::WebOrigin;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_http::{NetworkKey, Origins, RateLimiter};
 use deskbell_runtime::CancellationToken;

@@ -1,6 +1,6 @@
 //! Rate limits per address and per customer.
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::settings::ChatApiSettings;
 

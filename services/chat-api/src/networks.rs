@@ -1,7 +1,7 @@
 //! Per-network emergency limits, shared by all processes.
 
-use deskbell_domain::conversation::Urgency;
-use deskbell_domain::network::{DailySecret, EmergencyShare, NetworkShare};
+use deskbell_domain::notices::first_message::Urgency;
+use deskbell_domain::notices::network::{DailySecret, EmergencyShare, NetworkShare};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{MessageId, Timestamp};
 use deskbell_http::{NetworkKey, Problem};

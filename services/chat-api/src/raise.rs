@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::body::preview;
-use deskbell_domain::conversation::{RaisedNotice, Urgency};
-use deskbell_domain::network::EmergencyShare;
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::urgency::UrgentWords;
-use deskbell_domain::waiting::WaitNotice;
+use deskbell_domain::conversations::body::preview;
+use deskbell_domain::conversations::urgency::UrgentWords;
+use deskbell_domain::notices::first_message::{RaisedNotice, Urgency};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::network::EmergencyShare;
+use deskbell_domain::notices::reminders::WaitNotice;
 use deskbell_domain::{Clock, ConversationId, EventId, MessageId, Timestamp};
-use deskbell_events::v1::{self, ChatEvent, Envelope, Event, UrgentReason};
+use deskbell_events::v1;
+use deskbell_events::v1::{ChatEvent, Envelope, Event, UrgentReason};
 use deskbell_http::RequestTrace;
 use deskbell_store::model::conversation::{Conversation, Message, WaitingCustomer};
 use deskbell_store::model::event::OutboxEvent;

@@ -1,12 +1,13 @@
 //! Stores a customer's later messages, whether they came over HTTP, a WebSocket or by text.
 
 use actix_web::ResponseError as _;
-use deskbell_domain::body::MessageBody;
-use deskbell_domain::conversation::{ConversationStatus, TextPrivacy, Urgency, urgency_of};
-use deskbell_domain::courtesy::{is_over, needs_no_answer};
-use deskbell_domain::network::EmergencyShare;
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::waiting::rings_as_urgent;
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::thanks::{is_over, needs_no_answer};
+use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::notices::first_message::{Urgency, urgency_of};
+use deskbell_domain::notices::network::EmergencyShare;
+use deskbell_domain::notices::reminders::rings_as_urgent;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{NetworkKey, Problem, RequestTrace};

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::{Bus, Hint};
+use deskbell_domain::company::site::SiteSettings;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::site::SiteSettings;
 use deskbell_http::Origins;
 use deskbell_live::hint;
 use deskbell_runtime::CancellationToken;

@@ -1,8 +1,8 @@
 //! Starts a conversation with a first message, from a website or by text.
 
-use deskbell_domain::body::MessageBody;
-use deskbell_domain::conversation::{notice_for_first_message, urgency_of};
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::notices::first_message::{notice_for_first_message, urgency_of};
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{Problem, RequestTrace};

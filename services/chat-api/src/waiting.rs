@@ -1,4 +1,4 @@
-//! Raises events for customers who wait for an answer. The rules are in [`deskbell_domain::waiting`].
+//! Raises events for customers who wait for an answer. The rules are in [`deskbell_domain::notices::reminders`].
 //!
 //! The next check time is a column of the conversation, so it survives restarts. Concurrent instances skip each
 //! other's locked rows.
@@ -6,10 +6,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::notices::reminders::added::{AddedLook, AddedWords};
+use deskbell_domain::notices::reminders::{Wait, WaitLook};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::waiting::added::{AddedLook, AddedWords};
-use deskbell_domain::waiting::{Wait, WaitLook};
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_runtime::CancellationToken;
 use deskbell_store::model::conversation::{AddedMessages, Assignee, Message, WaitingCustomer};

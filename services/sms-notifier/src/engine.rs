@@ -19,7 +19,7 @@ use std::time::Duration;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_domain::delivery::{Backoff, DeliveryPolicy, Jitter};
-use deskbell_domain::flood::FloodRules;
+use deskbell_domain::notices::bundling::FloodRules;
 use deskbell_domain::phone::Country;
 use deskbell_live::hint::NoticeHint;
 use deskbell_runtime::Settings;

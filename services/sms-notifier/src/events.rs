@@ -8,8 +8,8 @@ mod chat_taken;
 mod link_requested;
 mod test_notification;
 
-use deskbell_domain::notice::NoticeFacts;
-use deskbell_domain::planning::Notice;
+use deskbell_domain::notices::kind::NoticeFacts;
+use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use deskbell_events::DecodeError;
 use deskbell_events::v1::{Envelope, Event};

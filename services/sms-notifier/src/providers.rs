@@ -48,7 +48,7 @@ pub struct Sent {
 /// Identifies an attempt of unknown outcome.
 #[derive(Clone, Copy, Debug)]
 pub struct LookupQuery<'a> {
-    /// Identifies its text: [`LinkToken::reference`](deskbell_domain::token::LinkToken::reference).
+    /// Identifies its text: [`LinkToken::reference`](deskbell_domain::people::token::LinkToken::reference).
     pub reference: &'a str,
     /// When its request was about to start.
     pub started_at: Timestamp,

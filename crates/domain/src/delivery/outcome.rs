@@ -8,8 +8,8 @@ use super::{
     Backoff, DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Jitter, Progress, Resend, StatusReport,
     Transition, after_status,
 };
-use crate::budget::CIRCUIT_MAX;
-use crate::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
+use crate::notices::budget::CIRCUIT_MAX;
+use crate::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use crate::time::Timestamp;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

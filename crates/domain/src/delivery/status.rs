@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Progress, Rejection, Resend, Transition};
-use crate::recipient::DisabledReason;
+use crate::people::recipient::DisabledReason;
 use crate::time::Timestamp;
 
 /// A message's status as the provider reports it (Twilio, Messages resource).

@@ -6,7 +6,7 @@ use phonenumber::Mode;
 use phonenumber::metadata::{DATABASE, Descriptor};
 
 use super::{Country, E164_MAX_DIGITS, read};
-use crate::typed::plain_digits;
+use crate::text::typed::plain_digits;
 
 /// How many digits a number that no numbering plan knows must have to be worth dialling.
 const DIALLED_DIGITS: RangeInclusive<usize> = 5..=E164_MAX_DIGITS + 3;

@@ -1,6 +1,6 @@
 //! Turns a customer's SMS into a message.
 
-use crate::body::MessageBody;
+use crate::conversations::body::MessageBody;
 use crate::phone::PhoneNumber;
 
 const PICTURE: &str = "(Sent a picture, which cannot be shown here)";

@@ -3,8 +3,8 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use crate::budget::MAILS_PER_DAY;
 use crate::delivery::DeliveryReason;
+use crate::notices::budget::MAILS_PER_DAY;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 

@@ -5,8 +5,8 @@ use url::Url;
 
 use super::MailAudience;
 use crate::delivery::DeliveryReason;
+use crate::people::recipient::Recipient;
 use crate::phone::{Country, PhoneNumber, dialled};
-use crate::recipient::Recipient;
 use crate::settings::{NotificationSettings, SettingsError};
 
 const COUNTRIES_MAX: usize = 50;

@@ -1,12 +1,13 @@
 use std::time::Duration;
 
 use super::*;
+use crate::conversations::sms_answer::is_automatic;
+use crate::delivery::DeliveryReason;
 use crate::delivery::DeliveryReason::{
-    self, CustomerCap, CustomerTextsOff, NewNumbersLimit, NoNumber, NotTextable, NumberLimit,
+    CustomerCap, CustomerTextsOff, NewNumbersLimit, NoNumber, NotTextable, NumberLimit,
 };
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
-use crate::sms_answer::is_automatic;
 use crate::time::Timestamp;
 
 fn company_in(country: &str) -> NotificationSettings {

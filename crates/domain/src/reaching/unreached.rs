@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use super::Texting;
+use crate::conversations::sms_answer::quoted;
 use crate::delivery::DeliveryReason;
 use crate::ids::RecipientId;
-use crate::notice::{AnswerFacts, NoticeFacts, NoticeKind, NoticeType};
+use crate::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind, NoticeType};
+use crate::notices::recipients::{ChatSince, look_again};
+use crate::people::recipient::Recipient;
 use crate::phone::{PhoneNumber, dialled};
-use crate::planning::{ChatSince, look_again};
-use crate::recipient::Recipient;
-use crate::sms_answer::quoted;
 use crate::time::Timestamp;
 
 /// Time for a user who answered in the panel to deal with it there; shorter in an emergency.

@@ -1,8 +1,8 @@
 //! Chooses an answer's channel: a text if the customer's number may get one, otherwise a mail.
 
 use super::Texting;
-use crate::body::mailable;
-use crate::conversation::Via;
+use crate::conversations::Via;
+use crate::conversations::body::mailable;
 use crate::delivery::DeliveryReason;
 
 /// Whom a notifier with a mail server can write to.

@@ -7,7 +7,7 @@ use unicode_bidi::{BidiClass, bidi_class};
 pub(crate) const LEFT_TO_RIGHT: char = '\u{200e}';
 
 /// Adds marks to a name or list of names, so that right-to-left names do not reorder what follows.
-pub(super) fn names_apart(text: &str) -> String {
+pub(crate) fn names_apart(text: &str) -> String {
     let mut apart = String::with_capacity(text.len());
     let (mut runs_left, mut is_quoted) = (false, false);
     for (at, c) in text.char_indices() {
@@ -31,7 +31,7 @@ fn is_number(text: &str) -> bool {
 }
 
 /// `None` for characters without a strong direction.
-pub(super) fn is_right_to_left(c: char) -> Option<bool> {
+pub(crate) fn is_right_to_left(c: char) -> Option<bool> {
     match bidi_class(c) {
         BidiClass::R | BidiClass::AL => Some(true),
         BidiClass::L => Some(false),

@@ -11,8 +11,8 @@ use super::gsm7;
 
 /// Septets in a single-segment message, and in each part of a longer one, whose header takes six octets
 /// (3GPP TS 23.040 §9.2.3.24.1).
-pub(super) const GSM7_SINGLE: u32 = 160;
-pub(super) const GSM7_PART: u32 = 153;
+pub(crate) const GSM7_SINGLE: u32 = 160;
+pub(crate) const GSM7_PART: u32 = 153;
 const UCS2_SINGLE: u32 = 70;
 const UCS2_PART: u32 = 67;
 
@@ -40,7 +40,7 @@ impl Encoding {
     }
 
     /// In septets for GSM-7, in UTF-16 code units for UCS-2.
-    pub(super) fn cost(self, text: &str) -> u32 {
+    pub(crate) fn cost(self, text: &str) -> u32 {
         match self {
             Self::Gsm7 => gsm7::cost(text),
             Self::Ucs2 => u32::try_from(text.encode_utf16().count()).unwrap_or(u32::MAX),

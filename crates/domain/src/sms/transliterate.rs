@@ -11,17 +11,17 @@ use super::gsm7;
 
 /// The text on one line: white space and control characters are single spaces, none at the ends. Stops soon after `enough`
 /// characters, so that a long message costs no more than a short one.
-pub(super) fn readable(text: &str, enough: usize) -> String {
+pub(crate) fn readable(text: &str, enough: usize) -> String {
     translate(text, enough, true)
 }
 
 /// Like [`readable`], but also transliterates other scripts, so that the result is GSM-7.
-pub(super) fn to_gsm7(text: &str, enough: usize) -> String {
+pub(crate) fn to_gsm7(text: &str, enough: usize) -> String {
     translate(text, enough, false)
 }
 
 /// Applies [`readable`] line by line, unless a symbol would be lost or changed, as in "1½ hours ✅".
-pub(super) fn faithful(text: &str) -> String {
+pub(crate) fn faithful(text: &str) -> String {
     let is_plain = |c: char| {
         c.is_alphabetic() || c.is_whitespace() || gsm7::septets(c).is_some() || typography(c).is_some()
     };
@@ -32,7 +32,7 @@ pub(super) fn faithful(text: &str) -> String {
 }
 
 /// The everyday name of the text's main script; `None` for Latin.
-pub(super) fn other_script(text: &str) -> Option<String> {
+pub(crate) fn other_script(text: &str) -> Option<String> {
     let (latin, other): (Vec<char>, Vec<char>) =
         text.chars().filter(|c| c.is_alphabetic()).partition(|c| !is_other_script(*c));
     let is_named = |script: &Script| !matches!(script, Script::Common | Script::Inherited);

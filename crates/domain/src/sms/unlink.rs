@@ -10,7 +10,7 @@ const IPV4_DOTS: usize = 3;
 
 /// Expects a single line whose dots and colons are all ASCII, as [`readable`](super::transliterate::readable)
 /// returns it.
-pub(super) fn unlink(text: &str) -> String {
+pub(crate) fn unlink(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut before = ' ';
     for (at, c) in text.char_indices() {
@@ -47,14 +47,14 @@ fn dots_of_digit_run(text: &str, at: usize) -> usize {
 }
 
 #[cfg(test)]
-pub(super) mod tests {
+pub(crate) mod tests {
     use proptest::prelude::*;
 
     use super::*;
 
     /// Anything that the link detectors of Android (`Patterns.WEB_URL`, `EMAIL_ADDRESS`, `IP_ADDRESS`) and iOS might
     /// take for a link. Stricter than they are, and implemented independently of `unlink`.
-    pub(in crate::sms) fn looks_like_a_link(text: &str) -> bool {
+    pub(crate) fn looks_like_a_link(text: &str) -> bool {
         text.split_whitespace().any(|word| {
             let core = word.trim_matches(|c: char| !c.is_alphanumeric());
             let labels: Vec<&str> = core.split('.').collect();

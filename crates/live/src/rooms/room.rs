@@ -1,7 +1,7 @@
 use std::sync::Arc;
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::live::LiveView;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::task::{Context, Waker};
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::live::LiveView;

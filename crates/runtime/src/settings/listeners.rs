@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::str::FromStr;
 use std::time::Duration;
 
-use deskbell_domain::site::WebOrigin;
+use deskbell_domain::company::site::WebOrigin;
 use ipnet::IpNet;
 use serde::Deserialize;
 use url::Url;

@@ -42,7 +42,7 @@ fn mailbox(text: &str) -> Option<Mailbox> {
     let (name, address) = text.rsplit_once('<').unwrap_or(("", text));
     let name =
         Some(name.trim().trim_matches('"').replace(char::is_control, " ")).filter(|name| !name.is_empty());
-    Some(Mailbox::new(name, deskbell_domain::body::mailable(address)?.parse().ok()?))
+    Some(Mailbox::new(name, deskbell_domain::conversations::body::mailable(address)?.parse().ok()?))
 }
 
 fn server<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Server>, D::Error> {

@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use deskbell_domain::notice::NoticeType;
+use deskbell_domain::company::time_zone::NamedTimeZone;
+use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::time_zone::NamedTimeZone;
-use deskbell_domain::typed::plain_digits;
+use deskbell_domain::text::typed::plain_digits;
 use serde::Deserialize;
 
 use super::check::{Check, Section};

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
 use deskbell_store::model::link::LinkUse;
 use deskbell_store::{RecipientEditOutcome, SettingsChange};

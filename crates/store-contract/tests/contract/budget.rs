@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::recipient::RecipientRole::Owner;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::Claim;
 use deskbell_store::model::delivery::DeliveryFilter;
@@ -150,7 +150,7 @@ async fn the_owner_is_told_once_that_the_cap_is_reached(db: Db) {
 }
 
 async fn an_untouched_budget_is_unused(db: Db) {
-    let unused = deskbell_domain::budget::SenderBudget::unused();
+    let unused = deskbell_domain::notices::budget::SenderBudget::unused();
     let budgets = join_all((0..8).map(|_| db.store.budget(SENDER))).await;
     assert!(budgets.into_iter().all(|budget| budget.unwrap() == unused));
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::recipient::RecipientRole::Owner;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::model::conversation::Replied;
 use futures_util::poll;

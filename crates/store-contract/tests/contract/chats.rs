@@ -1,6 +1,6 @@
 //! Conversations as the company sees and changes them.
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use deskbell_store::StartConversation;
 use deskbell_store::model::conversation::{

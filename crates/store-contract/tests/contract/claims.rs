@@ -2,14 +2,13 @@
 
 use std::time::Duration;
 
-use deskbell_domain::budget::CapNews;
 use deskbell_domain::delivery::{DeliveryPolicy, DeliveryReason, DeliveryState};
-use deskbell_domain::flood::FloodRules;
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::notices::budget::CapNews;
+use deskbell_domain::notices::bundling::{FloodRules, Summary};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::summary::Summary;
 use deskbell_domain::{AttemptId, DeliveryId, EventId};
 use deskbell_store::model::delivery::{Delivery, DeliveryFilter, NewAttempt, NewDelivery};
 use deskbell_store::{Claim, ClaimRequest, ClaimedAttempt, Store};
@@ -195,7 +194,7 @@ async fn an_attempt_is_committed_before_its_request(db: Db) {
 
     let link = db
         .store
-        .peek_link(deskbell_domain::token::TokenHash::from_bytes(link_hash(&claimed.delivery)))
+        .peek_link(deskbell_domain::people::token::TokenHash::from_bytes(link_hash(&claimed.delivery)))
         .await
         .unwrap()
         .expect("the link of its text");

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::{DeliveryReason, SendOutcome};
-use deskbell_domain::recipient::RecipientRole::Owner;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_store::StartConversation;
 
 use crate::claims::{Ask, SENDER};

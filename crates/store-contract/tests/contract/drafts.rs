@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::notice::{NoticeFacts, NoticeKind, NoticeType};
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::user::UserRole;
 use deskbell_domain::{
     ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, RecipientId, UserId,
 };

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
+use deskbell_domain::company::opening_hours::QuietHours;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, SendOutcome};
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::opening_hours::QuietHours;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{Recipient, RecipientRole::Owner};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_store::StartConversation;
 use deskbell_store::model::conversation::ConversationChange;

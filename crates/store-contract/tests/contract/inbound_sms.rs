@@ -1,7 +1,7 @@
 //! Each inbound SMS counts once, in the order sent.
 
-use deskbell_domain::recipient::RecipientRole::Owner;
-use deskbell_domain::recipient::{DisabledReason, Recipient};
+use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::people::recipient::{DisabledReason, Recipient};
 use deskbell_store::Store;
 use deskbell_store::model::inbound_sms::{SmsWish, TakenIn};
 use deskbell_store::model::sms_answer::InboundSms;

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
-use deskbell_domain::quick_reply::{QuickReplies, QuickReply};
+use deskbell_domain::conversations::quick_reply::{QuickReplies, QuickReply};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientNoteId, ConversationId, NoteId, QuickReplyId, UserId};
 use deskbell_store::model::conversation::{
     ConversationChange, ConversationCounts, ConversationFilter, ConversationOrder, Preview,

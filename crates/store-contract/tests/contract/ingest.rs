@@ -1,6 +1,6 @@
 //! Customers' messages: stored once, numbered without gaps, with exactly the events they raise.
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::{AppendMessage, IngestError, Ingested, StartConversation, Visitor};

@@ -1,7 +1,7 @@
 //! A link opens its conversation once, until it expires or is revoked.
 
-use deskbell_domain::recipient::RecipientRole::Owner;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_store::model::link::LinkUse;
 use deskbell_store::{ClaimedAttempt, Store};
 use futures_util::future::join_all;

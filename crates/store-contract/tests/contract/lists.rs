@@ -1,7 +1,7 @@
 //! The conversation list: paging without gaps or duplicates, and literal search.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_store::model::conversation::{ConversationChange, ConversationFilter};
 use deskbell_store::{StartConversation, Visitor};
 

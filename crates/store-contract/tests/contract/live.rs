@@ -1,7 +1,7 @@
 //! What open chat windows read and change.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversation::{Author, ConversationStatus};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::live::{FirstAnswer, LiveView};
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::MessageId;
-use deskbell_domain::network::{DailySecret, EmergencyShare, NetworkHash, NetworkShare};
+use deskbell_domain::notices::network::{DailySecret, EmergencyShare, NetworkHash, NetworkShare};
 use deskbell_store::NewEmergency;
 use futures_util::future::join_all;
 

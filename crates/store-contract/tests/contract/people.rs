@@ -1,9 +1,9 @@
 //! Setup, invitations, user changes and authentication.
 
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::user::UserRole;
 use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, UserId};
 use deskbell_store::model::conversation::{Changed, ConversationChange};
 use deskbell_store::model::credential::{Passkey, PasskeyAdded};

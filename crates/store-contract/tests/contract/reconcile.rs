@@ -6,7 +6,7 @@ use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{
     DeliveryPolicy, DeliveryState, Lookup, Resend, SendOutcome, after_crash, after_lookup, ask_again_at,
 };
-use deskbell_domain::recipient::RecipientRole::Owner;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
 

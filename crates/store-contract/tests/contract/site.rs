@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use deskbell_domain::company::site::SiteSettings;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryState, SendOutcome};
-use deskbell_domain::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::site::SiteSettings;
 use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::site::{SiteChange, VersionedSite, WidgetLoad};
 use futures_util::future::join_all;

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use deskbell_domain::EventId;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::phone::Country;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_store::model::conversation::WaitingCustomer;
 use deskbell_store::model::delivery::NewDelivery;
 use deskbell_store::model::sms_answer::{InboundSms, SettledAnswer, SmsAnswer};

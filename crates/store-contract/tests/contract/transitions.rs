@@ -6,8 +6,9 @@ use deskbell_domain::delivery::{
     AttemptOutcome, DeliveryPolicy, DeliveryReason, DeliveryState, Jitter, ProviderStatus, Rejection, Resend,
     SendOutcome, StatusReport, after_send, after_status,
 };
+use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::people::recipient::{DisabledReason, Recipient};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{DisabledReason, Recipient, RecipientRole::Owner};
 use deskbell_domain::{AttemptId, EventId};
 use deskbell_store::{AttemptEnd, ClaimedAttempt, DeliveryChange};
 use futures_util::future::join_all;

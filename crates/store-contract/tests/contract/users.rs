@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::notice::{NoticeKind, NoticeType};
-use deskbell_domain::recipient::RecipientRole::{Manager, Owner};
-use deskbell_domain::recipient::{DisabledReason, Recipient};
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::people::recipient::{DisabledReason, Recipient};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{EventId, UserId};
 use deskbell_store::RecipientEditOutcome;

@@ -1,10 +1,10 @@
 //! Waits: each is checked exactly once whenever it is due.
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::recipient::{DisabledReason, Recipient, RecipientRole};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::reminders::added::AddedLook;
+use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::waiting::added::AddedLook;
 use deskbell_domain::{Timestamp, UserId};
 use deskbell_store::model::conversation::{AddedMessages, ConversationChange, WaitingCustomer};
 use deskbell_store::model::event::OutboxEvent;

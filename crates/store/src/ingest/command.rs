@@ -2,9 +2,9 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
-use deskbell_domain::conversation::{Author, ConversationStatus, TextPrivacy};
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::waiting::{rings_as_urgent, stays_urgent};
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::notices::reminders::{rings_as_urgent, stays_urgent};
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
 use diesel::prelude::*;
 

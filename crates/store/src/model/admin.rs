@@ -1,4 +1,4 @@
-use deskbell_domain::quick_reply::QuickReplies;
+use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AuditId, Clock, Timestamp, UserId};
 use diesel::prelude::*;

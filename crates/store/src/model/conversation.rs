@@ -1,5 +1,5 @@
-use deskbell_domain::conversation::{Author, ConversationStatus, TextPrivacy, Via};
-use deskbell_domain::waiting::stays_urgent;
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
+use deskbell_domain::notices::reminders::stays_urgent;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 

@@ -1,6 +1,6 @@
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Progress, Resend};
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::people::recipient::{Recipient, RecipientRole};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
@@ -237,7 +237,7 @@ pub struct NewAttempt {
     /// The text without the link's token.
     pub stored_body: String,
     /// Distinguishes this attempt's text from all others; see
-    /// [`LinkToken::reference`](deskbell_domain::token::LinkToken::reference).
+    /// [`LinkToken::reference`](deskbell_domain::people::token::LinkToken::reference).
     pub reference: String,
     pub segments: u32,
     /// SHA-256 of the link's token, when the text has a link.

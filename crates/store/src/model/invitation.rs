@@ -1,7 +1,7 @@
 //! Invitations and password resets.
 
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::prelude::*;
 

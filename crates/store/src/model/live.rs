@@ -1,4 +1,4 @@
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, Timestamp};
 
 /// The state of a conversation that open chat windows follow.

@@ -1,6 +1,6 @@
 //! Users' sign-in status, sessions and edits, and first-run setup.
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{Timestamp, UserId};
 
 use super::admin::AuditEntry;

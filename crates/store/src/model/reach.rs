@@ -1,12 +1,12 @@
 //! Sending unseen answers to customers by text or mail, and receiving their texts.
 
-use deskbell_domain::conversation::{TextPrivacy, Via};
+use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{MailAudience, SenderKind, Texting};
-use deskbell_domain::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, DeliveryId, Timestamp};
 use diesel::prelude::*;
 

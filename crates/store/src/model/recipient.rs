@@ -1,9 +1,9 @@
 use std::collections::BTreeSet;
 
-use deskbell_domain::notice::{NoticeType, known_types};
-use deskbell_domain::opening_hours::QuietHours;
+use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::notices::kind::{NoticeType, known_types};
+use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 use serde::Deserialize;

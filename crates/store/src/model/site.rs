@@ -1,5 +1,5 @@
 use deskbell_domain::Timestamp;
-use deskbell_domain::site::{SiteSettings, WebOrigin};
+use deskbell_domain::company::site::{SiteSettings, WebOrigin};
 use diesel::prelude::*;
 
 use super::event::OutboxEvent;

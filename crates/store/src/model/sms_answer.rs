@@ -1,6 +1,6 @@
 //! Recipients' answers by SMS.
 
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::prelude::*;
 

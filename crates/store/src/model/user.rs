@@ -1,4 +1,4 @@
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{Timestamp, UserId};
 use diesel::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::result::{DatabaseErrorKind, Error};

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::budget::{CIRCUIT_MAX, SenderBudget};
+use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
 use deskbell_domain::reaching::SenderKind;
 use diesel::QueryResult;
 use diesel::prelude::*;

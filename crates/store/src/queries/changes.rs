@@ -1,6 +1,6 @@
 //! Claiming, assigning, closing and reopening conversations.
 
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{Eq, Filter};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -1,5 +1,5 @@
-use deskbell_domain::conversation::Author;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;

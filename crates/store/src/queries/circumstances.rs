@@ -4,9 +4,9 @@ use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::planning::{ChatSince, look_again};
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::recipients::{ChatSince, look_again};
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;

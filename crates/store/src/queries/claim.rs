@@ -3,10 +3,10 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::budget::{Admission, SenderBudget, SpendRules};
 use deskbell_domain::delivery::{
     DeliveryReason, begin, hold_back, if_too_old, let_sleep, no_longer_due, withdraw,
 };
+use deskbell_domain::notices::budget::{Admission, SenderBudget, SpendRules};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;

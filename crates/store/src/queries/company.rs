@@ -1,6 +1,6 @@
 //! The settings and recipients as read in one transaction.
 
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{EventId, Timestamp};
 

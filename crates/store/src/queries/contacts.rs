@@ -1,11 +1,11 @@
 //! Changes to a customer's name, number and mail address after the chat began.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::body::mailable;
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::body::mailable;
 use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::dialled;
-use deskbell_domain::token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;

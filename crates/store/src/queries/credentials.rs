@@ -1,6 +1,6 @@
 //! TOTP, recovery codes and passkeys.
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;

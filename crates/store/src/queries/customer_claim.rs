@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason};
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::reaching::{
     LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits, check_mail_limits, check_receipt_limit,
 };

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
-use deskbell_domain::opening_hours::is_open;
+use deskbell_domain::company::opening_hours::is_open;
+use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::TRIED_FOR;
 use deskbell_domain::{Clock, sms};

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversation::{ConversationStatus, TextPrivacy};
+use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::reaching::message_of_text;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

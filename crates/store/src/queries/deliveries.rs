@@ -1,8 +1,8 @@
 use std::collections::HashMap;
 
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -1,9 +1,9 @@
 //! Takes due work without blocking on other workers: locked rows are skipped.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::waiting::added::ADDED_LOOK_MAX;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;

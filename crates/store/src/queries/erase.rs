@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use deskbell_domain::conversation::Author;
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::sms_answer::label;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::sms_answer::label;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;

@@ -1,9 +1,10 @@
 //! Hands a conversation to a colleague, in one transaction with their notice.
 
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::hand_over;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, hand_over};
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;

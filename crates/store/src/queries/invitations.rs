@@ -1,6 +1,6 @@
 //! Invitations and password resets.
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_domain::conversation::{Author, ConversationStatus};
-use deskbell_domain::notice::NoticeKind;
-use deskbell_domain::sms_answer::{KnownChat, Thread};
+use deskbell_domain::conversations::sms_answer::{KnownChat, Thread};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

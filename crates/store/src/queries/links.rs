@@ -1,4 +1,4 @@
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;

@@ -1,9 +1,8 @@
 //! The state of conversations that open chat windows follow.
 
-use deskbell_domain::ConversationId;
-use deskbell_domain::Timestamp;
-use deskbell_domain::conversation::Author;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::Nullable;
 use diesel::prelude::*;

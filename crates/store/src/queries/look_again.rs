@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use diesel::QueryResult;
 use diesel::prelude::*;

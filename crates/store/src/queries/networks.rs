@@ -1,6 +1,6 @@
 //! The daily secret and per-network emergency counts.
 
-use deskbell_domain::network::{DailySecret, EmergencyShare, NetworkHash};
+use deskbell_domain::notices::network::{DailySecret, EmergencyShare, NetworkHash};
 use deskbell_domain::{MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::max;
@@ -20,7 +20,7 @@ use crate::model::person::{
 use crate::model::user::{Session, User};
 use crate::schema::{passkeys, sessions, setup_codes, totp, users as table};
 use crate::types::{SqlTimestamp, SqlUuid};
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::user::UserRole;
 
 /// Locks all admins, so that concurrent edits cannot remove the last one. A former admin's unused invitations
 /// are deleted. A disabled user is logged out and their conversations are released.

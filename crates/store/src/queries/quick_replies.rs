@@ -1,6 +1,6 @@
 //! Quick replies, stored as a section of the settings.
 
-use deskbell_domain::quick_reply::QuickReplies;
+use deskbell_domain::conversations::quick_reply::QuickReplies;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;

@@ -1,8 +1,8 @@
 //! How a customer can be reached by text or mail.
 
-use deskbell_domain::conversation::Via;
+use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::Destination;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};

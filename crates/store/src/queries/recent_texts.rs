@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
 
 use deskbell_domain::delivery::AttemptOutcome;
-use deskbell_domain::flood::{FloodLane, FloodMark, FloodRules, WINDOW};
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::bundling::{FloodLane, FloodMark, FloodRules, WINDOW};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;

@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use deskbell_domain::recipient::{DisabledReason, Recipient};
+use deskbell_domain::people::recipient::{DisabledReason, Recipient};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;

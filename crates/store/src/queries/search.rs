@@ -1,5 +1,5 @@
 use deskbell_domain::ConversationId;
-use deskbell_domain::search::{Hit, Search};
+use deskbell_domain::conversations::search::{Hit, Search};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::company::site::SiteSettings;
 use deskbell_domain::delivery::AttemptOutcome;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::site::SiteSettings;
 use diesel::QueryResult;
 use diesel::dsl::{sql, sum};
 use diesel::prelude::*;

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::body::MessageBody;
-use deskbell_domain::conversation::Author;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::sms_answer::{Choice, KnownChat, Meaning, Phone, Question, Said, read};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::sms_answer::{Choice, KnownChat, Meaning, Phone, Question, Said, read};
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

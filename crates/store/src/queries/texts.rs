@@ -2,12 +2,12 @@
 
 use std::collections::HashSet;
 
-use deskbell_domain::budget::Reserve;
-use deskbell_domain::company_clock::CompanyClock;
+use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::budget::Reserve;
+use deskbell_domain::notices::bundling::{Summary, is_shared};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::summary::{Summary, is_shared};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use deskbell_domain::budget::SenderBudget;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number};
+use deskbell_domain::notices::budget::SenderBudget;
+use deskbell_domain::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use deskbell_domain::reaching::TRIED_FOR;
-use deskbell_domain::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use deskbell_domain::{AttemptId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

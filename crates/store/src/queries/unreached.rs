@@ -1,13 +1,13 @@
 //! Answers that did not reach their customers. A failed text falls back to mail; after that the chat needs an
 //! answer again and somebody is told to call.
 
-use deskbell_domain::conversation::ConversationStatus;
-use deskbell_domain::courtesy::needs_no_answer;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::thanks::needs_no_answer;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Texting, Unreached};
-use deskbell_domain::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
 use diesel::QueryResult;
 use diesel::dsl::sql;

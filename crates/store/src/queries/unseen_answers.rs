@@ -1,8 +1,8 @@
 //! Combines unseen answers into one delivery. `told_seq` advances in the same transaction, so none is sent twice.
 
-use deskbell_domain::conversation::{Author, VISIT_HOLDS, Via};
+use deskbell_domain::conversations::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notice::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Destination, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts};
 use deskbell_domain::time::CLOCK_SKEW_MAX;

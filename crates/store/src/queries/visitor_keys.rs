@@ -1,7 +1,7 @@
 //! Links in texts and mails to customers, and the keys that browsers get in exchange.
 
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

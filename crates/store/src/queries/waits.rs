@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversation::Author;
-use deskbell_domain::courtesy::needs_no_answer;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::thanks::needs_no_answer;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;

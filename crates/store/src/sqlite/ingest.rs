@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use deskbell_domain::conversation::TextPrivacy;
+use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

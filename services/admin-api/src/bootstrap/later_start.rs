@@ -2,7 +2,7 @@
 //! can be fixed where it was made. Other settings that differ from the panel are logged as ignored.
 
 use deskbell_domain::Clock;
-use deskbell_domain::recipient::{Recipient, RecipientRole};
+use deskbell_domain::people::recipient::{Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_runtime::settings::NotificationSettings as FirstSettings;
 use deskbell_store::Store;

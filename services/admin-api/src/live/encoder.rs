@@ -1,7 +1,7 @@
 //! Encodes room events as panel frames.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_live::{Frame, FrameEncoder, RoomEvent};
 
 use super::frames::ServerFrame;

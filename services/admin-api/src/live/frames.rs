@@ -1,6 +1,6 @@
 //! The panel's WebSocket protocol: JSON in text frames, tagged by `type`.
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_domain::{ConversationId, EventId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

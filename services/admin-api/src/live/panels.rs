@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, UserId};
 use deskbell_live::hint::Present;
 use deskbell_live::{CloseCode, Frame, Mail, Mailbox};

@@ -8,10 +8,10 @@ use std::time::Duration;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use bytes::Bytes;
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_http::{ClientIp, NetworkKey, Problem};
-use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_live::{CloseCode, Connection, End, Event, reject_connection};
+use deskbell_live::hint::ConversationActivity;
+use deskbell_live::{CloseCode, Connection, End, Event, hint, reject_connection};
 use tokio::net::TcpStream;
 use tokio::time::Instant;
 

@@ -6,8 +6,8 @@
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::ConversationId;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::token::{LinkToken, SessionToken};
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::token::{LinkToken, SessionToken};
 use deskbell_http::{BoundedBody, Problem};
 use deskbell_store::model::link::{Link, LinkUse};
 use serde::Deserialize;

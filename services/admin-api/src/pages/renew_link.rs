@@ -5,7 +5,7 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use deskbell_domain::EventId;
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_http::{BoundedBody, Problem, RequestTrace};
 use maud::html;
 use serde::Deserialize;

@@ -3,10 +3,11 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use deskbell_domain::body::MessageBody;
+use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::{ClientMessageId, MessageId};
 use deskbell_http::{BoundedBody, Problem};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::conversation::{Assignee, NewReply, Replied};
 use serde::Deserialize;
 

@@ -4,7 +4,7 @@
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_domain::token::{LinkToken, SessionToken, TokenError};
+use deskbell_domain::people::token::{LinkToken, SessionToken, TokenError};
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_http::Problem;
 use deskbell_store::model::link::Link;

@@ -1,8 +1,8 @@
 //! A chat's customer name and status line, shared by the chat page and the list.
 
 use deskbell_domain::RecipientId;
-use deskbell_domain::company_clock::CompanyClock;
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::company::clock::CompanyClock;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_store::model::conversation::{Assignee, Conversation};
 use maud::{Markup, html};
 

@@ -1,8 +1,8 @@
 //! The wording of receipts for answers sent by SMS.
 
-use deskbell_domain::body::single_line;
-use deskbell_domain::company_clock::CompanyClock;
-use deskbell_domain::sms_answer;
+use deskbell_domain::company::clock::CompanyClock;
+use deskbell_domain::conversations::body::single_line;
+use deskbell_domain::conversations::sms_answer;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer, TextedCustomer};
 

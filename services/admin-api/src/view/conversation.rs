@@ -1,7 +1,7 @@
-use deskbell_domain::body::mailto_uri;
-use deskbell_domain::conversation::{Author, ConversationStatus, VISIT_HOLDS, Via};
+use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::conversations::search::Hit;
+use deskbell_domain::conversations::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
-use deskbell_domain::search::Hit;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};

@@ -4,9 +4,9 @@ mod step;
 
 use std::collections::HashMap;
 
-use deskbell_domain::body::masked_address;
+use deskbell_domain::conversations::body::masked_address;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use deskbell_http::Problem;

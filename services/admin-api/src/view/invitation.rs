@@ -1,7 +1,7 @@
 //! An invitation link is shown only once, because only its hash is stored.
 
-use deskbell_domain::token::InvitationToken;
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::token::InvitationToken;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp};
 use deskbell_store::model::invitation::Invitation;
 use serde::Serialize;

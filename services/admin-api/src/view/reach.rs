@@ -1,7 +1,7 @@
 //! The delivery status of answers that the customer has not seen in the chat.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversation::Via;
+use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::reaching::{GRACE_MAX, why_not};
 use deskbell_store::model::reach::{Reach, ReachProgress};

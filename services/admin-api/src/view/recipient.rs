@@ -1,9 +1,9 @@
 use std::collections::BTreeSet;
 
-use deskbell_domain::body::masked_address;
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::opening_hours::QuietHours;
-use deskbell_domain::recipient::{DisabledReason, MailWhen, Recipient, RecipientRole};
+use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::conversations::body::masked_address;
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::people::recipient::{DisabledReason, MailWhen, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,7 +1,7 @@
 use std::collections::HashMap;
 
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, Conversation};

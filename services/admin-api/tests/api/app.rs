@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_admin_api::Application;
-use deskbell_domain::token::{SessionToken, VisitorToken};
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::token::{SessionToken, VisitorToken};
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::user::{Session, User};

@@ -1,6 +1,6 @@
 //! Erasing all of a customer's conversations.
 
-use deskbell_domain::token::VisitorToken;
+use deskbell_domain::people::token::VisitorToken;
 use deskbell_store::Visitor;
 
 use crate::app::{Chat, TestApp};

@@ -3,7 +3,7 @@
 use deskbell_testkit::service::Database;
 use std::time::Duration;
 
-use deskbell_domain::token::InvitationToken;
+use deskbell_domain::people::token::InvitationToken;
 use serde_json::{Value, json};
 
 use crate::app::{ADMIN_EMAIL, ADMIN_PASSWORD, TestApp};

@@ -1,7 +1,7 @@
 //! First run: the setup code creates the first user, once.
 
 use deskbell_domain::Clock as _;
-use deskbell_domain::token::SetupCode;
+use deskbell_domain::people::token::SetupCode;
 use deskbell_events::EventName;
 use deskbell_events::v1::Envelope;
 use deskbell_testkit::service::Database;

@@ -2,9 +2,10 @@
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::body::{ContactEmail, ContactPhone, CustomerName};
+use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName};
 use deskbell_http::{ClientIp, JsonBody, Problem};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::reach::{ContactAuthor, ContactChange, ContactChanged};
 use serde::Deserialize;
 use utoipa::ToSchema;

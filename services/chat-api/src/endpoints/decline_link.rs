@@ -2,9 +2,10 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use deskbell_domain::token::LinkToken;
+use deskbell_domain::people::token::LinkToken;
 use deskbell_http::{ClientIp, Problem, QueryParams};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::reach::Silence;
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};

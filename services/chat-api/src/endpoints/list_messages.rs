@@ -2,9 +2,10 @@
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_http::{ClientIp, Problem, QueryParams};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;

@@ -1,4 +1,4 @@
-use deskbell_domain::conversation::{Author, Via};
+use deskbell_domain::conversations::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use deskbell_store::model::conversation::Message;
 use serde::Serialize;

@@ -3,7 +3,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::token::{LinkToken, VisitorToken};
+use deskbell_domain::people::token::{LinkToken, VisitorToken};
 use deskbell_http::{ClientIp, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;

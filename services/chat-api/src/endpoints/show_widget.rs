@@ -4,7 +4,7 @@ use actix_web::http::header;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversation::Via;
+use deskbell_domain::conversations::Via;
 use deskbell_domain::phone::{fewest_digits, tel_uri};
 use deskbell_http::{ClientIp, Problem};
 use serde::Serialize;

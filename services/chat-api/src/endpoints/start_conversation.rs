@@ -6,8 +6,10 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use deskbell_domain::body::{ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl};
-use deskbell_domain::token::VisitorToken;
+use deskbell_domain::conversations::body::{
+    ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
+};
+use deskbell_domain::people::token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_store::Visitor;

@@ -1,6 +1,6 @@
 //! Encodes room events as frames for customers.
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_live::{ConversationState, Frame, FrameEncoder, RoomEvent};
 use deskbell_store::model::conversation::Message;
 

@@ -1,6 +1,6 @@
 //! The WebSocket protocol: JSON in text frames, tagged by `type`.
 
-use deskbell_domain::conversation::{Author, Via};
+use deskbell_domain::conversations::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

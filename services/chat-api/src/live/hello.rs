@@ -1,6 +1,6 @@
 //! The `hello` exchange: authenticates the client and sends the messages it has missed.
 
-use deskbell_domain::token::{TokenHash, VisitorToken};
+use deskbell_domain::people::token::{TokenHash, VisitorToken};
 use deskbell_live::{CloseCode, Connection, End, Event, Frame, Transcript};
 use deskbell_store::model::live::LiveView;
 use tokio::net::TcpStream;

@@ -9,10 +9,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_domain::conversation::VISIT_HOLDS;
+use deskbell_domain::conversations::VISIT_HOLDS;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
-use deskbell_live::Rooms;
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint::ConversationActivity;
+use deskbell_live::{Rooms, hint};
 use deskbell_runtime::CancellationToken;
 use deskbell_store::{Store, StoreResult};
 use tokio::sync::Notify;

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use actix_web::web::Data;
 use bytes::Bytes;
-use deskbell_domain::conversation::Author;
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint::ConversationActivity;
 use deskbell_live::{
-    CloseCode, Connection, End, Event, Frame, Interrupted, Mail, Transcript, reject_connection,
+    CloseCode, Connection, End, Event, Frame, Interrupted, Mail, Transcript, hint, reject_connection,
 };
 use tokio::net::TcpStream;
 use tokio::time::Instant;

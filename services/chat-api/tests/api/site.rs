@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::site::{SiteSettings, WidgetLook, WidgetPosition};
+use deskbell_domain::company::site::{SiteSettings, WidgetLook, WidgetPosition};
 use deskbell_domain::{Clock as _, EventId};
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::OutboxEvent;

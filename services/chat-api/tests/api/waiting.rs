@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ClientMessageId, Clock as _, EventId, MessageId, RecipientId, Timestamp};
 use deskbell_events::EventName;

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::bundling::Summary;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::wording::{Budget, ComposeInput, Headline, MailText, SmsText};
+use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::sms::{Budget, ComposeInput, Headline, MailText, SmsText};
-use deskbell_domain::summary::Summary;
-use deskbell_domain::token::LinkToken;
 use deskbell_store::Claim;
 use deskbell_store::model::delivery::{Delivery, NewAttempt};
 

@@ -1,10 +1,10 @@
 //! Notices about delivery problems: unreachable recipients and the daily limit.
 
 use deskbell_domain::EventId;
-use deskbell_domain::budget::CapNews;
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
-use deskbell_domain::planning::Notice;
-use deskbell_domain::recipient::{DisabledReason, Recipient, RecipientRole};
+use deskbell_domain::notices::budget::CapNews;
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::recipients::Notice;
+use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::model::delivery::NewDelivery;
 

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::sync::Once;
 use std::time::Duration;
 
-use deskbell_domain::flood::MOMENT;
-use deskbell_domain::planning::{Disposition, Planned, plan};
-use deskbell_domain::recipient::Recipient;
+use deskbell_domain::notices::bundling::MOMENT;
+use deskbell_domain::notices::recipients::{Disposition, Planned, plan};
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use deskbell_live::hint::NoticeHint;

@@ -1,7 +1,7 @@
 //! Tells a recipient what happened to the answer they sent by SMS.
 
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
-use deskbell_domain::planning::Notice;
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::AnswerReceipt;
 
 use super::{BadField, Notification, kept};

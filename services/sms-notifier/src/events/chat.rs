@@ -1,9 +1,10 @@
 //! Events about a conversation. Here they differ only in the kind of notice.
 
-use deskbell_domain::network::{EmergencyShare, NetworkHash};
-use deskbell_domain::notice::{NoticeFacts, NoticeKind, NoticeType};
-use deskbell_domain::planning::Notice;
-use deskbell_events::v1::{self, ChatEvent, Event, UrgentReason};
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use deskbell_domain::notices::network::{EmergencyShare, NetworkHash};
+use deskbell_domain::notices::recipients::Notice;
+use deskbell_events::v1;
+use deskbell_events::v1::{ChatEvent, Event, UrgentReason};
 
 use super::{BadField, Notification, kept};
 

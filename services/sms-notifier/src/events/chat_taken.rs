@@ -1,7 +1,7 @@
 //! Tells an alerted recipient that somebody else has taken or closed the urgent conversation.
 
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
-use deskbell_domain::planning::Notice;
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::ChatTaken;
 
 use super::{BadField, Notification, kept};

@@ -1,7 +1,7 @@
 //! Another link to a chat, for the one recipient who asked for it.
 
-use deskbell_domain::notice::{NoticeFacts, NoticeKind};
-use deskbell_domain::planning::Notice;
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::LinkRequested;
 
 use super::{BadField, Notification, kept};

@@ -2,8 +2,8 @@
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{ProviderStatus, Rejection, SendOutcome};
+use deskbell_domain::notices::wording::MailText;
 use deskbell_domain::reaching::SenderKind;
-use deskbell_domain::sms::MailText;
 use deskbell_mail::{Failure, Mail, Mailer};
 use deskbell_store::model::delivery::MAIL;
 

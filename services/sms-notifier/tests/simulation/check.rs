@@ -4,9 +4,9 @@ mod waits;
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{DeliveryId, EventId};
 use deskbell_store::Store;
 use deskbell_store::model::conversation::Message;

@@ -7,9 +7,9 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use deskbell_domain::delivery::{DeliveryPolicy, DeliveryState};
-use deskbell_domain::flood::FloodRules;
+use deskbell_domain::notices::bundling::FloodRules;
+use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock as _, ConversationId, EventId, ManualClock, RecipientId, Timestamp};
 use deskbell_events::v1::{Envelope, Event, SettingsChanged};

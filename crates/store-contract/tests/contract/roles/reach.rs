@@ -3,14 +3,14 @@
 mod hand_over;
 mod texters;
 
-use deskbell_domain::conversation::{Author, TextPrivacy};
+use deskbell_domain::conversations::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};
+use deskbell_domain::people::recipient::MailWhen;
+use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{CustomerTexts, MailAudience, SenderKind};
-use deskbell_domain::recipient::MailWhen;
-use deskbell_domain::recipient::RecipientRole::Owner;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ConversationId, UserId};
 use deskbell_store::model::conversation::{ConversationChange, ConversationFilter, ConversationOrder};
 use deskbell_store::model::inbound_sms::SmsWish;

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use deskbell_domain::conversation::Author;
+use deskbell_domain::conversations::Author;
 use deskbell_domain::delivery::SendOutcome;
-use deskbell_domain::network::DailySecret;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::notices::network::DailySecret;
+use deskbell_domain::notices::reminders::added::AddedLook;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::waiting::added::AddedLook;
 use deskbell_domain::{ClientNoteId, DeadLetterId, EventId, NoteId, RecipientId};
 use deskbell_store::model::conversation::{
     Assignee, Changed, ConversationChange, ConversationFilter, Replied,

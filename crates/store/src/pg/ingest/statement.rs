@@ -11,7 +11,7 @@ use crate::model::event::OutboxEvent;
 use crate::types::sql::{Id, Instant};
 use crate::types::{SqlTimestamp, SqlUuid};
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversation::TextPrivacy;
+use deskbell_domain::conversations::TextPrivacy;
 
 pub(super) struct InsertStarts<'a> {
     ids: Vec<SqlUuid>,

@@ -2,10 +2,11 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use deskbell_domain::body::MessageBody;
+use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::{ClientNoteId, ConversationId, NoteId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::note::{Note, NoteOutcome};
 use serde::Deserialize;
 use utoipa::ToSchema;

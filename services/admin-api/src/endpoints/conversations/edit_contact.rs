@@ -1,8 +1,9 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::body::{ContactEmail, ContactPhone, CustomerName};
+use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::reach::ContactChange;
 use serde::Deserialize;
 use serde_json::json;

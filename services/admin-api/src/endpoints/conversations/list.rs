@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::UserId;
-use deskbell_domain::conversation::ConversationStatus;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::conversation::{ConversationFilter, ConversationOrder};
 use serde::{Deserialize, Serialize};

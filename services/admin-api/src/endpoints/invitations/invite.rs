@@ -1,12 +1,12 @@
 //! A new invitation replaces any older one for the same address.
 
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::user::UserRole;
 use std::time::Duration;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::InvitationId;
-use deskbell_domain::token::InvitationToken;
+use deskbell_domain::people::token::InvitationToken;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::invitation::{Invitation, Invited};
 use deskbell_store::people::INVITATIONS_MAX;

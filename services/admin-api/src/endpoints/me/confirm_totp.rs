@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
-use deskbell_domain::recovery_code::{RECOVERY_CODES, RecoveryCode};
-use deskbell_domain::token::TokenHash;
+use deskbell_domain::people::recovery_code::{RECOVERY_CODES, RecoveryCode};
+use deskbell_domain::people::token::TokenHash;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::people::TotpConfirmation;
 use serde::{Deserialize, Serialize};

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use actix_web::web::{Data, Json, Path};
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::opening_hours::QuietHours;
+use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::RecipientEditOutcome;

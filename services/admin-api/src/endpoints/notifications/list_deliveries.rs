@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::delivery::DeliveryState;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::delivery::{Delivery, DeliveryFilter};

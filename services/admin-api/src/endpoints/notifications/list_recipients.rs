@@ -1,9 +1,9 @@
 //! Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::user::UserRole;
 use deskbell_domain::reaching::SenderKind;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::user::UserRole;
 use deskbell_http::Problem;
 use deskbell_store::StoreResult;
 use serde::Serialize;

@@ -1,8 +1,9 @@
 //! Composes the preview with the same code as real notices.
 
 use actix_web::web::{Data, Json};
-use deskbell_domain::notice::{NoticeKind, NoticeType};
-use deskbell_domain::sms::{Budget, ComposeInput, Encoding, Headline, OtherScripts, SmsText, count};
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::wording::{Budget, ComposeInput, Headline, OtherScripts, SmsText};
+use deskbell_domain::sms::{Encoding, count};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

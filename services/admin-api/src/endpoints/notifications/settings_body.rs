@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::money::{Amount, AmountError, Currency, CurrencyError};
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::opening_hours::{OpeningHours, QuietHours};
+use deskbell_domain::company::money::{Amount, AmountError, Currency, CurrencyError};
+use deskbell_domain::company::opening_hours::{OpeningHours, QuietHours};
+use deskbell_domain::company::time_zone::NamedTimeZone;
+use deskbell_domain::conversations::urgency::UrgentWords;
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::wording::OtherScripts;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::CustomerTexts;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::sms::OtherScripts;
-use deskbell_domain::time_zone::NamedTimeZone;
-use deskbell_domain::urgency::UrgentWords;
 use deskbell_http::Problem;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,5 +1,5 @@
 use actix_web::web::Json;
-use deskbell_domain::urgency::UrgentWords;
+use deskbell_domain::conversations::urgency::UrgentWords;
 
 /// Show the urgent words that Deskbell brings along
 ///

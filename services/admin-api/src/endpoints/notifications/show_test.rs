@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::EventId;
-use deskbell_domain::notice::NoticeKind;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_events::EventName;
 use deskbell_http::Problem;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::UserId;
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::user::UserRole;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::user::User;
 use serde::Deserialize;

@@ -2,8 +2,8 @@
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::UserId;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::user::UserRole;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::user::UserRole;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_store::model::person::UserEditOutcome;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use actix_web::web::{Data, Json, Path};
-use deskbell_domain::token::InvitationToken;
+use deskbell_domain::people::token::InvitationToken;
 use deskbell_domain::{InvitationId, UserId};
 use deskbell_http::Problem;
 use deskbell_store::model::invitation::Invitation;

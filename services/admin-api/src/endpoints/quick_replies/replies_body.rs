@@ -1,7 +1,7 @@
 //! One versioned body for both GET and PUT.
 
 use deskbell_domain::QuickReplyId;
-use deskbell_domain::quick_reply::{QuickReplies, QuickReply, QuickReplyError};
+use deskbell_domain::conversations::quick_reply::{QuickReplies, QuickReply, QuickReplyError};
 use deskbell_http::Problem;
 use deskbell_store::model::admin::VersionedReplies;
 use serde::{Deserialize, Serialize};

@@ -1,5 +1,5 @@
 use actix_web::web::{Data, Json};
-use deskbell_domain::quick_reply::QuickReplies;
+use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::admin::VersionedReplies;
 use serde_json::json;

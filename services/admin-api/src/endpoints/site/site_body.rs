@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use deskbell_domain::company::site::{SiteSettings, WebOrigin, WidgetLook, WidgetPosition};
 use deskbell_domain::settings::check_business_name;
-use deskbell_domain::site::{SiteSettings, WebOrigin, WidgetLook, WidgetPosition};
 use deskbell_http::Problem;
 use deskbell_store::model::site::VersionedSite;
 use serde::{Deserialize, Serialize};

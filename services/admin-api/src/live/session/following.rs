@@ -1,9 +1,9 @@
 use std::time::Duration;
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversation::Author;
-use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_live::{CloseCode, End, Interrupted, Mail, Transcript};
+use deskbell_domain::conversations::Author;
+use deskbell_live::hint::ConversationActivity;
+use deskbell_live::{CloseCode, End, Interrupted, Mail, Transcript, hint};
 use tokio::time::Instant;
 
 use super::{Session, store_problem};

@@ -1,5 +1,6 @@
-use deskbell_domain::conversation::Author;
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_domain::conversations::Author;
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_testkit::WebSocket;
@@ -147,7 +148,7 @@ async fn status(window: &mut WebSocket) -> (Value, Value) {
 
 async fn agent(app: &TestApp, name: &str) -> deskbell_domain::UserId {
     use deskbell_domain::Clock as _;
-    use deskbell_domain::user::UserRole;
+    use deskbell_domain::people::user::UserRole;
     use deskbell_store::model::user::User;
     let user = User {
         id: deskbell_domain::UserId::mint(&*app.clock),

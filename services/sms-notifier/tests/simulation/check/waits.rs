@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_domain::notice::{NoticeKind, NoticeType};
-use deskbell_domain::opening_hours::is_quiet;
+use deskbell_domain::company::opening_hours::is_quiet;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{DeliveryId, Timestamp};
 use deskbell_store::model::delivery::Delivery;
 

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_chat_api::waiting::look_at;
+use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, MessageId, Timestamp};
 use deskbell_store::AppendMessage;
 use deskbell_store::model::admin::AuditEntry;

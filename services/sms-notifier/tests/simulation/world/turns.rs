@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use deskbell_bus::Event;
-use deskbell_domain::notice::NoticeType;
-use deskbell_domain::token::TokenHash;
-use deskbell_domain::token::VisitorToken;
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::people::token::{TokenHash, VisitorToken};
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
-use deskbell_events::v1::{self, ChatEvent, Envelope};
+use deskbell_events::v1;
+use deskbell_events::v1::{ChatEvent, Envelope};
 use deskbell_relay::forward;
 use deskbell_sms_notifier::consumer::{acknowledge, gather, take_up};
 use deskbell_store::model::event::OutboxEvent;

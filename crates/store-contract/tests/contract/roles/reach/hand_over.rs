@@ -1,9 +1,9 @@
 //! A chat that is handed over: admin-api plans the text, and the notifier sends it unless the chat was taken up.
 
 use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::recipient::RecipientRole::Manager;
 use deskbell_domain::phone::Country;
-use deskbell_domain::recipient::Recipient;
-use deskbell_domain::recipient::RecipientRole::Manager;
 use deskbell_domain::{ConversationId, UserId};
 use deskbell_store::model::conversation::{Assignee, ConversationChange, HandOver};
 use serde_json::json;

@@ -1,0 +1,7 @@
+//! The company's hours, clock, money and website.
+
+pub mod clock;
+pub mod money;
+pub mod opening_hours;
+pub mod site;
+pub mod time_zone;

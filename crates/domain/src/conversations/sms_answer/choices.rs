@@ -1,0 +1,92 @@
+//! How people choose a customer: by a number, or with "yes" if there is only one.
+
+use crate::ids::ConversationId;
+use crate::text::simplify::fold_text;
+
+/// Most customers numbered at a time: a larger number may be a price.
+const NUMBERS_MAX: usize = 9;
+/// Characters that may surround a number; the last two form a keycap emoji.
+const AROUND: [char; 9] = [' ', '.', ')', '(', '#', '!', '"', '\u{fe0f}', '\u{20e3}'];
+
+const YES: [&str; 9] = ["yes", "yep", "yeah", "si", "oui", "ja", "sim", "نعم", "اجل"];
+const NO: [&str; 7] = ["no", "nope", "non", "nein", "nao", "لا", "كلا"];
+
+/// Ways to say that a reply was for no customer. "Cancel" is left out: the provider treats it as STOP.
+#[rustfmt::skip]
+const NOBODY: [&str; 21] = [
+    "0", "nobody", "no one", "noone", "none", "neither", "none of them", "never mind", "nevermind", "forget it",
+    "nadie", "ninguno", "ninguna", "personne", "aucun", "niemand", "keiner", "keinem", "ninguem", "nenhum", "لا احد",
+];
+
+pub(super) fn is_nobody(words: &str) -> bool {
+    let folded = fold_text(words);
+    NOBODY.contains(&folded.trim())
+}
+
+/// First words of a reply that points at a customer.
+#[rustfmt::skip]
+const POINTING: &[&str] = &[
+    "the", "both", "all", "first", "second", "last", "other", "el", "la", "los", "ambos", "le", "les", "celui", "celle", "der",
+    "die", "den", "beide", "o", "os", "الاول", "الثاني",
+];
+const POINTING_WORDS_MAX: usize = 5;
+
+/// Whether a text answers "to whom?" rather than a customer: "the tiles guy", "Ben I think".
+pub(super) fn points_at_somebody(words: &str, has_name: bool) -> bool {
+    let folded = fold_text(words);
+    let points = has_name || folded.split_whitespace().next().is_some_and(|first| POINTING.contains(&first));
+    points && folded.split_whitespace().count() <= POINTING_WORDS_MAX && !folded.contains(char::is_numeric)
+}
+
+/// A lone zero withdraws the held replies.
+pub(super) fn is_zero(words: &str) -> bool {
+    fold_text(words).trim() == NOBODY[0]
+}
+
+pub(super) fn are_several(words: &str) -> bool {
+    let folded = fold_text(words);
+    let numbers: Vec<&str> = folded.split_whitespace().filter(|word| !JOINTS.contains(word)).collect();
+    numbers.len() > 1 && numbers.iter().all(|number| alone(number).is_some())
+}
+
+const JOINTS: [&str; 6] = ["and", "y", "et", "und", "e", "و"];
+
+/// `None` unless the whole text is a yes or a no.
+pub(super) fn yes_or_no(words: &str) -> Option<bool> {
+    let folded = fold_text(words);
+    let word = folded.trim();
+    YES.contains(&word).then_some(true).or_else(|| NO.contains(&word).then_some(false))
+}
+
+/// The number, if the whole text is one digit from 1 to 9.
+pub(super) fn alone(words: &str) -> Option<usize> {
+    let mut chars = words.trim_matches(AROUND).chars();
+    chars.next().and_then(digit).filter(|_| chars.next().is_none())
+}
+
+/// A leading number and the rest: "1 Yes", "2) No". A time such as "10:30" does not count.
+pub(super) fn first(words: &str) -> Option<(usize, &str)> {
+    let (number, rest) = words.split_once(char::is_whitespace)?;
+    let number = alone(number.trim_end_matches([':', ',', '-']))?;
+    Some((number, rest.trim_start_matches([' ', '-', '–'])))
+}
+
+/// 1 to 9 in ASCII, Arabic, Persian or full-width digits.
+fn digit(c: char) -> Option<usize> {
+    let zero = ['0', '٠', '۰', '０'].into_iter().find(|zero| (*zero..).take(10).any(|digit| digit == c))?;
+    Some(c as usize - zero as usize).filter(|number| *number > 0)
+}
+
+/// Numbers the customers in `to`. Existing numbers are kept; when they run out, one outside `to` is reused.
+pub(super) fn give(mut offered: Vec<ConversationId>, to: &[ConversationId]) -> Vec<ConversationId> {
+    for id in to {
+        if offered.contains(id) {
+            continue;
+        }
+        match offered.iter().position(|other| !to.contains(other)) {
+            Some(free) if offered.len() >= NUMBERS_MAX => offered[free] = *id,
+            _ => offered.push(*id),
+        }
+    }
+    offered
+}

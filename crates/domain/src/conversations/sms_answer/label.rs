@@ -1,0 +1,43 @@
+//! How customers are labelled in a question.
+
+use crate::conversations::body::single_line;
+use crate::text::simplify::fold_text;
+
+/// Short enough for six customers to fit into a text.
+const NAME_CHARS: usize = 14;
+/// Characters shown of quoted words, and of a name next to them.
+const BESIDE_CHARS: usize = 10;
+/// Characters shown of quoted words when only one customer is listed.
+const ALONE_CHARS: usize = 40;
+
+/// A customer's name, or their last words if they gave none; both if `needs_words` marks the name as ambiguous.
+pub fn label(name: Option<&str>, last_words: Option<&str>, needs_words: bool) -> String {
+    let first = |text, chars| single_line(text).take(chars).collect::<String>();
+    let words = last_words.map(|words| format!("\"{}\"", first(words, BESIDE_CHARS).trim_end()));
+    match (name, words) {
+        (Some(name), Some(words)) if needs_words => format!("{} ({words})", first(name, BESIDE_CHARS)),
+        (Some(name), _) => first(name, NAME_CHARS),
+        (None, words) => words.unwrap_or_else(|| "the customer".to_owned()),
+    }
+}
+
+/// Labels a single customer by their words.
+pub fn quoted(words: &str) -> String {
+    let words: String = single_line(words.trim_end_matches('.')).take(ALONE_CHARS).collect();
+    format!("\"{}\"", words.trim_end())
+}
+
+/// Bytes of the common prefix, in whole words; 0 if the prefix is all of one of the texts.
+pub fn same_beginning(all: &[&str]) -> usize {
+    let Some((first, others)) = all.split_first() else { return 0 };
+    let ends = first.match_indices(char::is_whitespace).map(|(at, space)| at + space.len());
+    let is_same = |end: &usize| others.iter().all(|other| other.get(..*end) == first.get(..*end));
+    let same = ends.take_while(is_same).last().unwrap_or_default();
+    if all.iter().all(|words| words.len() > same) { same } else { 0 }
+}
+
+/// Whether two names look the same in a question.
+pub(super) fn is_same(one: &str, other: &str) -> bool {
+    let shown = |name| fold_text(&label(Some(name), None, false));
+    shown(one) == shown(other)
+}

@@ -1,0 +1,389 @@
+//! Works out which customer a reply can be meant for.
+
+use std::cmp::Reverse;
+use std::time::Duration;
+
+use super::{Choice, KnownChat, Meaning, Question, Said, Thread, automatic, choices, names};
+use crate::ids::ConversationId;
+use crate::time::Timestamp;
+
+/// How long replies are held, numbers stay assigned, and an announced customer who waits remains a candidate.
+const IN_MIND: Duration = Duration::from_secs(2 * 3_600);
+/// How long an announced or answered customer is a candidate even if not waiting, and a question stays fresh.
+const JUST_NOW: Duration = Duration::from_secs(15 * 60);
+/// A reply this soon after a question was written before the question was read, and is held with the rest.
+const UNREAD: Duration = Duration::from_secs(10);
+/// Without a more recent candidate, a conversation remains one for as long as its link is valid.
+const REMEMBERED: Duration = Duration::from_secs(48 * 3_600);
+/// Most conversations that a question lists; the latest come first.
+const CHOICES_MAX: usize = 6;
+/// Human reading time for a text, and typing speed after that. A faster reply is assumed to be automatic.
+const READING: Duration = Duration::from_secs(4);
+const LETTERS_PER_SECOND: u64 = 5;
+
+/// A phone's notices and questions at the time it sends a reply.
+#[derive(Clone, Copy, Debug)]
+pub struct Phone<'a> {
+    /// The conversations that the links in its texts open.
+    pub known: &'a [KnownChat],
+    /// Its conversations in any SMS thread, whether or not they can be answered from this one.
+    pub others: &'a [KnownChat],
+    /// The latest question that it was asked.
+    pub choice: Option<&'a Choice>,
+    /// Earlier replies that are held until a customer is chosen.
+    pub waiting: &'a [&'a str],
+    /// The other recipients' names: people forget that their reply goes to a customer.
+    pub colleagues: &'a [String],
+    /// When the message came in.
+    pub now: Timestamp,
+}
+
+impl Phone<'_> {
+    pub fn meaning<'w>(&self, said: Said<'w>) -> Meaning<'w> {
+        match said {
+            Said::Nothing => Meaning::Nothing,
+            Said::Picture => Meaning::Picture,
+            Said::Number(number, words) => self.chosen_by(number).unwrap_or_else(|| self.of_words(words)),
+            Said::Words(words) if choices::is_zero(words) => Meaning::Refused,
+            Said::Words(words) => self
+                .addressed(words)
+                .or_else(|| self.answer_to_question(words))
+                .unwrap_or_else(|| self.of_words(words)),
+        }
+    }
+
+    /// Whether a held reply stays held or goes to the chosen customer. It is dropped if it predates that customer,
+    /// names another one, or may be automatic while a person's reply is held too.
+    pub fn keeps(&self, written_at: Timestamp, words: &str, meaning: &Meaning<'_>) -> bool {
+        let age = self.now.since(written_at);
+        match meaning {
+            Meaning::Nothing | Meaning::Picture | Meaning::Wait(_) => true,
+            Meaning::For { is_named: true, .. } => true,
+            Meaning::Chosen(id) => {
+                let is_known = |chat: &KnownChat| chat.id == *id && chat.known_since <= written_at;
+                let is_doubtful = self.is_doubtful(words);
+                age < IN_MIND
+                    && self.known.iter().any(is_known)
+                    && !self.is_for_another(words, *id)
+                    && !(is_doubtful && self.waiting.iter().any(|other| !self.is_doubtful(other)))
+            }
+            Meaning::Ask(Question { words: Some(_), wants_number_alone: false, .. }) => age < JUST_NOW,
+            Meaning::Ask(_) => age < IN_MIND,
+            Meaning::For { .. } | Meaning::NoChat | Meaning::Refused | Meaning::Take(_) => false,
+        }
+    }
+
+    /// Whether the words may be automatic, or are a question to a colleague.
+    fn is_doubtful(&self, words: &str) -> bool {
+        automatic::is_likely(words) || self.colleagues.iter().any(|name| names::is_asked(words, name))
+    }
+
+    /// `None` if the number cannot be a choice and so is an answer.
+    fn chosen_by<'w>(&self, number: usize) -> Option<Meaning<'w>> {
+        let asked = self.choice().filter(|choice| !choice.offered.is_empty());
+        let is_open = asked.is_some_and(|asked| asked.chosen.is_none());
+        let emergency =
+            self.in_conversation().filter(|chat| chat.is_new_emergency && number == 1 && !is_open);
+        if let Some(chat) = emergency {
+            return Some(Meaning::Take(chat.id));
+        }
+        let is_talking = self.in_conversation().is_some_and(|chat| chat.is_own)
+            || self
+                .known
+                .iter()
+                .any(|chat| chat.thread == Thread::Own && chat.is_own && chat.answered_at.is_some());
+        if !is_open && (is_talking || self.was_told_of_nobody()) {
+            return None;
+        }
+        let Some(asked) = asked.filter(|asked| self.now.since(asked.at) < IN_MIND) else {
+            return (number == 1 || is_open).then(|| self.take());
+        };
+        let known: Vec<_> = asked.offered.iter().copied().filter(|id| self.chat(*id).is_some()).collect();
+        // Once the question is settled, a number could also be a reply to a later notice.
+        let fits = |id: &ConversationId| {
+            if is_open { asked.offered.contains(id) } else { asked.offered.get(number - 1) == Some(id) }
+        };
+        let is_told_of_others = self.here().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
+        Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
+            Some(chosen) if is_told_of_others && is_open => self.ask(&[*chosen], None),
+            _ if is_told_of_others => self.ask(&[], None),
+            Some(chosen) => Meaning::Chosen(*chosen),
+            // A reply meant for a customer who is gone must not go to another one.
+            None if known.is_empty() => Meaning::NoChat,
+            None => self.ask(&known, None),
+        })
+    }
+
+    fn take<'w>(&self) -> Meaning<'w> {
+        match &self.meant()[..] {
+            [] => Meaning::NoChat,
+            [one] => Meaning::Take(one.id),
+            _ => self.ask(&[], None),
+        }
+    }
+
+    /// Handles a reply that starts with a customer's name and a colon, or is only a name.
+    fn addressed<'w>(&self, words: &'w str) -> Option<Meaning<'w>> {
+        if choices::yes_or_no(words).is_some() {
+            return None;
+        }
+        let (name, rest) = words.split_once([':', '：']).unwrap_or((words, ""));
+        let rest = rest.trim();
+        let may_be_short = rest.is_empty() || self.waits_already(rest);
+        let meant = self.meant();
+        let fit = |chat: &KnownChat| {
+            let own = chat.name.as_deref()?;
+            let is_clear =
+                names::begins_with_first_name(name, own) || (may_be_short && meant.contains(&chat));
+            names::fit(name, own).filter(|_| is_clear)
+        };
+        let best = self.known.iter().filter_map(fit).max();
+        let is_called = |chat: &&KnownChat| best.is_some() && fit(chat) == best;
+        let called: Vec<_> = self.known.iter().filter(is_called).map(|chat| chat.id).collect();
+        Some(match called[..] {
+            [] => return None,
+            [one] if may_be_short => Meaning::Chosen(one),
+            [one] => self.for_one(one, rest, true),
+            _ => self.ask(&called, (!rest.is_empty()).then_some(rest)),
+        })
+    }
+
+    /// Handles replies to an open question other than a lone number or name.
+    fn answer_to_question<'w>(&self, words: &'w str) -> Option<Meaning<'w>> {
+        let asked = self.open_question(IN_MIND)?;
+        let is_latest_text = self.here().all(|chat| chat.told_at <= asked.at);
+        match choices::yes_or_no(words).filter(|_| is_latest_text) {
+            _ if choices::is_nobody(words) => return Some(Meaning::Refused),
+            Some(false) => return Some(Meaning::Refused),
+            Some(true) => {
+                return Some(match (&self.meant()[..], &asked.offered[..]) {
+                    ([one], [offered]) if one.id == *offered => Meaning::Chosen(one.id),
+                    _ => self.ask(&[], None),
+                });
+            }
+            None => {}
+        }
+        if choices::are_several(words) && !words.contains(':') {
+            return Some(Meaning::Ask(Question { wants_number_alone: true, ..self.question(&[], None) }));
+        }
+        let (chosen, rest) = self.chosen_first(asked, words)?;
+        Some(if self.waits_already(rest) {
+            Meaning::Chosen(chosen)
+        } else if self.waiting.iter().any(|waiting| self.chosen_first(asked, waiting).is_some()) {
+            Meaning::Wait(words)
+        } else {
+            Meaning::Ask(Question { wants_number_alone: true, ..self.question(&[], Some(words)) })
+        })
+    }
+
+    /// The customer chosen by a leading number, and the rest of the words.
+    fn chosen_first<'w>(&self, asked: &Choice, words: &'w str) -> Option<(ConversationId, &'w str)> {
+        let (number, rest) = choices::first(words)?;
+        let chosen = asked.offered.get(number - 1).filter(|id| self.chat(**id).is_some())?;
+        Some((*chosen, rest))
+    }
+
+    /// Whether the words name a customer other than `chosen`, or start with another's number: "2: yes".
+    fn is_for_another(&self, words: &str, chosen: ConversationId) -> bool {
+        // A single held reply follows the choice, unless it addresses someone else: "Anna, a tap is 80".
+        let spoken_to =
+            words.split_once(',').map(|(name, _)| name).filter(|name| name.split_whitespace().count() <= 2);
+        let named = self.named_in(if self.waiting.len() > 1 { words } else { spoken_to.unwrap_or("") });
+        let number = words.split_once(':').and_then(|(number, _)| choices::alone(number));
+        let numbered = number.and_then(|number| self.choice()?.offered.get(number - 1));
+        (!named.is_empty() && !named.contains(&chosen)) || numbered.is_some_and(|other| *other != chosen)
+    }
+
+    /// Routes the words if there is exactly one candidate, and otherwise asks.
+    fn of_words<'w>(&self, words: &'w str) -> Meaning<'w> {
+        let meant = self.meant();
+        let one = match meant[..] {
+            [one] => Some(one),
+            // A "not reached" notice is not a reply from the customer, so it does not close a question.
+            _ => self.in_conversation().filter(|chat| chat.waits || self.open_question(JUST_NOW).is_none()),
+        };
+        let is_automatic = self.is_doubtful(words)
+            || one.is_some_and(|one| {
+                one.answered_at.is_none() && !self.has_just_chosen(one.id) && self.is_too_fast(words)
+            });
+        let named: Vec<_> = self.named_in(words);
+        match one {
+            // "Yes" is also the keyword for opting back in to texts.
+            _ if meant.is_empty() && words.eq_ignore_ascii_case("yes") => Meaning::Nothing,
+            _ if meant.is_empty() && self.was_told_of_nobody() => Meaning::Nothing,
+            _ if meant.is_empty() => Meaning::NoChat,
+            Some(one)
+                if !one.is_over
+                    && !is_automatic
+                    && named.iter().all(|id| *id == one.id)
+                    && !self.names_another(words, one) =>
+            {
+                self.for_one(one.id, words, false)
+            }
+            _ => {
+                let question = self.question(&named, Some(words));
+                let asked = self
+                    .open_question(if is_automatic { IN_MIND } else { JUST_NOW })
+                    .filter(|asked| !self.waiting.is_empty() && asked.offered == question.offered);
+                match asked {
+                    None => Meaning::Ask(question),
+                    Some(asked) if is_automatic || self.now.since(asked.at) < UNREAD => Meaning::Wait(words),
+                    Some(_) => {
+                        let has_name =
+                            !named.is_empty() || self.colleagues.iter().any(|name| names::is_in(words, name));
+                        let words = (!choices::points_at_somebody(words, has_name)).then_some(words);
+                        Meaning::Ask(Question { words, wants_number_alone: true, ..question })
+                    }
+                }
+            }
+        }
+    }
+
+    fn names_another(&self, words: &str, own: &KnownChat) -> bool {
+        let named = Phone { known: self.others, ..*self }.named_in(words);
+        let is_namesake = |other: &KnownChat| own.name.as_deref().is_some_and(|name| other.is_called(name));
+        self.others.iter().any(|other| other.id != own.id && named.contains(&other.id) && !is_namesake(other))
+    }
+
+    fn for_one<'w>(&self, chat: ConversationId, words: &'w str, is_named: bool) -> Meaning<'w> {
+        let last_answered = self.known.iter().max_by_key(|chat| chat.answered_at);
+        let had_last_words = last_answered.is_some_and(|last| last.id == chat && last.answered_at.is_some());
+        let is_another_known =
+            self.known.iter().any(|other| other.id != chat && self.now.since(other.told_at) < IN_MIND);
+        let is_expected = had_last_words && self.meant().iter().any(|meant| meant.id == chat);
+        let is_elsewhere = !self.here().any(|here| here.id == chat);
+        Meaning::For {
+            chat,
+            words,
+            is_named,
+            is_confirmed: is_elsewhere || (is_another_known && !is_expected),
+        }
+    }
+
+    fn ask<'w>(&self, first: &[ConversationId], words: Option<&'w str>) -> Meaning<'w> {
+        Meaning::Ask(self.question(first, words))
+    }
+
+    /// Offers the conversations in `first`, then the other candidates.
+    fn question<'w>(&self, first: &[ConversationId], words: Option<&'w str>) -> Question<'w> {
+        let before = self.choice().filter(|choice| self.now.since(choice.at) < IN_MIND);
+        let before = before.map(|choice| choice.offered.clone()).unwrap_or_default();
+        let meant: Vec<_> = self.meant().iter().map(|chat| chat.id).collect();
+        let mut shown: Vec<_> = self.latest_first().iter().map(|chat| chat.id).collect();
+        shown.retain(|id| first.contains(id) || meant.contains(id));
+        shown.sort_by_key(|id| (!first.contains(id), before.iter().position(|known| known == id)));
+        shown.truncate(CHOICES_MAX);
+        let offered = choices::give(before, &shown);
+        let number = |id| offered.iter().position(|offered| offered == id).map(|place| place + 1);
+        let mut shown: Vec<usize> = shown.iter().filter_map(number).collect();
+        // At a glance, "2 Lou, 1 Kim" reads as if Lou were number 1.
+        shown.sort_unstable();
+        Question { words, shown, offered, wants_number_alone: false }
+    }
+
+    /// The candidates for a reply. A conversation that is over counts only if it is the latest.
+    fn meant(&self) -> Vec<&KnownChat> {
+        let mut meant = self.meant_among(&[Thread::Shared, Thread::Own, Thread::Both]);
+        for chat in self.meant_among(&[Thread::Shared]) {
+            if !meant.contains(&chat) {
+                meant.push(chat);
+            }
+        }
+        meant
+    }
+
+    fn here(&self) -> impl Iterator<Item = &KnownChat> {
+        self.known.iter().filter(|chat| chat.thread != Thread::Elsewhere)
+    }
+
+    fn meant_among(&self, threads: &[Thread]) -> Vec<&KnownChat> {
+        let mut latest = self.latest_first();
+        latest.retain(|chat| threads.contains(&chat.thread));
+        let only = |is_meant: &dyn Fn(&KnownChat) -> bool| -> Vec<&KnownChat> {
+            let places = latest.iter().enumerate();
+            let meant = places.filter(|(place, chat)| is_meant(chat) && (*place == 0 || !chat.is_over));
+            meant.map(|(_, chat)| *chat).collect()
+        };
+        let lately = only(&|chat| self.waits(chat) || self.now.since(chat.at()) < JUST_NOW);
+        if lately.is_empty() {
+            only(&|chat| chat.thread == Thread::Own || self.now.since(chat.at()) < REMEMBERED)
+        } else {
+            lately
+        }
+    }
+
+    fn latest_first(&self) -> Vec<&KnownChat> {
+        let mut latest: Vec<&KnownChat> = self.known.iter().collect();
+        latest.sort_by_key(|chat| Reverse((chat.at(), chat.id)));
+        latest
+    }
+
+    /// The conversation whose customer's reply to this phone's last answer is the latest text, if no other waits.
+    fn in_conversation(&self) -> Option<&KnownChat> {
+        let latest =
+            self.here().max_by_key(|chat| chat.told_at).filter(|chat| chat.thread != Thread::Both)?;
+        let is_answer = latest.answered_at.is_some_and(|at| at < latest.told_at);
+        let others = || self.here().filter(|chat| chat.id != latest.id);
+        let had_last_words = others().all(|chat| chat.answered_at < latest.answered_at);
+        (is_answer && had_last_words && !others().any(|chat| self.waits(chat))).then_some(latest)
+    }
+
+    /// Customers whom the words address, or who are mentioned in them and were announced recently.
+    fn named_in(&self, words: &str) -> Vec<ConversationId> {
+        let is_named = |chat: &&KnownChat| {
+            let is_in_mind = self.now.since(chat.told_at) < IN_MIND;
+            chat.name.as_deref().is_some_and(|name| {
+                (is_in_mind && names::is_in(words, name)) || names::may_be_addressed(words, name)
+            })
+        };
+        self.known.iter().filter(is_named).map(|chat| chat.id).collect()
+    }
+
+    /// Ignores a choice dated in the future by a wrong clock, which would stay valid for too long.
+    fn choice(&self) -> Option<&Choice> {
+        self.choice.filter(|choice| !choice.at.is_ahead_of(self.now))
+    }
+
+    fn chat(&self, id: ConversationId) -> Option<&KnownChat> {
+        self.known.iter().find(|chat| chat.id == id)
+    }
+
+    fn waits(&self, chat: &KnownChat) -> bool {
+        chat.waits && !chat.is_over && self.now.since(chat.told_at) < IN_MIND
+    }
+
+    fn waits_already(&self, words: &str) -> bool {
+        let fold = crate::text::simplify::fold_text;
+        self.waiting.iter().any(|waiting| fold(waiting) == fold(words))
+    }
+
+    fn open_question(&self, age_max: Duration) -> Option<&Choice> {
+        let is_open = |choice: &&Choice| choice.chosen.is_none() && !choice.offered.is_empty();
+        self.choice().filter(is_open).filter(|choice| self.now.since(choice.at) < age_max)
+    }
+
+    /// Whether "nobody to answer" was sent recently, with no notice since.
+    fn was_told_of_nobody(&self) -> bool {
+        self.choice().is_some_and(|choice| {
+            choice.offered.is_empty()
+                && self.now.since(choice.at) < IN_MIND
+                && self.known.iter().all(|chat| chat.told_at <= choice.at)
+        })
+    }
+
+    /// Whether this phone has just chosen the conversation: a person is there, and may have been typing already.
+    fn has_just_chosen(&self, id: ConversationId) -> bool {
+        self.choice().is_some_and(|choice| choice.chosen == Some(id) && self.now.since(choice.at) < JUST_NOW)
+    }
+
+    /// Whether the reply came too soon for a person to have read the latest text and typed it.
+    fn is_too_fast(&self, words: &str) -> bool {
+        let asked_at = self.open_question(IN_MIND).map(|choice| choice.at);
+        let Some(text_at) = self.here().map(|chat| chat.told_at).chain(asked_at).max() else {
+            return false;
+        };
+        let typing = self.now.since(text_at).saturating_sub(READING).as_secs();
+        let letters = words.chars().filter(|c| c.is_alphanumeric()).count();
+        letters as u64 > typing.saturating_mul(LETTERS_PER_SECOND)
+    }
+}

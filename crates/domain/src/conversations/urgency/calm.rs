@@ -1,0 +1,169 @@
+//! Ignores phrases about another time, or in a mere question: "the flood last year", "what does a flood cost?"
+//!
+//! In doubt a message is urgent: a false alarm is better than a missed emergency. So only nearby words in the same
+//! clause can cancel a match, and never if they refer to the present.
+
+use std::sync::LazyLock;
+
+use aho_corasick::AhoCorasick;
+
+use super::language::without_digraphs;
+use crate::text::simplify::fold_text;
+
+/// Words before a phrase that are searched for another time: "last week I smelled gas".
+const BEFORE_MAX: usize = 4;
+/// Words on either side that are searched for all other cues: "the flood in our cellar last year".
+const AROUND_MAX: usize = 10;
+
+/// Words that start a new clause: cues do not carry across them.
+#[rustfmt::skip]
+const CONJUNCTIONS: &[&str] = &[
+    "and", "but", "because", "y", "pero", "porque", "et", "mais", "car", "und", "aber", "weil", "e", "mas", "بس", "لكن",
+];
+
+/// Cues for the past, the future, hypotheticals and minor faults.
+#[rustfmt::skip]
+const OTHER_TIMES: &[&str] = &[
+    "last year", "last month", "last week", "last winter", "last spring", "last summer", "last autumn", "last time",
+    "in january", "in february", "in march", "in april", "in may", "in june", "in july", "in august", "in september",
+    "in october", "in november", "in december", "used to", "night when", "thanks for coming out", "was fixed",
+    "been fixed", "was repaired", "been repaired", "next week", "next month", "next year", "next winter", "in winter",
+    "before winter", "every winter", "every year", "will have", "will we have", "if a", "if i ever", "if i get",
+    "in case of", "detectors", "sensors", "we had no", "years ago", "months ago", "weeks ago", "ages ago", "a year ago",
+    "a month ago", "a week ago", "covered by", "bit weak", "takes ages to come", "close properly", "your price",
+    "your prices",
+    "by january", "by february", "by march", "by april", "by may", "by june", "by july", "by august", "by september",
+    "by october", "by november", "by december", "in meetings", "in a meeting", "in traffic", "flood light", "flood lights", "tap won not stop dripping",
+    "faucet won not stop dripping",
+
+    "ano pasado", "mes pasado", "semana pasada", "invierno pasado", "verano pasado", "hace un ano", "hace dos anos",
+    "hace anos", "enero", "febrero", "marzo", "abril", "mayo", "junio", "julio", "agosto", "septiembre", "octubre",
+    "noviembre", "diciembre", "vivia", "estuvimos", "noche cuando", "anoche cuando", "semana que viene",
+    "mes que viene", "ano que viene", "proximo ano", "proximo invierno", "en invierno", "en verano", "cada invierno",
+    "cada ano", "cada semana", "vamos a estar", "estaremos", "si se rompe", "si algun dia", "por si", "en caso de",
+    "puede saltar", "detectores", "sensores", "poca agua", "turbia", "cierra bien", "abre bien", "cuesta cambiar una",
+    "plan cubre", "agua caliente tarda", "en reuniones", "en una reunion", "grifo no para de gotear",
+
+    "annee derniere", "an dernier", "mois dernier", "semaine derniere", "hiver dernier", "ete dernier", "il y a un an",
+    "il y a deux ans", "janvier", "fevrier", "en mars", "avril", "en mai", "juin", "juillet", "aout", "septembre",
+    "octobre", "novembre", "decembre", "habitait", "nuit quand", "se passe si", "est reparee", "ete reparee",
+    "semaine prochaine", "mois prochain", "annee prochaine", "hiver prochain", "en hiver", "tous les hivers",
+    "tous les ans", "aurons", "serons", "si un", "si une", "si je", "si jamais", "en cas de", "en cas d", "detecteurs",
+    "capteurs", "peu de pression", "ferme mal", "contrat couvre", "eau chaude met", "ferme pas tres bien", "vos prix",
+    "remplacement d un", "en reunion",
+
+    "letztes jahr", "letzten jahr", "letzten monat", "letzte woche", "letzten winter", "letzten sommer",
+    "vor einem jahr", "vor zwei jahren", "vor einem monat", "januar", "februar", "im marz", "vom marz", "im april",
+    "im mai", "im juni", "im juli", "im august", "im september", "im oktober", "im november", "im dezember",
+    "hatten wir", "war der", "wird bald", "nacht beim", "nacht als", "ist repariert", "schon repariert",
+    "langst repariert", "wurde repariert", "nachste woche", "nachsten monat", "nachstes jahr", "nachsten winter",
+    "im winter", "jeden winter", "jedes jahr", "jede woche", "am montag", "wahrend dem", "wahrend des", "falls ein",
+    "falls ich", "wenn ein", "melder fur", "wenig wasser", "erst nach", "was kostet es ein", "vertrag abdeckt",
+    "nicht richtig zu", "passiert wenn", "eure preise", "dem umbau", "haben wir dann", "wasserhahn hort nicht auf",
+
+    "ano passado", "mes passado", "semana passada", "inverno passado", "verao passado", "ha um ano", "ha dois anos",
+    "faz dois anos", "ha um mes", "faz tempo", "janeiro", "fevereiro", "em marco", "em abril", "em maio", "junho",
+    "julho", "em agosto", "setembro", "outubro", "novembro", "dezembro", "noite quando", "ficamos", "foi consertado",
+    "foi resolvido", "semana que vem", "mes que vem", "ano que vem", "proximo inverno", "no inverno", "no verao",
+    "todo ano", "todos os anos", "todos os invernos", "toda semana", "vamos ficar", "a gente fica", "se um dia",
+    "se faltar", "se estourar", "se eu perder", "acontece se", "detetores", "pouca agua", "fecha bem", "abre bem",
+    "custa trocar um", "contrato cobre", "agua quente demora", "preco de vcs", "precos de voces", "em reunioes", "em reuniao",
+    "torneira nao para de pingar",
+
+    "السنة الماضية", "الشهر الماضي", "الاسبوع الماضي", "الصيف الماضي", "الشتاء الماضي", "قبل سنة", "قبل سنتين",
+    "قبل شهر", "من زمان", "اللي فات", "يناير", "فبراير", "مارس", "ابريل", "مايو", "يونيو", "يوليو", "اغسطس", "سبتمبر",
+    "اكتوبر", "نوفمبر", "ديسمبر", "امبارح لما", "صلحتوه", "اتصلح", "القادم", "الجاي", "كل سنة", "كل شتا", "راح تنقطع",
+    "بنقعد", "بتتاخر", "بكم تغيير", "العقد يغطي", "اذا العقد", "اذا انفجرت", "اذا انقطعت", "لو ضاع", "لو انكسر",
+    "التسريب تصلح", "يسكر زين",
+];
+
+/// Cues for questions about prices, goods and services.
+#[rustfmt::skip]
+const QUESTIONS: &[&str] = &[
+    "how much", "price", "quote", "cost", "invoice", "do you", "can you fit", "install", "sell", "recommend", "cover",
+    "plan", "insurance", "article", "battery", "alarms", "happen", "cuanto", "precio", "presupuesto", "factura",
+    "instalan", "instalar", "venden", "tienen", "hacen", "atienden", "trabajan", "quiero", "quisiera", "gustaria",
+    "contrato", "seguros", "contra incendios", "un trabajo sobre", "bateria", "chimenea", "es normal", "combien",
+    "prix", "devis", "facture", "vous faites", "vous avez", "avez vous", "installez", "vendez", "posez", "travaillez",
+    "voudrais", "aimerais", "savoir si", "contrat", "assurance", "assurances", "batterie", "was kostet", "preis",
+    "angebot", "rechnung", "macht ihr", "habt ihr", "baut ihr", "haben sie", "bauen sie", "verkauft", "hatte gern",
+    "hatten gern", "mochte", "wunschen", "wusste gern", "wie lange", "versicherung", "wartungsvertrag", "artikel",
+    "akku", "bei stromausfall", "quanto", "preco", "orcamento", "fatura", "fazem", "atendem", "instalam", "vendem",
+    "trabalham", "voces tem", "queria", "gostava", "gostaria", "seguro", "seguradoras", "artigo", "como evitar", "بكم",
+    "كم", "سعر", "فاتورة", "عندكم", "تركبون", "تبيعون", "تتعاملون", "ابغى", "ابي", "اريد", "ارغب", "كيف", "العقد",
+    "للتامين", "ضد", "التامين", "مقال", "لمبة", "بطارية", "خصم", "كل قديش", "after the burglary", "around here",
+    "who came", "barrio", "despues del robo", "que vino", "que arreglo", "numero de urgencias", "telefono de urgencias",
+    "quartier", "apres le cambriolage", "est venu pour", "numero d urgence", "ligne d urgence", "gegend",
+    "nach dem einbruch", "war so nett", "bairro", "depois do assalto", "que veio", "numero de emergencia",
+    "telefone de urgencia", "الحي", "بعد السرقة", "كان محترم", "رقم الطوارئ", "tarda en", "grill", "barbecue",
+    "barbacoa", "churrasco",
+];
+
+/// Cues that something is happening now; they override all others.
+#[rustfmt::skip]
+const NOW: &[&str] = &[
+    "now", "tonight", "still", "again", "since", "help", "urgent", "urgently", "asap", "is it safe",
+    "is an emergency", "its an emergency", "s an emergency",
+    "ahora", "ahorita", "ya", "esta noche", "desde", "otra vez", "ayuda", "urgente", "es una emergencia", "es una urgencia",
+    "maintenant", "cette nuit", "ce soir", "depuis", "encore", "vite", "c est une urgence",
+    "jetzt", "gerade", "grad", "heute", "seit", "wieder geplatzt", "schon wieder", "hilfe", "dringend", "ist ein notfall",
+    "agora", "hoje", "esta noite", "de novo", "ajuda", "socorro", "uma emergencia",
+    "الان", "الحين", "دلوقتي", "هلق", "الليلة", "من الصبح", "لسه", "مرة ثانية", "ضروري", "عاجل", "مستعجل",
+    "حالة طارئة",
+];
+
+/// Cues for the customer's own problem or a call for help: "how much do you charge my kitchen is flooded".
+#[rustfmt::skip]
+const OWN: &[&str] = &[
+    "my", "our", "i have", "we have", "anyone", "someone", "somebody", "mi", "tengo", "tenemos", "alguien", "ma", "mon",
+    "notre", "quelqu un", "mein", "meine", "unser", "unsere", "bei uns", "jemand", "jemanden", "meu", "minha", "nossa",
+    "alguem", "عندي", "عندنا", "حد", "احد", "a plumber", "un fontanero", "un plomero", "un plombier", "einen klempner",
+    "um encanador", "um canalizador",
+];
+
+/// A date after these belongs to the equipment, not the incident: "gas leak at the boiler you installed last year".
+#[rustfmt::skip]
+const INSTALLED: &[&str] = &[
+    "installed", "fitted", "bought", "serviced", "instalaron", "instalado", "instalada", "pusieron", "compramos", "installe",
+    "installee", "posee", "achete", "achetee", "eingebaut", "eingebaute", "installiert", "gekauft", "instalaram", "colocaram",
+    "ركبتوه", "ركبتوها", "ركبتم",
+];
+
+/// Like [`INSTALLED`], but only before the phrase: "the pipe you fixed last year has burst".
+#[rustfmt::skip]
+const REPAIRED: &[&str] = &[
+    "fixed", "repaired", "replaced", "from", "arreglaron", "repararon", "cambiaron", "del", "repare", "reparee", "remplace",
+    "remplacee", "repariert", "reparierte", "vom", "von", "consertaram", "arranjaram", "trocaram", "صلحتوه", "صلحتوها",
+];
+
+static SIGNS_OF_OTHER_TIMES: LazyLock<AhoCorasick> = LazyLock::new(|| signs(OTHER_TIMES));
+static SIGNS_OF_QUESTIONS: LazyLock<AhoCorasick> = LazyLock::new(|| signs(QUESTIONS));
+static SIGNS_OF_NOW: LazyLock<AhoCorasick> = LazyLock::new(|| signs(NOW));
+static SIGNS_OF_OWN: LazyLock<AhoCorasick> = LazyLock::new(|| signs(OWN));
+
+fn signs(words: &[&str]) -> AhoCorasick {
+    AhoCorasick::new(words.iter().map(|words| without_digraphs(&fold_text(words)).into_owned()))
+        .expect("a few hundred short patterns are far below the automaton's limits")
+}
+
+/// Whether the phrase at `place` is not about something happening now. Only a one-word phrase can also be
+/// dismissed as the topic of a question ("do you sell fire doors?").
+pub(super) fn is_calm(words: &[String], place: usize, is_one_word: bool) -> bool {
+    let is_apart = |word: &String| CONJUNCTIONS.contains(&word.as_str());
+    let before = words[..place].iter().rev().take(AROUND_MAX).take_while(|word| !is_apart(word)).count();
+    let behind = words[place..].iter().take(AROUND_MAX).take_while(|word| !is_apart(word)).count();
+    let is_installed = |word: &String| INSTALLED.contains(&word.as_str());
+    let is_of_a_thing = words[place - before..place]
+        .iter()
+        .any(|word| is_installed(word) || REPAIRED.contains(&word.as_str()));
+    let dated_before = if is_of_a_thing { 0 } else { before.min(BEFORE_MAX) };
+    let dated_behind = words[place..place + behind].iter().take_while(|word| !is_installed(word)).count();
+    let has = |signs: &AhoCorasick, before: usize, behind: usize| {
+        signs.is_match(&*without_digraphs(&format!(" {} ", words[place - before..place + behind].join(" "))))
+    };
+    !has(&SIGNS_OF_NOW, before, behind)
+        && (has(&SIGNS_OF_OTHER_TIMES, dated_before, dated_behind)
+            || (is_one_word
+                && has(&SIGNS_OF_QUESTIONS, before, behind)
+                && !has(&SIGNS_OF_OWN, before, behind)))
+}

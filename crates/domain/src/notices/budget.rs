@@ -1,0 +1,322 @@
+//! The sender's rate limit and daily cap. Checked before each request, under a lock on the sender's row.
+//!
+//! Rate: each segment occupies the sender for `1 / segments_per_second` and the next message waits for that, so
+//! the rate holds in every time window, however many processes send (GCRA with no burst). Above 20 segments a
+//! second the sender may run up to 50 ms ahead, so that it can be given batches.
+//!
+//! Cap: segments are reserved on admission and refunded only if the message was certainly not sent. Days follow
+//! the company's time zone; notices over the cap wait for the next day.
+
+use std::time::Duration;
+
+use crate::company::clock::CompanyDay;
+use crate::time::Timestamp;
+
+/// How far a fast sender may run ahead of its rate.
+const BURST_ALLOWANCE: Duration = Duration::from_millis(50);
+const TEXT_SEGMENTS_MAX: u32 = 10;
+/// The longest a circuit stays open before sending is retried, whatever the cause.
+pub const CIRCUIT_MAX: Duration = Duration::from_secs(3_600);
+/// Applies to customers and to recipients separately. Ordinary mailboxes may send about 500 a day.
+pub const MAILS_PER_DAY: u32 = 200;
+const URGENT_RESERVE_MIN: u32 = 5;
+
+/// How much of the cap's emergency reserve a message may use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Reserve {
+    Nothing,
+    /// The other half is kept for networks that have raised no emergency that day.
+    Half,
+    Whole,
+}
+
+/// One row in the database per sender.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SenderBudget {
+    /// When the sender may start the next message.
+    pub next_free_at: Timestamp,
+    /// The day that `segments` belongs to, as [`CompanyDay::number`].
+    pub day: i64,
+    /// Segments reserved on that day.
+    pub segments: u32,
+    /// The highest usage threshold that the owner has been told about on that day.
+    pub told_segments: u32,
+    /// Nothing is sent before this instant, because of a configuration or account error.
+    pub circuit_until: Option<Timestamp>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct SpendRules {
+    /// Sender time that one segment takes; Twilio: a US long code sends one segment a second.
+    pub segment_time: Duration,
+    pub daily_cap: u32,
+    pub today: CompanyDay,
+}
+
+impl SpendRules {
+    /// How far ahead of its rate the sender may be; zero if one segment exceeds the burst allowance.
+    fn slack(&self) -> Duration {
+        BURST_ALLOWANCE.saturating_sub(self.segment_time)
+    }
+
+    /// The longest that one text can keep the sender busy.
+    fn longest_text(&self) -> Duration {
+        self.slack() + self.segment_time.saturating_mul(TEXT_SEGMENTS_MAX)
+    }
+
+    /// The part of the cap kept for emergencies: a tenth, or enough for one emergency to ring several phones
+    /// repeatedly, but never more than half.
+    fn urgent_reserve(&self) -> u32 {
+        (self.daily_cap / 10).max(URGENT_RESERVE_MIN).min(self.daily_cap / 2)
+    }
+
+    fn cap(&self, reserve: Reserve) -> u32 {
+        self.daily_cap
+            - match reserve {
+                Reserve::Nothing => self.urgent_reserve(),
+                Reserve::Half => self.urgent_reserve().div_ceil(2),
+                Reserve::Whole => 0,
+            }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Admission {
+    /// The segments and the sender's time are now reserved.
+    Granted,
+    Wait(Timestamp),
+    CapReached,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CapNews {
+    /// 80% of the cap is used.
+    Near,
+    /// Notices wait for the next day.
+    Reached,
+}
+
+impl SenderBudget {
+    pub const fn unused() -> Self {
+        Self {
+            next_free_at: Timestamp::from_micros(0),
+            day: 0,
+            segments: 0,
+            told_segments: 0,
+            circuit_until: None,
+        }
+    }
+
+    /// Reserves the segments if granted.
+    pub fn admit(
+        &mut self,
+        segments: u32,
+        reserve: Reserve,
+        rules: &SpendRules,
+        now: Timestamp,
+    ) -> Admission {
+        if let Some(until) = self.open_circuit(now) {
+            return Admission::Wait(until);
+        }
+        self.roll_over(rules.today);
+        if self.segments.saturating_add(segments) > rules.cap(reserve) {
+            return Admission::CapReached;
+        }
+        let admission = self.admit_beside_cap(segments, rules, now);
+        if admission == Admission::Granted {
+            self.segments += segments;
+        }
+        admission
+    }
+
+    /// Applies only the rate limit and the circuit: texts to customers have their own cap.
+    pub fn admit_beside_cap(&mut self, segments: u32, rules: &SpendRules, now: Timestamp) -> Admission {
+        self.next_free_at = self.next_free_at.within(rules.longest_text(), now);
+        let admitted_from = self.open_circuit(now).unwrap_or(self.next_free_at.minus(rules.slack()));
+        if admitted_from > now {
+            return Admission::Wait(admitted_from);
+        }
+        self.next_free_at = self.next_free_at.max(now).plus(rules.segment_time.saturating_mul(segments));
+        Admission::Granted
+    }
+
+    fn open_circuit(&mut self, now: Timestamp) -> Option<Timestamp> {
+        self.circuit_until = self.circuit_until.map(|until| until.within(CIRCUIT_MAX, now));
+        self.circuit_until.filter(|until| *until > now)
+    }
+
+    /// Only for a message that was certainly not sent. `day` is the day of the reservation.
+    pub fn refund(&mut self, segments: u32, day: CompanyDay) {
+        if day.number == self.day {
+            self.segments = self.segments.saturating_sub(segments);
+        }
+    }
+
+    /// The cap warning to send the owner now, if any. Each is sent once a day.
+    pub fn news(&mut self, was_refused: bool, rules: &SpendRules) -> Option<CapNews> {
+        let near = rules.daily_cap - rules.daily_cap / 5;
+        let (news, of) = if was_refused {
+            (CapNews::Reached, rules.daily_cap)
+        } else if self.segments >= near {
+            (CapNews::Near, near)
+        } else {
+            return None;
+        };
+        let is_new = self.told_segments < of;
+        self.told_segments = self.told_segments.max(of);
+        is_new.then_some(news)
+    }
+
+    fn roll_over(&mut self, today: CompanyDay) {
+        // A stored day beyond tomorrow means that the clock has since been set back.
+        if today.number > self.day || today.number + 1 < self.day {
+            (self.day, self.segments, self.told_segments) = (today.number, 0, 0);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    const START: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
+    const TODAY: CompanyDay = CompanyDay { number: 20_601, ends_at: START };
+    const TOMORROW: CompanyDay = CompanyDay { number: 20_602, ..TODAY };
+    const RULES: SpendRules =
+        SpendRules { segment_time: Duration::from_millis(500), daily_cap: 20, today: TODAY };
+
+    fn ask(budget: &mut SenderBudget, reserve: Reserve, count: usize, daily_cap: u32) -> Vec<Admission> {
+        let rules = SpendRules { segment_time: Duration::ZERO, daily_cap, ..RULES };
+        let answers = (0..count).map(|_| budget.admit(1, reserve, &rules, START)).collect::<Vec<_>>();
+        answers.into_iter().filter(|answer| *answer == Admission::Granted).collect()
+    }
+
+    #[test]
+    fn a_part_is_for_emergencies() {
+        for (daily_cap, parts) in
+            [(500, [450, 25, 25]), (60, [54, 3, 3]), (20, [15, 2, 3]), (3, [2, 0, 1]), (1, [1, 0, 0])]
+        {
+            let mut budget = SenderBudget::unused();
+            let found = [Reserve::Nothing, Reserve::Half, Reserve::Whole]
+                .map(|reserve| ask(&mut budget, reserve, 1_000, daily_cap).len());
+            assert_eq!(found, parts, "of {daily_cap}");
+        }
+    }
+
+    #[test]
+    fn a_cap_of_nothing_is_reached_at_once() {
+        let rules = SpendRules { daily_cap: 0, ..RULES };
+        assert_eq!(SenderBudget::unused().admit(1, Reserve::Whole, &rules, START), Admission::CapReached);
+    }
+
+    #[test]
+    fn each_news_is_told_once_a_day() {
+        let rules = SpendRules { daily_cap: 100, ..RULES };
+        let mut budget = SenderBudget { segments: 79, ..SenderBudget::unused() };
+        let mut at = |segments, was_refused, rules: &SpendRules| {
+            budget.segments = segments;
+            budget.news(was_refused, rules)
+        };
+        assert_eq!(at(79, false, &rules), None);
+        assert_eq!(at(80, false, &rules), Some(CapNews::Near));
+        assert_eq!((at(79, false, &rules), at(81, false, &rules)), (None, None));
+        assert_eq!([at(90, true, &rules), at(90, true, &rules)], [Some(CapNews::Reached), None]);
+        let raised = SpendRules { daily_cap: 200, ..rules };
+        assert_eq!([at(120, false, &raised), at(160, false, &raised)], [None, Some(CapNews::Near)]);
+        budget.roll_over(TOMORROW);
+        assert_eq!((budget.segments, budget.news(true, &rules)), (0, Some(CapNews::Reached)));
+    }
+
+    #[test]
+    fn a_refund_counts_only_on_its_own_day() {
+        let mut budget = SenderBudget::unused();
+        budget.admit(3, Reserve::Whole, &RULES, START);
+        budget.refund(3, TOMORROW);
+        assert_eq!(budget.segments, 3);
+        budget.refund(3, TODAY);
+        assert_eq!(budget.segments, 0);
+        budget.admit(3, Reserve::Whole, &RULES, START);
+        budget.admit(
+            1,
+            Reserve::Whole,
+            &SpendRules { today: TOMORROW, ..RULES },
+            START.plus(Duration::from_secs(60)),
+        );
+        assert_eq!(budget.segments, 1);
+    }
+
+    #[test]
+    fn an_open_circuit_holds_everything_back_until_it_closes() {
+        let until = START.plus(Duration::from_secs(60));
+        let mut budget = SenderBudget { circuit_until: Some(until), ..SenderBudget::unused() };
+        assert_eq!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Wait(until));
+        assert_eq!(budget.admit(1, Reserve::Whole, &RULES, until), Admission::Granted);
+    }
+
+    #[test]
+    fn a_clock_that_was_ahead_holds_nothing_back_once_it_is_right() {
+        for ahead_s in [20, 5 * 3_600, 3 * 86_400] {
+            let ahead = START.plus(Duration::from_secs(ahead_s));
+            let mut budget =
+                SenderBudget { circuit_until: Some(ahead.plus(CIRCUIT_MAX)), ..SenderBudget::unused() };
+            assert_eq!(budget.admit(1, Reserve::Whole, &RULES, ahead.plus(CIRCUIT_MAX)), Admission::Granted);
+            assert_eq!(
+                budget.admit(1, Reserve::Whole, &RULES, START),
+                Admission::Granted,
+                "{ahead_s} s ahead"
+            );
+            assert!(
+                matches!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Wait(_)),
+                "the rate holds"
+            );
+        }
+    }
+
+    #[test]
+    fn a_day_that_has_not_come_takes_no_room_from_today() {
+        let in_three_days = SpendRules { today: CompanyDay { number: TODAY.number + 3, ..TODAY }, ..RULES };
+        let mut budget = SenderBudget::unused();
+        for _ in 0..2 {
+            budget.admit(10, Reserve::Whole, &in_three_days, START);
+            budget.next_free_at = START;
+        }
+        assert_eq!(budget.admit(1, Reserve::Whole, &in_three_days, START), Admission::CapReached);
+        assert_eq!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Granted);
+    }
+
+    #[test]
+    fn a_fast_sender_is_given_a_step_at_once_and_its_rate_over_time() {
+        let rules = SpendRules { segment_time: Duration::from_millis(10), daily_cap: 1_000, ..RULES };
+        let mut budget = SenderBudget::unused();
+        let mut granted_at = |now| {
+            (0..100)
+                .take_while(|_| budget.admit(1, Reserve::Nothing, &rules, now) == Admission::Granted)
+                .count()
+        };
+        assert_eq!(granted_at(START), 5);
+        let later =
+            (1..=100).map(|step| granted_at(START.plus(Duration::from_millis(10) * step))).sum::<usize>();
+        assert_eq!(later, 100);
+    }
+
+    proptest! {
+        #[test]
+        fn rate_and_cap_hold_in_every_order(asks in prop::collection::vec((1u32..4, any::<bool>(), 0u64..900_000), 1..200)) {
+            let mut budget = SenderBudget::unused();
+            let (mut now, mut granted) = (START, Vec::new());
+            for (segments, urgent, gap_us) in asks {
+                now = now.plus(Duration::from_micros(gap_us));
+                let reserve = if urgent { Reserve::Whole } else { Reserve::Nothing };
+                if budget.admit(segments, reserve, &RULES, now) == Admission::Granted {
+                    granted.push((now, segments));
+                }
+            }
+            prop_assert!(granted.iter().map(|(_, segments)| segments).sum::<u32>() <= RULES.daily_cap * 2);
+            for pair in granted.windows(2) {
+                prop_assert!(pair[1].0.since(pair[0].0) >= RULES.segment_time * pair[0].1);
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! The text sent to someone when a colleague hands them a conversation.
+
+use std::time::Duration;
+
+use crate::conversations::sms_answer::quoted;
+use crate::delivery::DeliveryReason;
+use crate::notices::kind::{NoticeFacts, NoticeKind};
+use crate::notices::recipients::{ChatSince, look_again};
+use crate::people::recipient::Recipient;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+/// Time to open the conversation before being texted: an open panel does not prove that anyone is at it.
+const DESK_GRACE: Duration = Duration::from_secs(2 * 60);
+/// More than a text shows.
+const WORDS_MAX: usize = 160;
+
+/// When the text is due, or why this recipient gets none.
+pub fn due_at(
+    to: &Recipient,
+    is_at_desk: bool,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> Result<Timestamp, DeliveryReason> {
+    let at = if is_at_desk { now.plus(DESK_GRACE) } else { now };
+    let notice = (NoticeKind::HandedOver, &NoticeFacts::default());
+    look_again(notice, settings, Some(to), ChatSince::default(), at).map(|(_, due_at)| due_at)
+}
+
+/// The customer's first words give the topic, and stand in for a missing name.
+pub fn facts(
+    giver: &str,
+    customer: Option<&str>,
+    first_words: &str,
+    settings: &NotificationSettings,
+) -> NoticeFacts {
+    let words: String = first_words.chars().take(WORDS_MAX).collect();
+    let about = customer.map(|_| format!(" \"{words}\"")).unwrap_or_default();
+    NoticeFacts {
+        business_name: settings.business_name.clone(),
+        customer_name: Some(customer.map_or_else(|| quoted(first_words), str::to_owned)),
+        preview: format!("{giver} hands it to you.{about}"),
+        ..NoticeFacts::default()
+    }
+}

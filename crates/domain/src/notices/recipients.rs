@@ -1,0 +1,183 @@
+//! Decides which recipients get a notice, and why the others do not.
+//!
+//! Every recipient gets exactly one plan per notice, so "not sent" always has a reason. Destination numbers only
+//! ever come from the list of recipients.
+
+use std::collections::HashSet;
+
+use crate::company::opening_hours::is_open;
+use crate::delivery::DeliveryReason;
+use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use crate::people::recipient::Recipient;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+#[derive(Clone, Copy, Debug)]
+pub struct Notice {
+    pub kind: NoticeKind,
+    /// For an urgent notice: the type it would otherwise have. Recipients with urgent notices off get that.
+    pub in_place_of: Option<NoticeType>,
+    /// The one recipient to text; `None` means all.
+    pub only: Option<crate::ids::RecipientId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Disposition {
+    Send {
+        /// The kind that this recipient is told, which may differ from the notice's.
+        kind: NoticeKind,
+        /// Now, or the end of the quiet hours.
+        not_before: Timestamp,
+    },
+    Suppress(DeliveryReason),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Planned<'a> {
+    /// `None` records that there is nobody to tell.
+    pub recipient: Option<&'a Recipient>,
+    pub disposition: Disposition,
+}
+
+/// Plans a notice for everyone on the list; the owner first, then by position.
+pub fn plan<'a>(
+    notice: &Notice,
+    settings: &NotificationSettings,
+    recipients: &'a [Recipient],
+    now: Timestamp,
+) -> Vec<Planned<'a>> {
+    let notice = &or_to_everybody(*notice, settings, recipients, now);
+    let mut listed: Vec<&Recipient> =
+        recipients.iter().filter(|recipient| notice.only.is_none_or(|only| recipient.id == only)).collect();
+    listed.sort_by_key(|recipient| (recipient.role, recipient.position, recipient.id));
+    if listed.is_empty() {
+        return vec![Planned {
+            recipient: None,
+            disposition: Disposition::Suppress(DeliveryReason::NoRecipients),
+        }];
+    }
+    let mut phones = HashSet::new();
+    listed
+        .into_iter()
+        .map(|recipient| {
+            let disposition = if phones.insert(recipient.phone.as_e164()) {
+                decide(notice, settings, recipient, now)
+            } else {
+                Disposition::Suppress(DeliveryReason::SameNumber)
+            };
+            Planned { recipient: Some(recipient), disposition }
+        })
+        .collect()
+}
+
+/// If the one intended recipient has left the list or does not want the notice, everyone is told instead, so
+/// that the customer is not forgotten.
+fn or_to_everybody(
+    notice: Notice,
+    settings: &NotificationSettings,
+    recipients: &[Recipient],
+    now: Timestamp,
+) -> Notice {
+    let NoticeKind::Chat(_) = notice.kind else { return notice };
+    let is_told = |recipient: &Recipient| {
+        notice.only == Some(recipient.id)
+            && matches!(decide(&notice, settings, recipient, now), Disposition::Send { .. })
+    };
+    Notice { only: notice.only.filter(|_| recipients.iter().any(is_told)), ..notice }
+}
+
+/// What has happened in the conversation while a notice was waiting.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ChatSince {
+    /// Whether what the notice asks for has been done, such as answering the customer.
+    pub is_settled: bool,
+    /// Whether a later notice about it goes to the same recipient.
+    pub is_overtaken: bool,
+}
+
+/// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the reason
+/// to drop it.
+pub fn look_again<'a>(
+    (kind, facts): (NoticeKind, &NoticeFacts),
+    settings: &NotificationSettings,
+    recipient: Option<&'a Recipient>,
+    chat: ChatSince,
+    now: Timestamp,
+) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
+    let recipient = recipient.ok_or(DeliveryReason::RecipientRemoved)?;
+    // An urgent notice may have been planned for a recipient who only wants out-of-hours conversations.
+    let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
+    let notice = Notice { kind, in_place_of, only: None };
+    let rings_at_night = kind.is_urgent() || facts.is_in_conversation;
+    let not_before = match decide(&notice, settings, recipient, now) {
+        Disposition::Suppress(reason) => return Err(reason),
+        Disposition::Send { .. } if rings_at_night => now,
+        Disposition::Send { not_before, .. } => not_before,
+    };
+    match kind {
+        NoticeKind::Chat(_) | NoticeKind::CustomerUnreached if chat.is_settled => {
+            Err(DeliveryReason::Answered)
+        }
+        NoticeKind::HandedOver if chat.is_settled => Err(DeliveryReason::TakenUp),
+        NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_overtaken => {
+            Err(DeliveryReason::Overtaken)
+        }
+        _ => Ok((recipient, not_before)),
+    }
+}
+
+fn decide(
+    notice: &Notice,
+    settings: &NotificationSettings,
+    recipient: &Recipient,
+    now: Timestamp,
+) -> Disposition {
+    if recipient.disabled_reason.is_some() {
+        return Disposition::Suppress(DeliveryReason::RecipientDisabled);
+    }
+    if !notice.kind.is_of_use_tomorrow() {
+        return Disposition::Send { kind: notice.kind, not_before: now };
+    }
+    if !settings.enabled {
+        return Disposition::Suppress(DeliveryReason::SwitchedOff);
+    }
+    if recipient.verified_at.is_none() {
+        return Disposition::Suppress(DeliveryReason::Unverified);
+    }
+    let kind = match notice.kind {
+        NoticeKind::Chat(kind) => {
+            let told = effective_type(kind, notice.in_place_of, settings, recipient, now);
+            let Some(kind) = told else { return Disposition::Suppress(DeliveryReason::TypeOff) };
+            NoticeKind::Chat(kind)
+        }
+        other => other,
+    };
+    let quiet = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
+    // Quiet hours do not hold back a reply to the recipient who is talking with the customer.
+    let passes_quiet_hours =
+        kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && notice.only.is_some());
+    let quiet = quiet.filter(|quiet| !passes_quiet_hours && quiet.is_quiet(now));
+    Disposition::Send { kind, not_before: quiet.map_or(now, |quiet| quiet.ends_at(now)) }
+}
+
+/// The type that a recipient is told, if any. A recipient who only wants out-of-hours conversations gets an
+/// out-of-hours emergency as urgent, so that it does not wait for the quiet hours to end.
+fn effective_type(
+    kind: NoticeType,
+    in_place_of: Option<NoticeType>,
+    settings: &NotificationSettings,
+    recipient: &Recipient,
+    now: Timestamp,
+) -> Option<NoticeType> {
+    let wanted = |kind: &NoticeType| settings.types.contains(kind) && recipient.wants(*kind);
+    let began_while_closed =
+        in_place_of == Some(NoticeType::NewChat) && !is_open(settings.opening_hours.as_ref(), now);
+    let told = [Some(kind), in_place_of].into_iter().flatten().find(wanted);
+    told.or_else(|| {
+        let as_urgent = if settings.types.contains(&kind) { kind } else { NoticeType::OfflineHours };
+        (began_while_closed && wanted(&NoticeType::OfflineHours)).then_some(as_urgent)
+    })
+}
+
+#[cfg(test)]
+mod tests;

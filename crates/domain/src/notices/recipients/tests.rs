@@ -1,0 +1,225 @@
+use super::*;
+use crate::ids::RecipientId;
+use crate::people::recipient::{DisabledReason, MailWhen, RecipientRole};
+use crate::phone::{Country, PhoneNumber};
+use crate::time::{Clock, ManualClock};
+
+const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
+
+fn recipient(phone: &str, role: RecipientRole) -> Recipient {
+    let clock = ManualClock::new(NOW);
+    Recipient {
+        id: RecipientId::mint(&clock),
+        name: "Someone".into(),
+        phone: PhoneNumber::parse(phone, Country::default()).unwrap(),
+        role,
+        types: None,
+        quiet_hours: None,
+        position: 0,
+        verified_at: Some(clock.now()),
+        disabled_reason: None,
+        email: None,
+        email_when: MailWhen::Never,
+        texts_fail: false,
+        user_id: None,
+        created_at: clock.now(),
+    }
+}
+
+fn chat(kind: NoticeType) -> Notice {
+    Notice { kind: NoticeKind::Chat(kind), in_place_of: None, only: None }
+}
+
+fn dispositions(notice: &Notice, settings: &NotificationSettings, people: &[Recipient]) -> Vec<Disposition> {
+    plan(notice, settings, people, NOW).into_iter().map(|planned| planned.disposition).collect()
+}
+
+fn send(kind: NoticeType) -> Disposition {
+    Disposition::Send { kind: NoticeKind::Chat(kind), not_before: NOW }
+}
+
+#[test]
+fn the_owner_comes_first_and_a_shared_number_is_texted_once() {
+    let manager = recipient("+14155552671", RecipientRole::Manager);
+    let owner = recipient("+14155552671", RecipientRole::Owner);
+    let people = [manager, owner];
+    let plans = plan(&chat(NoticeType::NewChat), &NotificationSettings::default(), &people, NOW);
+    assert_eq!(plans[0].recipient.unwrap().role, RecipientRole::Owner);
+    assert_eq!(plans[0].disposition, send(NoticeType::NewChat));
+    assert_eq!(plans[1].disposition, Disposition::Suppress(DeliveryReason::SameNumber));
+}
+
+#[test]
+fn nobody_to_tell_is_itself_accounted_for() {
+    let settings = NotificationSettings::default();
+    assert_eq!(
+        dispositions(&chat(NoticeType::NewChat), &settings, &[]),
+        [Disposition::Suppress(DeliveryReason::NoRecipients)]
+    );
+}
+
+#[test]
+fn each_reason_not_to_send_is_named() {
+    let settings = NotificationSettings::default();
+    let owner = recipient("+14155552671", RecipientRole::Owner);
+    let one = |change: fn(&mut Recipient), settings: &NotificationSettings| {
+        let mut owner = owner.clone();
+        change(&mut owner);
+        dispositions(&chat(NoticeType::NewChat), settings, &[owner])[0]
+    };
+    assert_eq!(
+        one(|owner| owner.verified_at = None, &settings),
+        Disposition::Suppress(DeliveryReason::Unverified)
+    );
+    assert_eq!(
+        one(|owner| owner.disabled_reason = Some(DisabledReason::OptedOut), &settings),
+        Disposition::Suppress(DeliveryReason::RecipientDisabled)
+    );
+    assert_eq!(
+        one(|owner| owner.types = Some([NoticeType::UrgentChat].into()), &settings),
+        Disposition::Suppress(DeliveryReason::TypeOff)
+    );
+    let off = NotificationSettings { enabled: false, ..settings };
+    assert_eq!(one(|_| (), &off), Disposition::Suppress(DeliveryReason::SwitchedOff));
+}
+
+#[test]
+fn own_quiet_hours_take_the_place_of_the_companys() {
+    let hours = |from: &str, to: &str| {
+        let day = serde_json::json!([{ "from": from, "to": to }]);
+        let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+        let weekly: serde_json::Map<_, _> =
+            days.map(|name| (name.to_owned(), day.clone())).into_iter().collect();
+        serde_json::from_value(serde_json::json!({ "time_zone": "UTC", "weekly": weekly })).unwrap()
+    };
+    // It is 20:26:40 in UTC.
+    let settings = NotificationSettings { quiet_hours: Some(hours("20:00", "22:00")), ..Default::default() };
+    let mut people =
+        [recipient("+14155552671", RecipientRole::Owner), recipient("+14155552672", RecipientRole::Manager)];
+    people[1].quiet_hours = Some(hours("02:00", "08:00"));
+    let plans = dispositions(&chat(NoticeType::NewChat), &settings, &people);
+    assert!(matches!(plans[0], Disposition::Send { not_before, .. } if not_before > NOW), "{plans:?}");
+    assert_eq!(plans[1], send(NoticeType::NewChat));
+    let urgent = dispositions(&chat(NoticeType::UrgentChat), &settings, &people);
+    assert_eq!(urgent, [send(NoticeType::UrgentChat); 2]);
+
+    let lost = Notice { kind: NoticeKind::RecipientUnreachable, ..chat(NoticeType::NewChat) };
+    let held = dispositions(&lost, &settings, &people)[0];
+    assert!(matches!(held, Disposition::Send { not_before, .. } if not_before > NOW), "{held:?}");
+
+    let reply = chat(NoticeType::CustomerReply);
+    let held = dispositions(&reply, &settings, &people)[0];
+    assert!(matches!(held, Disposition::Send { not_before, .. } if not_before > NOW), "{held:?}");
+    let partner = Notice { only: Some(people[0].id), ..reply };
+    assert_eq!(dispositions(&partner, &settings, &people), [send(NoticeType::CustomerReply)]);
+}
+
+#[test]
+fn who_does_not_want_urgency_still_hears_of_what_it_is_besides() {
+    // It is a Thursday evening.
+    let hours = r#"{"time_zone": "UTC", "weekly": {"thursday": [{"from": "08:00", "to": "18:00"}]}}"#;
+    let open = NotificationSettings::default();
+    let closed =
+        NotificationSettings { opening_hours: Some(serde_json::from_str(hours).unwrap()), ..open.clone() };
+    let told = |wanted, in_place_of, settings: &NotificationSettings| {
+        let mut owner = recipient("+14155552671", RecipientRole::Owner);
+        owner.types = Some([wanted].into());
+        let notice = Notice { in_place_of, ..chat(NoticeType::UrgentChat) };
+        dispositions(&notice, settings, &[owner])[0]
+    };
+    let type_off = Disposition::Suppress(DeliveryReason::TypeOff);
+    for kind in [NoticeType::NewChat, NoticeType::CustomerReply, NoticeType::UnassignedChat] {
+        assert_eq!(told(kind, Some(kind), &open), send(kind));
+        assert_eq!(told(kind, None, &open), type_off);
+    }
+    let began = Some(NoticeType::NewChat);
+    assert_eq!(told(NoticeType::OfflineHours, began, &closed), send(NoticeType::UrgentChat));
+    let every_evening = r#"{"time_zone": "UTC", "weekly": {"thursday": [{"from": "20:00", "to": "24:00"}]}}"#;
+    let quiet =
+        NotificationSettings { quiet_hours: Some(serde_json::from_str(every_evening).unwrap()), ..closed };
+    assert_eq!(told(NoticeType::OfflineHours, began, &quiet), send(NoticeType::UrgentChat), "not at dawn");
+    let no_urgency =
+        NotificationSettings { types: [NoticeType::OfflineHours].into(), quiet_hours: None, ..quiet.clone() };
+    assert_eq!(told(NoticeType::OfflineHours, began, &no_urgency), send(NoticeType::OfflineHours));
+    assert_eq!(told(NoticeType::OfflineHours, began, &open), type_off);
+    assert_eq!(told(NoticeType::OfflineHours, Some(NoticeType::CustomerReply), &quiet), type_off);
+}
+
+#[test]
+fn a_test_reaches_one_unverified_recipient_even_when_notices_are_off() {
+    let settings = NotificationSettings { enabled: false, ..NotificationSettings::default() };
+    let mut owner = recipient("+14155552671", RecipientRole::Owner);
+    owner.verified_at = None;
+    let manager = recipient("+14155552672", RecipientRole::Manager);
+    let notice = Notice { kind: NoticeKind::Test, in_place_of: None, only: Some(owner.id) };
+    let people = [owner, manager];
+    assert_eq!(
+        dispositions(&notice, &settings, &people),
+        [Disposition::Send { kind: NoticeKind::Test, not_before: NOW }]
+    );
+}
+
+#[test]
+fn what_had_to_wait_is_looked_at_again() {
+    let settings = NotificationSettings::default();
+    let owner = recipient("+14155552671", RecipientRole::Owner);
+    let kind = NoticeKind::Chat(NoticeType::NewChat);
+    let again = |kind, settings: &NotificationSettings, owner, chat| {
+        look_again((kind, &NoticeFacts::default()), settings, owner, chat, NOW)
+            .map(|(to, _)| to.phone.as_e164().to_owned())
+    };
+    let waits = ChatSince::default();
+    let (settled, overtaken) =
+        (ChatSince { is_settled: true, ..waits }, ChatSince { is_overtaken: true, ..waits });
+    let to_owner = Ok("+14155552671".to_owned());
+    assert_eq!(again(kind, &settings, Some(&owner), waits), to_owner);
+    assert_eq!(again(kind, &settings, None, waits), Err(DeliveryReason::RecipientRemoved));
+    assert_eq!(again(kind, &settings, Some(&owner), settled), Err(DeliveryReason::Answered));
+    assert_eq!(again(kind, &settings, Some(&owner), overtaken), Err(DeliveryReason::Overtaken));
+    let urgent = NoticeKind::Chat(NoticeType::UrgentChat);
+    let at_night = Recipient { types: Some([NoticeType::OfflineHours].into()), ..owner.clone() };
+    assert_eq!(again(urgent, &settings, Some(&at_night), waits), to_owner);
+    // A link that somebody asked for opens an answered chat just as well.
+    assert_eq!(again(NoticeKind::NewLink, &settings, Some(&owner), settled), to_owner);
+    let off = NotificationSettings { enabled: false, ..settings };
+    assert_eq!(again(kind, &off, Some(&owner), waits), Err(DeliveryReason::SwitchedOff));
+}
+
+#[test]
+fn what_is_late_wakes_nobody_but_who_is_in_the_conversation() {
+    let quiet = serde_json::json!({ "time_zone": "UTC", "weekly": { "thursday": [{ "from": "20:00", "to": "24:00" }] } });
+    let quiet_hours = serde_json::from_value(quiet).unwrap();
+    let settings = NotificationSettings { quiet_hours, ..NotificationSettings::default() };
+    let owner = recipient("+14155552671", RecipientRole::Owner);
+    let not_before = |kind, is_in_conversation| {
+        let facts = NoticeFacts { is_in_conversation, ..NoticeFacts::default() };
+        let notice = (NoticeKind::Chat(kind), &facts);
+        look_again(notice, &settings, Some(&owner), ChatSince::default(), NOW).unwrap().1
+    };
+    assert_eq!(not_before(NoticeType::CustomerReply, false).to_string(), "2026-05-29T00:00:00Z");
+    assert_eq!(not_before(NoticeType::CustomerReply, true), NOW);
+    assert_eq!(not_before(NoticeType::UrgentChat, false), NOW);
+}
+
+#[test]
+fn everybody_hears_of_a_customer_whose_partner_cannot_be_told() {
+    let settings = NotificationSettings::default();
+    let partner = recipient("+14155552671", RecipientRole::Owner);
+    let manager = recipient("+14155552672", RecipientRole::Manager);
+    let reply = Notice {
+        kind: NoticeKind::Chat(NoticeType::CustomerReply),
+        in_place_of: None,
+        only: Some(partner.id),
+    };
+    let told = |people: &[Recipient]| {
+        let plans = plan(&reply, &settings, people, NOW).into_iter();
+        let sent = plans.filter(|plan| plan.disposition == send(NoticeType::CustomerReply));
+        sent.map(|plan| plan.recipient.unwrap().phone.as_e164().to_owned()).collect::<Vec<_>>()
+    };
+    assert_eq!(told(&[partner.clone(), manager.clone()]), ["+14155552671"]);
+    let unwilling = Recipient { types: Some([NoticeType::NewChat].into()), ..partner.clone() };
+    let opted_out = Recipient { disabled_reason: Some(DisabledReason::OptedOut), ..partner };
+    for people in [vec![manager.clone()], vec![unwilling, manager.clone()], vec![opted_out, manager]] {
+        assert_eq!(told(&people), ["+14155552672"]);
+    }
+}

@@ -1,0 +1,284 @@
+//! Schedules the notices of a wait that follow a conversation's first notice.
+//!
+//! A wait runs from the first unanswered message, whatever the conversation's status, until the company answers or
+//! closes it. A mere courtesy starts no wait. Each check of a due wait returns the notice to send and the time of
+//! the next check:
+//!
+//! - The first wait of a conversation: a reminder (`unassigned_chat`) after some minutes, then with growing gaps.
+//! - A later wait: `customer_reply`, once. A recipient who has just answered from their phone is told at once, and
+//!   nobody else. Otherwise everyone is, unless the message has been read. One reminder to everyone follows.
+//! - Reminders pause while the company is closed and in its quiet hours, and resume one interval afterwards.
+//! - Reminders due in the same minute move to its start, so that they can be bundled.
+//! - An urgent conversation goes to everyone as `urgent_chat`, at night too, and again after 3, 10 and 30 minutes,
+//!   until it is answered or taken or the reply is read. A recipient who took it by phone is reminded once, half an
+//!   hour later, in case they fell asleep. Further reminders pause like any other.
+//! - [`added`] handles further messages during a wait. In an urgent conversation everyone is told again if the
+//!   person who has it does not read them.
+
+pub mod added;
+
+use std::time::Duration;
+
+use crate::ids::RecipientId;
+use crate::notices::bundling::WINDOW;
+use crate::notices::kind::NoticeType;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+/// Most reminders for the first wait of a conversation.
+const REMINDERS_MAX: u32 = 8;
+/// How long after their answer somebody is still in the conversation.
+const IN_CONVERSATION: Duration = minutes(30);
+/// The shortest reminder gap once someone has taken the conversation.
+const TAKEN_GAP_MIN: Duration = minutes(30);
+/// The longest gap between reminders, unless the first is longer.
+const GAP_MAX: Duration = minutes(60);
+/// Repeats of an urgent notice, counted from the first.
+const URGENT_REPEATS: [Duration; 3] = [minutes(3), minutes(10), minutes(30)];
+/// For this long after an urgent notice, further urgent messages do not raise another.
+const URGENT_GAP: Duration = minutes(30);
+/// A conversation is no longer urgent if the customer comes back after this long.
+const URGENT_MAX: Duration = minutes(12 * 60);
+/// Most alternating closed and quiet periods to follow; a pause that outlasts them is ignored.
+const REST_PARTS_MAX: usize = 8;
+
+/// Reminders are aligned to this grid, so that they can be bundled.
+const TOGETHER: Duration = minutes(1);
+
+/// The end of a gap, rounded down to the minute, but by no more than a third of the gap.
+fn after_gap(from: Timestamp, gap: Duration) -> Timestamp {
+    let grid = i64::try_from(TOGETHER.min(gap / 3).as_micros()).unwrap_or(i64::MAX).max(1);
+    let end = from.plus(gap).as_micros();
+    Timestamp::from_micros(end - end.rem_euclid(grid))
+}
+
+const fn minutes(minutes: u64) -> Duration {
+    Duration::from_secs(minutes * 60)
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Wait {
+    pub since: Timestamp,
+    /// Whether this is the first wait, whose first message raised `new_chat` or its substitute.
+    pub began_chat: bool,
+    /// When a message last raised `urgent_chat`; `None` if the conversation is not urgent.
+    pub urgent_since: Option<Timestamp>,
+    pub is_taken: bool,
+    /// The recipient who took it, if they did so through a link.
+    pub taken_by_phone: Option<RecipientId>,
+    /// Whether somebody of the company has seen the customer's last message.
+    pub is_read: bool,
+    /// Who wrote the company's last answer and when, if it came through a link.
+    pub answered_by_phone: Option<(RecipientId, Timestamp)>,
+    pub last_word_at: Timestamp,
+    /// Notices that earlier checks of this wait have raised.
+    pub told: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WaitNotice {
+    /// `customer_reply`, or the reminder `unassigned_chat`.
+    pub kind: NoticeType,
+    /// The one recipient to tell; `None` means everyone.
+    pub only: Option<RecipientId>,
+    /// Whether it is told as `urgent_chat` instead.
+    pub is_urgent: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WaitLook {
+    pub notice: Option<WaitNotice>,
+    /// When to check again; `None` means never.
+    pub again_at: Option<Timestamp>,
+}
+
+impl WaitLook {
+    const fn later(at: Timestamp) -> Self {
+        Self { notice: None, again_at: Some(at) }
+    }
+}
+
+impl Wait {
+    pub fn look(&self, settings: &NotificationSettings, now: Timestamp) -> WaitLook {
+        let urgent_from = self.urgent_from(settings, now);
+        let remind_at = match urgent_from {
+            Some(from) => after_gap(from, settings.urgent_repeats()[0]),
+            // The person who took the emergency has read the latest message.
+            None if self.urgent_since.is_some() && self.is_taken && self.is_read => {
+                after_gap(self.last_word_at, TAKEN_GAP_MIN)
+            }
+            None => after_gap(self.since, settings.unassigned_reminder_interval(0)),
+        };
+        if now >= remind_at {
+            return self.remind(urgent_from, settings, now);
+        }
+        let later = WaitLook::later(remind_at);
+        let rang_as_urgent = self.urgent_since.is_some_and(|at| at >= self.since);
+        let is_wanted = urgent_from.is_some() || settings.types.contains(&NoticeType::CustomerReply);
+        if self.began_chat || self.told > 0 || self.is_read || rang_as_urgent || !is_wanted {
+            return later;
+        }
+        let only = self.in_conversation(self.since);
+        let everybody_at = self.since.plus(Duration::from_secs(settings.customer_reply_after_s.into()));
+        if only.is_none() && now < everybody_at {
+            return WaitLook::later(everybody_at.min(remind_at));
+        }
+        let is_urgent = urgent_from.is_some();
+        WaitLook { notice: Some(WaitNotice { kind: NoticeType::CustomerReply, only, is_urgent }), ..later }
+    }
+
+    /// Sends a reminder, unless the limit is reached or reminders are paused.
+    fn remind(
+        &self,
+        urgent_from: Option<Timestamp>,
+        settings: &NotificationSettings,
+        now: Timestamp,
+    ) -> WaitLook {
+        if urgent_from.is_none() && self.began_chat && self.told >= REMINDERS_MAX {
+            return WaitLook { notice: None, again_at: None };
+        }
+        let only = self.taken_by_phone.filter(|_| urgent_from.is_none() && self.is_forgotten(settings));
+        let is_urgent = urgent_from.is_some() || only.is_some();
+        let at = settings.after_rest(now);
+        if !is_urgent && at > now {
+            return WaitLook::later(at);
+        }
+        if !is_urgent && !settings.reminds() {
+            return WaitLook::later(after_gap(now, self.gap(self.told, settings)));
+        }
+        let told = self.told + 1;
+        let urgent_repeat = urgent_from.and_then(|from| {
+            settings.urgent_repeats().into_iter().map(|gap| after_gap(from, gap)).find(|at| *at > now)
+        });
+        let goes_on = self.began_chat && told < REMINDERS_MAX;
+        let reminder = || goes_on.then(|| settings.after_rest(after_gap(now, self.gap(told, settings))));
+        let notice = WaitNotice { kind: NoticeType::UnassignedChat, only, is_urgent };
+        WaitLook { notice: Some(notice), again_at: urgent_repeat.or_else(reminder) }
+    }
+
+    /// The gap until the next reminder, after `told` notices.
+    fn gap(&self, told: u32, settings: &NotificationSettings) -> Duration {
+        if self.is_taken {
+            settings.taken_reminder_interval(told)
+        } else {
+            settings.unassigned_reminder_interval(told)
+        }
+    }
+
+    /// The start of the urgent repeats. `None` if not urgent, if taken and the customer has been silent for a
+    /// while, or if the message was read: someone who reads an address may drive there without answering.
+    fn urgent_from(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
+        let from = self.urgent_since?.max(self.since);
+        let is_known = self.is_read && (self.is_taken || !self.began_chat);
+        let is_had = self.is_taken && now >= after_gap(from.max(self.last_word_at), TAKEN_GAP_MIN);
+        let is_looked_after = is_known || is_had;
+        (settings.types.contains(&NoticeType::UrgentChat) && !is_looked_after).then_some(from)
+    }
+
+    /// Whether an urgent chat was taken when it began, and nobody has been told of it since.
+    fn is_forgotten(&self, settings: &NotificationSettings) -> bool {
+        let is_urgent = self.urgent_since.is_some() && settings.types.contains(&NoticeType::UrgentChat);
+        is_urgent && self.began_chat && self.told == 0
+    }
+
+    /// The recipient who answered from their phone shortly before the customer wrote at `went_on_at`. `None` if a
+    /// colleague has taken the conversation by phone.
+    fn in_conversation(&self, went_on_at: Timestamp) -> Option<RecipientId> {
+        let (recipient, answered_at) = self.answered_by_phone?;
+        if self.taken_by_phone.is_some_and(|taker| taker != recipient) {
+            return None;
+        }
+        (went_on_at.since(answered_at) <= IN_CONVERSATION).then_some(recipient)
+    }
+}
+
+/// Whether a further urgent message raises `urgent_chat`, which was last raised at `urgent_since`.
+pub fn rings_as_urgent(urgent_since: Option<Timestamp>, now: Timestamp) -> bool {
+    urgent_since.is_none_or(|rang_at| now.since(rang_at) >= URGENT_GAP || rang_at.is_ahead_of(now))
+}
+
+/// Whether a conversation is still urgent when a new wait begins.
+pub fn stays_urgent(urgent_since: Timestamp, now: Timestamp) -> bool {
+    now.since(urgent_since) < URGENT_MAX
+}
+
+impl NotificationSettings {
+    /// The first reminder for a conversation that begins now; `None` if reminders are off.
+    pub fn new_chat_reminder_at(&self, is_urgent: bool, now: Timestamp) -> Option<Timestamp> {
+        if is_urgent && self.types.contains(&NoticeType::UrgentChat) {
+            return Some(after_gap(now, self.urgent_repeats()[0]));
+        }
+        self.unassigned_reminder_at(now)
+    }
+
+    /// The next reminder for a waiting customer whose conversation has just become unassigned.
+    pub fn unassigned_reminder_at(&self, now: Timestamp) -> Option<Timestamp> {
+        self.reminds().then(|| after_gap(now, self.unassigned_reminder_interval(0)))
+    }
+
+    /// The next reminder for a conversation that has just been taken.
+    pub fn taken_reminder_at(&self, now: Timestamp) -> Option<Timestamp> {
+        self.reminds().then(|| after_gap(now, self.taken_reminder_interval(0)))
+    }
+
+    /// An upper bound for the next check of any wait. A later due time comes from a clock that was ahead, or from
+    /// different settings.
+    pub fn latest_look_at(&self, now: Timestamp) -> Timestamp {
+        let gap = self.taken_reminder_interval(u32::MAX);
+        let at = now.plus(gap);
+        self.rest_ends_at(at).unwrap_or(at).plus(gap)
+    }
+
+    /// Until when reminders are held for a phone told of the customer at `told_at`; `None` if that has passed.
+    pub fn reminder_waits_until(
+        &self,
+        told_at: Timestamp,
+        is_urgent: bool,
+        now: Timestamp,
+    ) -> Option<Timestamp> {
+        let gap = if is_urgent { self.urgent_repeats()[0] } else { self.unassigned_reminder_interval(0) };
+        let until = after_gap(told_at, gap.min(WINDOW));
+        (until > now).then_some(until)
+    }
+
+    fn reminds(&self) -> bool {
+        self.types.contains(&NoticeType::UnassignedChat)
+    }
+
+    /// The gap before a reminder. It doubles with each repeat, up to an hour or the first gap if that is longer.
+    fn unassigned_reminder_interval(&self, repeat: u32) -> Duration {
+        let first = Duration::from_secs(u64::from(self.unassigned_after_s));
+        first.saturating_mul(1 << repeat.min(8)).min(first.max(GAP_MAX))
+    }
+
+    fn taken_reminder_interval(&self, repeat: u32) -> Duration {
+        self.unassigned_reminder_interval(repeat).max(TAKEN_GAP_MIN)
+    }
+
+    /// The first repeat comes no later than an ordinary first reminder.
+    fn urgent_repeats(&self) -> [Duration; 3] {
+        let [first, second, third] = URGENT_REPEATS;
+        [first.min(self.unassigned_reminder_interval(0)), second, third]
+    }
+
+    /// `at`, or if reminders are paused then, one interval after they resume (at once if paused again by then).
+    fn after_rest(&self, at: Timestamp) -> Timestamp {
+        let Some(end) = self.rest_ends_at(at) else { return at };
+        let later = end.plus(self.unassigned_reminder_interval(0));
+        if self.rest_ends_at(later).is_some() { end } else { later }
+    }
+
+    /// When the company is next open and outside quiet hours; `None` if it already is, or never will be.
+    fn rest_ends_at(&self, at: Timestamp) -> Option<Timestamp> {
+        let next = |at: &Timestamp| {
+            let opening = self.opening_hours.as_ref().filter(|hours| !hours.is_open(*at));
+            let quiet = self.quiet_hours.as_ref().filter(|hours| hours.is_quiet(*at));
+            opening.and_then(|hours| hours.next_change(*at)).max(quiet.map(|hours| hours.ends_at(*at)))
+        };
+        let ends: Vec<_> = std::iter::successors(next(&at), next).take(REST_PARTS_MAX).collect();
+        ends.last().copied().filter(|_| ends.len() < REST_PARTS_MAX)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,136 @@
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::company::opening_hours::QuietHours;
+use crate::ids::{RecipientId, UserId};
+use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::phone::PhoneNumber;
+use crate::time::Timestamp;
+
+/// What a recipient is to the company; the owner is texted first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum RecipientRole {
+    /// Owns the company.
+    Owner,
+    /// Answers for the owner.
+    Manager,
+}
+
+crate::stable_names!(RecipientRole { Owner = "owner", Manager = "manager" });
+
+/// Why a number cannot be texted any more.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum DisabledReason {
+    /// They answered STOP; the carrier blocks every text until they answer START.
+    OptedOut,
+    /// It is a landline, or no longer in use.
+    BadNumber,
+}
+
+/// Consecutive failed texts that indicate a real problem, rather than a carrier glitch or a phone being off.
+pub const TEXTS_FAIL_AFTER: usize = 3;
+
+impl DisabledReason {
+    /// Consecutive failures for this reason before the number is disabled.
+    pub const fn failures_needed(self) -> usize {
+        match self {
+            Self::OptedOut => 1,
+            Self::BadNumber => TEXTS_FAIL_AFTER,
+        }
+    }
+}
+
+crate::stable_names!(DisabledReason { OptedOut = "opted_out", BadNumber = "bad_number" });
+
+const MAIL_AFTER: Duration = Duration::from_secs(5 * 60);
+const URGENT_MAIL_AFTER: Duration = Duration::from_secs(60);
+
+/// When a recipient is told by mail.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum MailWhen {
+    /// Texts only.
+    #[default]
+    Never,
+    /// Beside each text.
+    AtOnce,
+    /// When the text has not arrived after 5 minutes (1 in an emergency), and at once where none can be sent.
+    IfTextFails,
+}
+
+crate::stable_names!(MailWhen { Never = "never", AtOnce = "at_once", IfTextFails = "if_text_fails" });
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recipient {
+    pub id: RecipientId,
+    pub name: String,
+    /// Their panel account, if they have one.
+    pub user_id: Option<UserId>,
+    pub phone: PhoneNumber,
+    /// Normalised by [`crate::conversations::body::mailable`].
+    pub email: Option<String>,
+    pub email_when: MailWhen,
+    pub role: RecipientRole,
+    /// The types of notice they want; `None` is all that are switched on.
+    pub types: Option<BTreeSet<NoticeType>>,
+    /// Overrides the company's quiet hours; urgent notices ignore both.
+    pub quiet_hours: Option<QuietHours>,
+    /// Place in the list, from 0.
+    pub position: i32,
+    /// Until the number is verified, it only gets tests.
+    pub verified_at: Option<Timestamp>,
+    pub disabled_reason: Option<DisabledReason>,
+    /// Set when the last [`TEXTS_FAIL_AFTER`] texts failed or one is delayed for long. The recipient is still
+    /// texted; the next delivered text clears it.
+    pub texts_fail: bool,
+    pub created_at: Timestamp,
+}
+
+impl Recipient {
+    pub const fn is_texted(&self) -> bool {
+        self.verified_at.is_some() && self.disabled_reason.is_none()
+    }
+
+    /// Whether texts have stopped reaching them.
+    pub const fn is_lost(&self) -> bool {
+        self.disabled_reason.is_some() || self.texts_fail
+    }
+
+    /// Their address, if they want mails.
+    pub fn mailed_at(&self) -> Option<&str> {
+        self.email.as_deref().filter(|_| self.email_when != MailWhen::Never)
+    }
+
+    /// A copy for planning mails: STOP and a bad number only stop texts.
+    #[must_use]
+    pub fn for_mail(&self) -> Self {
+        Self { disabled_reason: None, texts_fail: self.is_lost(), ..self.clone() }
+    }
+
+    /// How long a mail waits for the text to arrive; `None` if they get no mail of this kind.
+    pub fn mail_delay(&self, kind: NoticeKind, are_texts_sent: bool) -> Option<Duration> {
+        self.mailed_at().filter(|_| kind != NoticeKind::AnswerReceipt)?;
+        let waits = self.is_mailed_only_without_text(kind) && are_texts_sent && !self.is_lost();
+        Some(match (waits, kind.is_urgent()) {
+            (false, _) => Duration::ZERO,
+            (true, true) => URGENT_MAIL_AFTER,
+            (true, false) => MAIL_AFTER,
+        })
+    }
+
+    /// False for a test, which tries both channels.
+    pub fn is_mailed_only_without_text(&self, kind: NoticeKind) -> bool {
+        self.email_when == MailWhen::IfTextFails && kind != NoticeKind::Test
+    }
+
+    pub fn wants(&self, kind: NoticeType) -> bool {
+        self.types.as_ref().is_none_or(|types| types.contains(&kind))
+    }
+}
