@@ -20,8 +20,8 @@ use deskbell_domain::people::user::UserRole;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::Session;
 
-use crate::cookies::SessionCookie;
-use crate::pages;
+use crate::link_pages;
+use crate::login::cookies::SessionCookie;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
@@ -49,7 +49,7 @@ pub(crate) async fn gate(
         Ok(()) => next.call(request).await,
         Err(problem) if request.path().starts_with("/api/") => Ok(request.error_response(problem)),
         Err(problem) => {
-            let page = pages::refusal(&problem);
+            let page = link_pages::refusal(&problem);
             Ok(request.into_response(page))
         }
     }

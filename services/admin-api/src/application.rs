@@ -13,16 +13,13 @@ use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
-use crate::bootstrap;
-use crate::credentials::Credentials;
+use crate::background::retention::RetentionSweeper;
+use crate::background::{reaching, sms_answers};
 use crate::live::Live;
-use crate::panel;
-use crate::reaching;
+use crate::login::credentials::Credentials;
 use crate::readiness::probes;
-use crate::retention::RetentionSweeper;
-use crate::routes;
-use crate::sms_answers;
 use crate::state::{AppState, Limits, Site};
+use crate::{bootstrap, panel, routes};
 
 /// How long in-flight events get after the last request. The rest stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);

@@ -19,9 +19,10 @@ use deskbell_store::model::user::User;
 use rand::seq::IndexedRandom as _;
 use secrecy::SecretString;
 
-use crate::audit::{self, Actor};
-use crate::identity::MailAddress;
-use crate::passwords::{NewPassword, Passwords};
+use crate::audit;
+use crate::audit::Actor;
+use crate::login::identity::MailAddress;
+use crate::login::passwords::{NewPassword, Passwords};
 
 const DEFAULT_EMAIL: &str = "admin@localhost";
 /// No look-alike characters. 20 of them give 115 bits.

@@ -7,7 +7,7 @@ use actix_web::http::header::{self, Accept, Header as _, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use deskbell_http::{Problem, WebFile, WebFiles};
 
-use crate::pages;
+use crate::link_pages;
 
 static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
 
@@ -55,7 +55,7 @@ pub(crate) async fn place(request: HttpRequest) -> HttpResponse {
         return response;
     }
     if is_below(path, "/r") {
-        return pages::unknown();
+        return link_pages::unknown();
     }
     if RESERVED_PREFIXES.iter().any(|root| is_below(path, root)) || !wants_page(&request) {
         return Problem::not_found("there is nothing at this address").error_response();

@@ -11,7 +11,7 @@ use crate::endpoints::{
     blocked_numbers, conversations, follow, invitations, me, notifications, operations, people,
     quick_replies, session, setup, site,
 };
-use crate::{pages, panel};
+use crate::{link_pages, panel};
 
 use Access::{Admin, Anyone, Link, User};
 
@@ -139,22 +139,22 @@ api! {
 #[rustfmt::skip]
 fn pages() -> Vec<Endpoint> {
     vec![
-        line(Method::GET,    "/assets/page.css",                          Anyone, || web::to(pages::assets::stylesheet)),
-        line(Method::GET,    "/assets/page.js",                           Anyone, || web::to(pages::assets::chat_script)),
-        line(Method::GET,    "/assets/chats.js",                          Anyone, || web::to(pages::assets::list_script)),
-        line(Method::GET,    "/r/chat",                                   Link,   || web::to(pages::list_chats::handle)),
-        line(Method::GET,    "/r/chat/{id}",                              Link,   || web::to(pages::show_chat::handle)),
-        line(Method::GET,    "/r/chat/{id}/live",                         Link,   || web::to(pages::follow::handle)),
-        line(Method::POST,   "/r/chat/{id}/reply",                        Link,   || web::to(pages::reply::handle)),
-        line(Method::POST,   "/r/chat/{id}/take",                         Link,   || web::to(pages::change::take)),
-        line(Method::POST,   "/r/chat/{id}/send-now",                     Link,   || web::to(pages::change::send_now)),
-        line(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(pages::change::end_wait)),
-        line(Method::POST,   "/r/chat/{id}/close",                        Link,   || web::to(pages::change::close)),
-        line(Method::POST,   "/r/chat/{id}/block",                        Link,   || web::to(pages::change::block)),
-        line(Method::POST,   "/r/chat/{id}/reopen",                       Link,   || web::to(pages::change::reopen)),
-        line(Method::GET,    "/r/{token}",                                Anyone, || web::to(pages::show_link::handle)),
-        line(Method::POST,   "/r/{token}",                                Anyone, || web::to(pages::open_link::handle)),
-        line(Method::POST,   "/r/{token}/renew",                          Anyone, || web::to(pages::renew_link::handle)),
+        line(Method::GET,    "/assets/page.css",                          Anyone, || web::to(link_pages::assets::stylesheet)),
+        line(Method::GET,    "/assets/page.js",                           Anyone, || web::to(link_pages::assets::chat_script)),
+        line(Method::GET,    "/assets/chats.js",                          Anyone, || web::to(link_pages::assets::list_script)),
+        line(Method::GET,    "/r/chat",                                   Link,   || web::to(link_pages::list_chats::handle)),
+        line(Method::GET,    "/r/chat/{id}",                              Link,   || web::to(link_pages::show_chat::handle)),
+        line(Method::GET,    "/r/chat/{id}/live",                         Link,   || web::to(link_pages::follow::handle)),
+        line(Method::POST,   "/r/chat/{id}/reply",                        Link,   || web::to(link_pages::reply::handle)),
+        line(Method::POST,   "/r/chat/{id}/take",                         Link,   || web::to(link_pages::change::take)),
+        line(Method::POST,   "/r/chat/{id}/send-now",                     Link,   || web::to(link_pages::change::send_now)),
+        line(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(link_pages::change::end_wait)),
+        line(Method::POST,   "/r/chat/{id}/close",                        Link,   || web::to(link_pages::change::close)),
+        line(Method::POST,   "/r/chat/{id}/block",                        Link,   || web::to(link_pages::change::block)),
+        line(Method::POST,   "/r/chat/{id}/reopen",                       Link,   || web::to(link_pages::change::reopen)),
+        line(Method::GET,    "/r/{token}",                                Anyone, || web::to(link_pages::show_link::handle)),
+        line(Method::POST,   "/r/{token}",                                Anyone, || web::to(link_pages::open_link::handle)),
+        line(Method::POST,   "/r/{token}/renew",                          Anyone, || web::to(link_pages::renew_link::handle)),
         line(Method::GET,    "/",                                         Anyone, || web::to(panel::home)),
         line(Method::GET,    "/assets/{file}",                            Anyone, || web::to(panel::asset)),
         line(Method::GET,    EVERYTHING_ELSE,                             Anyone, || web::to(panel::place)),

@@ -12,9 +12,9 @@ use deskbell_store::model::event::OutboxEvent;
 use tokio::sync::mpsc;
 use url::Url;
 
-use crate::credentials::Credentials;
-use crate::known_browser::Nonce;
 use crate::live::Live;
+use crate::login::credentials::Credentials;
+use crate::login::known_browser::Nonce;
 use crate::problems::store_problem;
 
 /// Shared by all browsers that the account does not know; limits an attacker with many addresses.

@@ -17,7 +17,7 @@ use crate::installations::Recorder;
 use crate::live::{Live, VisitorPresence};
 use crate::settings_watch::{Refresher, SettingsWatch};
 use crate::state::AppState;
-use crate::waiting::WaitWatch;
+use crate::wait_watch::WaitWatch;
 
 /// Time allowed for draining after the last request. Unpublished events stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);

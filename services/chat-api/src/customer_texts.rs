@@ -20,9 +20,9 @@ use deskbell_store::model::reach::InboundText;
 
 use crate::networks::Source;
 use crate::problems::read;
-use crate::sending::{FurtherMessage, append};
 use crate::starting::{FirstMessage, begin};
 use crate::state::AppState;
+use crate::store_message::{FurtherMessage, append};
 
 const BATCH: i64 = 100;
 

@@ -8,10 +8,11 @@ use deskbell_events::v1::ChatEvent;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
 
-use crate::networks::{self, Source};
-use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
+use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
+use crate::networks::Source;
 use crate::state::AppState;
-use crate::storing::{Stored, stored};
+use crate::store_message::{Stored, stored};
+use crate::{chat_events, networks};
 
 pub(crate) struct FirstMessage {
     pub(crate) client_message_id: ClientMessageId,
@@ -52,8 +53,8 @@ async fn command(
     let raised = notice_for_first_message(urgency.filter(|_| share.is_some()), &settings, now);
     let chat = ChatEvent {
         network,
-        emergency_share: raise::told_share(share.unwrap_or_default()),
-        ..raise::new_chat_event(conversation_id, message_id, &visitor, body.preview(PREVIEW_MAX_CHARS))
+        emergency_share: chat_events::told_share(share.unwrap_or_default()),
+        ..chat_events::new_chat_event(conversation_id, message_id, &visitor, body.preview(PREVIEW_MAX_CHARS))
     };
     Ok(StartConversation {
         conversation_id,
@@ -65,6 +66,6 @@ async fn command(
         now,
         unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
         urgent: raised.urgency.is_some(),
-        raise: raise::first_message(EventContext { clock, now, trace }, raised, chat),
+        raise: chat_events::first_message(EventContext { clock, now, trace }, raised, chat),
     })
 }

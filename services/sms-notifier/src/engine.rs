@@ -5,11 +5,11 @@ mod customers;
 mod hints;
 mod inbound;
 mod mail;
-mod news;
 mod reconcile;
-mod record_events;
 mod report;
 mod send;
+mod take_up;
+mod warnings;
 
 use std::fmt;
 use std::sync::atomic::AtomicBool;
@@ -32,9 +32,9 @@ use crate::faults::{Crash, Faults};
 use crate::providers::Provider;
 use hints::HintSender;
 
-pub use record_events::{RawEvent, TakenUp};
 pub use report::Report;
 pub use send::Ended;
+pub use take_up::{RawEvent, TakenUp};
 
 #[derive(Clone, Debug)]
 pub struct EngineOptions {

@@ -1,5 +1,3 @@
-mod change;
-
 pub(crate) mod add_note;
 pub(crate) mod assign;
 pub(crate) mod block;

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::passkeys::{CHALLENGE_TTL, PasskeyCeremony};
+use crate::login::passkeys::{CHALLENGE_TTL, PasskeyCeremony};
 use crate::problems::store_problem;
 use crate::state::AppState;
 

@@ -10,9 +10,8 @@ use validator::Validate;
 
 use super::message::MessageView;
 use crate::openapi::{MessageProblems, OriginProblem, VisitorProblems};
-use crate::sending::{Draft, Sender, send};
 use crate::state::AppState;
-use crate::storing::Stored;
+use crate::store_message::{Draft, Sender, Stored, send};
 use crate::visitor_auth::VisitorAuth;
 
 /// A further message.

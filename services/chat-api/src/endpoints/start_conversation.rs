@@ -23,7 +23,7 @@ use crate::networks::Source;
 use crate::openapi::{MessageProblems, OriginProblem};
 use crate::starting::{FirstMessage, begin};
 use crate::state::AppState;
-use crate::storing::Stored;
+use crate::store_message::Stored;
 
 /// A first message and what its writer says of themselves. No message is refused for such a detail: what a person typed is
 /// kept as text, within limits, and what a browser says and nobody can use is left out.

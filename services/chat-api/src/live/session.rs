@@ -19,9 +19,8 @@ use tokio::time::Instant;
 use super::frames::{ClientFrame, ServerFrame};
 use super::hello::greeted;
 use crate::problems::{read, unreadable};
-use crate::sending::{Draft, Sender, send};
 use crate::state::AppState;
-use crate::storing::Stored;
+use crate::store_message::{Draft, Sender, Stored, send};
 
 /// Minimum interval between forwarded typing indicators.
 const TYPING_GAP: Duration = Duration::from_secs(3);

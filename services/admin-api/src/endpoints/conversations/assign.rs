@@ -7,9 +7,9 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::change;
 use crate::access::CurrentUser;
 use crate::audit;
+use crate::conversations::change;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;

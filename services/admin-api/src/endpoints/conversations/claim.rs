@@ -6,8 +6,8 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::ConversationChange;
 use serde_json::json;
 
-use super::change;
 use crate::access::CurrentUser;
+use crate::conversations::change;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 

@@ -9,8 +9,8 @@ use serde_json::json;
 use utoipa::IntoParams;
 use validator::Validate;
 
-use super::change;
 use crate::access::CurrentUser;
+use crate::conversations::change;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 

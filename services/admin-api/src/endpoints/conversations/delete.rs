@@ -11,7 +11,7 @@ use validator::Validate;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::customer::{CONVERSATIONS_MAX, other_conversations};
+use crate::conversations::same_customer::{CONVERSATIONS_MAX, other_conversations};
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 

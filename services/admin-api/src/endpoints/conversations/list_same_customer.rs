@@ -6,7 +6,7 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::customer::other_conversations;
+use crate::conversations::same_customer::other_conversations;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;

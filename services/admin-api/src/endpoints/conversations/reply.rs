@@ -13,9 +13,9 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
+use crate::conversations::tell_others::tell_others;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
-use crate::taken::tell_others;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
 

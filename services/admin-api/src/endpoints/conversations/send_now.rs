@@ -6,8 +6,8 @@ use deskbell_http::Problem;
 
 use super::show;
 use crate::access::CurrentUser;
+use crate::background::reaching;
 use crate::problems::store_problem;
-use crate::reaching;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 

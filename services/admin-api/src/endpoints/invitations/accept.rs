@@ -15,11 +15,13 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::show::{invitation_not_found, usable_invitation};
-use crate::audit::{self, Actor};
-use crate::identity::PersonName;
-use crate::passwords::NewPassword;
+use crate::audit;
+use crate::audit::Actor;
+use crate::login::identity::PersonName;
+use crate::login::passwords::NewPassword;
+use crate::login::sessions;
+use crate::login::sessions::Proof;
 use crate::problems::{email_taken, store_problem};
-use crate::sessions::{self, Proof};
 use crate::state::AppState;
 
 /// Who comes.

@@ -17,7 +17,7 @@ use validator::Validate;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::identity::{MailAddress, PersonName};
+use crate::login::identity::{MailAddress, PersonName};
 use crate::problems::{email_taken, store_problem};
 use crate::state::AppState;
 use crate::view::invitation::InvitationLink;

@@ -12,7 +12,7 @@ use webauthn_rs::prelude::RegisterPublicKeyCredential;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::identity::PersonName;
+use crate::login::identity::PersonName;
 use crate::problems::{challenge_gone, store_problem};
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;

@@ -7,8 +7,8 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::credentials::confirm;
-use crate::passwords::Password;
+use crate::login::credentials::confirm;
+use crate::login::passwords::Password;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyChallenge;

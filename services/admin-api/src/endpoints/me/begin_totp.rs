@@ -6,8 +6,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
+use crate::login::second_factor;
 use crate::problems::store_problem;
-use crate::second_factor;
 use crate::state::AppState;
 
 /// What an authenticator app has to know.

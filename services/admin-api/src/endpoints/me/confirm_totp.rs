@@ -9,9 +9,10 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
+use crate::audit;
+use crate::login::second_factor;
 use crate::problems::store_problem;
 use crate::state::AppState;
-use crate::{audit, second_factor};
 
 /// A code of the app.
 #[derive(Deserialize, Validate, ToSchema)]

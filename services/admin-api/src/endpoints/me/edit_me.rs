@@ -9,7 +9,7 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::identity::PersonName;
+use crate::login::identity::PersonName;
 use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 use crate::view::me::Me;

@@ -10,8 +10,8 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::credentials::confirm;
-use crate::passwords::Password;
+use crate::login::credentials::confirm;
+use crate::login::passwords::Password;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

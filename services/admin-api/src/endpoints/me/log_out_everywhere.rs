@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::cookies::SessionCookie;
+use crate::login::cookies::SessionCookie;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

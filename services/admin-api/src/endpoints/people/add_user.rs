@@ -10,8 +10,8 @@ use validator::Validate;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::identity::{MailAddress, PersonName};
-use crate::passwords::NewPassword;
+use crate::login::identity::{MailAddress, PersonName};
+use crate::login::passwords::NewPassword;
 use crate::problems::{email_taken, store_problem};
 use crate::state::AppState;
 use crate::view::user::UserView;

@@ -14,7 +14,7 @@ use validator::Validate;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::identity::PersonName;
+use crate::login::identity::PersonName;
 use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 use crate::view::user::UserView;

@@ -11,9 +11,9 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::cookies::SessionCookie;
-use crate::credentials::confirm;
-use crate::passwords::{NewPassword, Password};
+use crate::login::cookies::SessionCookie;
+use crate::login::credentials::confirm;
+use crate::login::passwords::{NewPassword, Password};
 use crate::problems::store_problem;
 use crate::state::AppState;
 

@@ -10,9 +10,9 @@ use validator::Validate;
 
 use super::log_in_with_passkey::{LogInWithPasskey, user_of_passkey};
 use crate::access::CurrentUser;
-use crate::credentials::confirm;
-use crate::passkeys::wrong_passkey;
-use crate::passwords::Password;
+use crate::login::credentials::confirm;
+use crate::login::passkeys::wrong_passkey;
+use crate::login::passwords::Password;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

@@ -11,12 +11,12 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::identity::MailAddress;
-use crate::passwords::{Asker, Password};
+use crate::login::identity::MailAddress;
+use crate::login::passwords::{Asker, Password};
+use crate::login::sessions::Proof;
+use crate::login::{known_browser, second_factor, sessions};
 use crate::problems::store_problem;
-use crate::sessions::Proof;
 use crate::state::AppState;
-use crate::{known_browser, second_factor, sessions};
 
 /// Who wants to log in.
 #[derive(Deserialize, Validate, ToSchema)]

@@ -10,9 +10,10 @@ use utoipa::ToSchema;
 use validator::Validate;
 use webauthn_rs::prelude::PublicKeyCredential;
 
-use crate::passkeys::wrong_passkey;
+use crate::login::passkeys::wrong_passkey;
+use crate::login::sessions;
+use crate::login::sessions::Proof;
 use crate::problems::{challenge_gone, store_problem};
-use crate::sessions::{self, Proof};
 use crate::state::AppState;
 
 /// The answer of `navigator.credentials.get()`.

@@ -4,7 +4,7 @@ use deskbell_http::Problem;
 use deskbell_live::hint;
 
 use crate::access::CurrentUser;
-use crate::cookies::SessionCookie;
+use crate::login::cookies::SessionCookie;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

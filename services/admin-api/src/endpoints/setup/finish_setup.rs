@@ -19,13 +19,14 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::audit::{self, Actor};
-use crate::events;
-use crate::identity::{MailAddress, PersonName};
-use crate::passwords::NewPassword;
+use crate::audit::Actor;
+use crate::login::identity::{MailAddress, PersonName};
+use crate::login::passwords::NewPassword;
+use crate::login::sessions;
+use crate::login::sessions::Proof;
 use crate::problems::store_problem;
-use crate::sessions::{self, Proof};
 use crate::state::AppState;
+use crate::{audit, events};
 
 /// The first user and the business.
 #[derive(Deserialize, Validate, ToSchema)]

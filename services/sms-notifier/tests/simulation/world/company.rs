@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_chat_api::waiting::look_at;
+use deskbell_chat_api::wait_watch::look_at;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;

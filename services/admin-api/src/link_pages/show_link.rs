@@ -12,7 +12,7 @@ use maud::html;
 
 use super::layout::{error_page, page, refusal, see_other};
 use super::{LIST, address};
-use crate::cookies::SessionCookie;
+use crate::login::cookies::SessionCookie;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

@@ -11,7 +11,7 @@ use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::{Store, StoreResult};
 use tokio::time::MissedTickBehavior;
 
-use crate::customer::note_customers;
+use crate::conversations::same_customer::note_customers;
 
 const DAY: Duration = Duration::from_secs(86_400);
 const DEAD_LETTERS_KEPT: Duration = Duration::from_secs(90 * 86_400);

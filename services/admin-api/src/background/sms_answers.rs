@@ -19,11 +19,11 @@ use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer};
 use deskbell_store::sms_answers::SettleAnswer;
 use serde_json::json;
 
-use crate::audit::{self, Actor};
-use crate::events;
+use crate::audit::Actor;
+use crate::conversations::tell_others::tell_others;
 use crate::state::AppState;
-use crate::taken::tell_others;
 use crate::view::user::Names;
+use crate::{audit, events};
 
 const BATCH: i64 = 100;
 

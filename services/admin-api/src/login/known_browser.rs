@@ -13,7 +13,7 @@ use deskbell_http::Problem;
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
-use crate::cookies;
+use crate::login::cookies;
 use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 

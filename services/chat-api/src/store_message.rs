@@ -1,6 +1,7 @@
 //! Stores a customer's later messages, whether they came over HTTP, a WebSocket or by text.
 
 use actix_web::ResponseError as _;
+use actix_web::http::StatusCode;
 use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::thanks::{is_over, needs_no_answer};
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
@@ -11,13 +12,17 @@ use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
+use deskbell_store::model::conversation::Message;
 use deskbell_store::{AppendMessage, IngestError, Ingested, PendingEvent};
+use tokio::time::timeout;
 
+use crate::chat_events;
+use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
 use crate::networks::Source;
-use crate::problems::{conversation_not_found, read};
-use crate::raise::{self, EventContext, PREVIEW_MAX_CHARS};
+use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, not_stored, read, storage_timeout};
 use crate::state::AppState;
-use crate::storing::{Stored, stored};
 
 #[derive(Clone, Copy)]
 pub(crate) struct Sender {
@@ -136,9 +141,57 @@ async fn urgent(
         // Phones just rang for this conversation and will not ring again, so nothing is counted.
         Some(EmergencyShare::Begun)
     };
-    let chat = raise::chat_event(&conversation, message_id, message.body.preview(PREVIEW_MAX_CHARS));
+    let chat = chat_events::chat_event(&conversation, message_id, message.body.preview(PREVIEW_MAX_CHARS));
     Ok(share.map(|share| {
-        let chat = ChatEvent { emergency_share: raise::told_share(share), ..chat };
-        raise::urgent_message(context, urgency, chat)
+        let chat = ChatEvent { emergency_share: chat_events::told_share(share), ..chat };
+        chat_events::urgent_message(context, urgency, chat)
     }))
+}
+
+pub(crate) struct Stored {
+    pub(crate) message: Message,
+    /// 201 when this request stored it, 200 when an earlier one had.
+    pub(crate) status: StatusCode,
+}
+
+/// Awaits the writer, with a timeout. Refunds the emergency count unless the message is new.
+pub(crate) async fn stored(
+    state: &AppState,
+    emergency: Option<MessageId>,
+    outcome: impl Future<Output = Result<Ingested, IngestError>>,
+) -> Result<Stored, Problem> {
+    let stored = written(state, outcome).await;
+    let is_new = stored.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED);
+    if let Some(message_id) = emergency.filter(|_| !is_new) {
+        read(state.store.discount_emergency(message_id)).await?;
+    }
+    if let (Some(_), Ok(Stored { message, .. })) = (emergency, &stored) {
+        // Makes the customer's windows show that phones are ringing.
+        hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
+    }
+    stored
+}
+
+async fn written(
+    state: &AppState,
+    outcome: impl Future<Output = Result<Ingested, IngestError>>,
+) -> Result<Stored, Problem> {
+    let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
+    let ingested = ingested.map_err(not_stored)?;
+    let (Ingested::Created(message) | Ingested::Repeated(message)) = &ingested;
+    if message.by_text.is_none() {
+        state.note_visit(message.conversation_id);
+    }
+    match ingested {
+        Ingested::Created(message) => {
+            state.live.rooms.publish(&message);
+            hint::publish_activity(
+                &state.bus,
+                message.conversation_id,
+                ConversationActivity::Message { seq: message.seq },
+            );
+            Ok(Stored { message, status: StatusCode::CREATED })
+        }
+        Ingested::Repeated(message) => Ok(Stored { message, status: StatusCode::OK }),
+    }
 }

@@ -6,7 +6,7 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Contact, Conversation};
 use deskbell_store::{Store, StoreResult};
 
-use crate::identity::readable;
+use crate::login::identity::readable;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

@@ -11,14 +11,13 @@ use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::conversation::{Assignee, NewReply, Replied};
 use serde::Deserialize;
 
-use super::address;
 use super::chat_view::{Draft, show};
-use super::form;
 use super::layout::{refusal, see_other};
+use super::{address, form};
 use crate::access::LinkHolder;
+use crate::conversations::tell_others::tell_others;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
-use crate::taken::tell_others;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -12,9 +12,10 @@ use rand::Rng as _;
 use serde_json::json;
 use totp_rs::{Builder, Secret, Totp};
 
-use crate::audit::{self, Actor};
+use crate::audit;
+use crate::audit::Actor;
+use crate::login::sessions;
 use crate::problems::store_problem;
-use crate::sessions;
 use crate::state::AppState;
 
 /// The output size of SHA-1 (RFC 4226 §4, R6).

@@ -9,13 +9,13 @@ use serde_json::Value;
 
 use crate::access::CurrentUser;
 use crate::audit;
+use crate::conversations::tell_others::tell_of_change;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
-use crate::taken::tell_of_change;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
 
-pub(super) async fn apply(
+pub(crate) async fn apply(
     state: &AppState,
     user: &CurrentUser,
     id: ConversationId,
@@ -42,7 +42,7 @@ pub(super) async fn apply(
 }
 
 /// Announces a committed change to open panels and to the recipients who were alerted.
-pub(super) async fn tell(
+pub(crate) async fn tell(
     state: &AppState,
     conversation: Conversation,
     change: ConversationChange,

@@ -18,7 +18,7 @@ use deskbell_store::{Store, StoreResult};
 use tokio::sync::mpsc;
 use tokio::time::MissedTickBehavior;
 
-use crate::raise;
+use crate::chat_events;
 use crate::settings_watch::SettingsWatch;
 
 const LOOK_INTERVAL: Duration = Duration::from_secs(1);
@@ -84,7 +84,7 @@ pub fn look_at(
     let Some(first) = waiting.unanswered.first() else { return (None, None) };
     let Some(wait) = wait_of(waiting, first) else { return (None, None) };
     let WaitLook { notice, again_at } = wait.look(settings, now);
-    let event = |notice| raise::waiting(clock, waiting, first, notice, &settings.urgent_words, now);
+    let event = |notice| chat_events::waiting(clock, waiting, first, notice, &settings.urgent_words, now);
     (notice.map(event), again_at)
 }
 
@@ -103,7 +103,7 @@ fn look_at_added(
         is_reminder_due: *is_reminder_due,
     };
     let look = wait.look_at_added(words, settings, now);
-    let event = |notice| raise::waiting(clock, waiting, first, notice, &settings.urgent_words, now);
+    let event = |notice| chat_events::waiting(clock, waiting, first, notice, &settings.urgent_words, now);
     (look.notice.map(event), look)
 }
 

@@ -9,9 +9,10 @@ use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::{Session, User};
 use serde_json::json;
 
-use crate::audit::{self, Actor};
-use crate::cookies::SessionCookie;
-use crate::known_browser;
+use crate::audit;
+use crate::audit::Actor;
+use crate::login::cookies::SessionCookie;
+use crate::login::known_browser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

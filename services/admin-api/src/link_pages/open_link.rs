@@ -16,8 +16,9 @@ use serde_json::json;
 use super::form;
 use super::layout::{refusal, see_other_with};
 use super::show_link::{chats_of, count_open, destination, expired, read_token, revoked, spent, unknown};
-use crate::audit::{self, Actor};
-use crate::cookies::SessionCookie;
+use crate::audit;
+use crate::audit::Actor;
+use crate::login::cookies::SessionCookie;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

@@ -3,8 +3,8 @@ use deskbell_runtime::Settings;
 use deskbell_store::model::user::User;
 
 use crate::access::CurrentUser;
-use crate::passkeys::Passkeys;
-use crate::passwords::{Asker, Password, Passwords};
+use crate::login::passkeys::Passkeys;
+use crate::login::passwords::{Asker, Password, Passwords};
 use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 

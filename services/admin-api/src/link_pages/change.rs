@@ -8,15 +8,15 @@ use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange}
 use serde::Deserialize;
 use serde_json::json;
 
-use super::address;
-use super::form;
 use super::layout::{refusal, see_other};
+use super::{address, form};
 use crate::access::LinkHolder;
-use crate::audit::{self, Actor};
+use crate::audit;
+use crate::audit::Actor;
+use crate::background::reaching;
+use crate::conversations::tell_others::tell_of_change;
 use crate::problems::{no_such_conversation, store_problem};
-use crate::reaching;
 use crate::state::AppState;
-use crate::taken::tell_of_change;
 
 pub(crate) async fn take(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
     change(&state, holder, ConversationChange::ClaimByLink(holder.recipient_id)).await

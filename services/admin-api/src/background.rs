@@ -1,0 +1,5 @@
+//! Work that no request starts. Each task is safe to run in several processes at once.
+
+pub(crate) mod reaching;
+pub(crate) mod retention;
+pub(crate) mod sms_answers;

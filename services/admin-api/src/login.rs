@@ -1,0 +1,10 @@
+//! How a user proves who they are: passwords, passkeys, codes, sessions and cookies.
+
+pub(crate) mod cookies;
+pub(crate) mod credentials;
+pub(crate) mod identity;
+pub(crate) mod known_browser;
+pub(crate) mod passkeys;
+pub(crate) mod passwords;
+pub(crate) mod second_factor;
+pub(crate) mod sessions;
