@@ -27,7 +27,7 @@ pub struct PendingEvent {
 
 impl fmt::Debug for PendingEvent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Raise")
+        f.debug_struct("PendingEvent")
             .field("event_id", &self.event_id)
             .field("name", &self.name)
             .finish_non_exhaustive()

@@ -9,12 +9,12 @@ use diesel::sql_types::{Array, Integer, Nullable, Text};
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use super::queries::Link;
+use super::queries::PipelinedConn;
 use crate::model::delivery::{Attempt, Delivery};
 use crate::types::sql::{Id, Instant};
 use crate::types::{SqlTimestamp, SqlUuid};
 
-pub(crate) async fn write_attempts(conn: &mut impl Link, attempts: &[&Attempt]) -> QueryResult<()> {
+pub(crate) async fn write_attempts(conn: &mut impl PipelinedConn, attempts: &[&Attempt]) -> QueryResult<()> {
     fn texts<'a>(
         attempts: &[&'a Attempt],
         text: impl Fn(&'a Attempt) -> &'a Option<String>,
@@ -34,7 +34,10 @@ pub(crate) async fn write_attempts(conn: &mut impl Link, attempts: &[&Attempt]) 
     .map(|_| ())
 }
 
-pub(crate) async fn write_deliveries(conn: &mut impl Link, deliveries: &[&Delivery]) -> QueryResult<()> {
+pub(crate) async fn write_deliveries(
+    conn: &mut impl PipelinedConn,
+    deliveries: &[&Delivery],
+) -> QueryResult<()> {
     if deliveries.is_empty() {
         return Ok(());
     }

@@ -9,7 +9,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::{Conn, Link};
+use super::{Conn, PipelinedConn};
 use crate::model::admin::{AuditEntry, VersionedSettings};
 use crate::model::document::{read_settings, update_settings};
 use crate::schema::{audit, settings as table};
@@ -36,7 +36,7 @@ fn missing_table(message: &str) -> bool {
 }
 
 /// Returns the defaults, at version 0, if nothing is stored.
-pub(crate) async fn settings(conn: &mut impl Link) -> QueryResult<VersionedSettings> {
+pub(crate) async fn settings(conn: &mut impl PipelinedConn) -> QueryResult<VersionedSettings> {
     let stored: Option<(SqlJson, i64)> = table::table
         .filter(table::section.eq(NOTIFICATIONS))
         .select((table::value, table::version))

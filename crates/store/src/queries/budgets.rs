@@ -9,7 +9,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, Link};
+use super::{Conn, PipelinedConn};
 use crate::model::delivery::MAIL;
 use crate::prepared::Prepared;
 use crate::schema::sender_budgets::dsl;
@@ -19,7 +19,7 @@ type BudgetRow = (SqlTimestamp, i64, i32, i32, MaybeSqlTimestamp);
 
 /// Reads and locks the budget. This must be the first lock taken, or two senders could deadlock, so the same
 /// statement inserts a missing row.
-pub(crate) async fn lock(conn: &mut impl Link, sender: &str) -> QueryResult<SenderBudget> {
+pub(crate) async fn lock(conn: &mut impl PipelinedConn, sender: &str) -> QueryResult<SenderBudget> {
     let unused = SenderBudget::unused();
     let locked = diesel::insert_into(dsl::sender_budgets)
         .values((
@@ -43,7 +43,11 @@ pub(crate) async fn lock(conn: &mut impl Link, sender: &str) -> QueryResult<Send
     })
 }
 
-pub(crate) async fn save(conn: &mut impl Link, sender: &str, budget: &SenderBudget) -> QueryResult<()> {
+pub(crate) async fn save(
+    conn: &mut impl PipelinedConn,
+    sender: &str,
+    budget: &SenderBudget,
+) -> QueryResult<()> {
     let row = dsl::sender_budgets.filter(dsl::sender.eq(sender));
     let change = diesel::update(row).set((
         dsl::next_free_at.eq(SqlTimestamp(budget.next_free_at)),
@@ -103,7 +107,9 @@ pub(crate) async fn announce(
 }
 
 /// The capability announced for texts or mails. With several notifiers, the most capable one counts.
-pub(crate) async fn announced<Kind: FromStr + Ord>(conn: &mut impl Link) -> QueryResult<Option<Kind>> {
+pub(crate) async fn announced<Kind: FromStr + Ord>(
+    conn: &mut impl PipelinedConn,
+) -> QueryResult<Option<Kind>> {
     let kinds: Vec<Option<String>> = dsl::sender_budgets.select(dsl::kind).load(conn).await?;
     Ok(kinds.iter().flatten().flat_map(|kind| kind.parse()).max())
 }

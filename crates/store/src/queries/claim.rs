@@ -19,7 +19,7 @@ use super::events::{insert_deliveries, insert_inbox};
 use super::recent_texts::RecentTexts;
 use super::texts::{DueText, add_companions};
 use super::transitions::apply_transition;
-use super::{Conn, Link, admin, budgets, chat_numbers, due, recipients, visitor_keys};
+use super::{Conn, PipelinedConn, admin, budgets, chat_numbers, due, recipients, visitor_keys};
 use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::insert::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::notices::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
@@ -341,7 +341,7 @@ async fn write(
 }
 
 async fn insert_attempts(
-    conn: &mut impl Link,
+    conn: &mut impl PipelinedConn,
     granted: &[(DueText, NewAttempt)],
     now: Timestamp,
 ) -> QueryResult<()> {
@@ -353,7 +353,7 @@ async fn insert_attempts(
     Ok(())
 }
 
-async fn insert_links(conn: &mut impl Link, granted: &[(DueText, NewAttempt)]) -> QueryResult<()> {
+async fn insert_links(conn: &mut impl PipelinedConn, granted: &[(DueText, NewAttempt)]) -> QueryResult<()> {
     let rows: Vec<_> =
         granted.iter().filter_map(|(text, attempt)| LinkInsert::new(&text.delivery, attempt)).collect();
     if !rows.is_empty() {

@@ -8,7 +8,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, Link, admin};
+use super::{Conn, PipelinedConn, admin};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::{Delivery, URGENT_BELOW};
 use crate::model::event::OutboxEvent;
@@ -27,7 +27,10 @@ pub(super) async fn lock_deliveries(conn: &mut Conn, ids: Vec<SqlUuid>) -> Query
 }
 
 /// Due deliveries, highest priority first. Unknown kinds are left to the later release that wrote them.
-pub(super) async fn notices(conn: &mut impl Link, request: &ClaimRequest<'_>) -> QueryResult<Vec<Delivery>> {
+pub(super) async fn notices(
+    conn: &mut impl PipelinedConn,
+    request: &ClaimRequest<'_>,
+) -> QueryResult<Vec<Delivery>> {
     let least = if request.urgent_only { URGENT_BELOW } else { i32::MAX };
     let due = deliveries::table
         .filter(deliveries::state.eq("ready"))

@@ -12,7 +12,7 @@ use diesel::result::{DatabaseErrorKind, Error};
 use diesel_async::RunQueryDsl;
 
 use super::company::Company;
-use super::{Conn, Link, admin, recipients};
+use super::{Conn, PipelinedConn, admin, recipients};
 use crate::model::delivery::Delivery;
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::insert::{DeliveryInsert, InboxInsert};
@@ -44,7 +44,7 @@ pub(crate) async fn record(
 
 /// Returns the events that were new, in the given order.
 pub(super) async fn insert_inbox(
-    conn: &mut impl Link,
+    conn: &mut impl PipelinedConn,
     consumer: &str,
     events: &[EventId],
     now: Timestamp,
@@ -62,7 +62,7 @@ pub(super) async fn insert_inbox(
 }
 
 pub(super) async fn insert_deliveries<'a>(
-    conn: &mut impl Link,
+    conn: &mut impl PipelinedConn,
     planned: impl IntoIterator<Item = &'a Delivery>,
 ) -> QueryResult<()> {
     let rows: Vec<_> = planned.into_iter().map(DeliveryInsert::new).collect();

@@ -6,9 +6,9 @@ pub(crate) use super::mark_published;
 use super::{Conn, Db};
 
 /// A connection that may have several queries in flight; see `run_all!`.
-pub(crate) trait Link: AsyncConnectionCore<Backend = Db> + Send {}
+pub(crate) trait PipelinedConn: AsyncConnectionCore<Backend = Db> + Send {}
 
-impl<C: AsyncConnectionCore<Backend = Db> + Send> Link for C {}
+impl<C: AsyncConnectionCore<Backend = Db> + Send> PipelinedConn for C {}
 
 /// Deletes up to [`FORGET_MAX`](crate::retention::FORGET_MAX) matching rows by key. A long statement would block
 /// others and lose all its work on a timeout.

@@ -13,7 +13,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::texts::{DueText, shares};
-use super::{Conn, Link};
+use super::{Conn, PipelinedConn};
 use crate::model::delivery::Delivery;
 use crate::notices::ClaimRequest;
 use crate::schema::{attempts, deliveries};
@@ -132,7 +132,7 @@ impl RecentTexts {
 
 /// The latest rate-limited notices to these recipients, except those still awaiting their first claim.
 async fn came(
-    conn: &mut impl Link,
+    conn: &mut impl PipelinedConn,
     people: &[SqlUuid],
     providers: &[&str],
     now: Timestamp,
@@ -154,7 +154,7 @@ async fn came(
 
 /// The latest texts to these recipients with their start times, oldest first.
 async fn texts(
-    conn: &mut impl Link,
+    conn: &mut impl PipelinedConn,
     people: &[SqlUuid],
     providers: &[&str],
     now: Timestamp,

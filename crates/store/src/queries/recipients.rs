@@ -7,14 +7,14 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::events::insert_deliveries;
-use super::{Conn, Link, admin};
+use super::{Conn, PipelinedConn, admin};
 use crate::model::delivery::Delivery;
 use crate::model::recipient::RecipientRow;
 use crate::notices::PlanUnreachable;
 use crate::schema::recipients::dsl;
 use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
 
-pub(crate) async fn list(conn: &mut impl Link) -> QueryResult<Vec<Recipient>> {
+pub(crate) async fn list(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Recipient>> {
     let rows: Vec<RecipientRow> = dsl::recipients
         .order((dsl::role.desc(), dsl::position, dsl::id))
         .select(RecipientRow::as_select())
