@@ -2,12 +2,12 @@
 //!
 //! A supervisor runs one session at a time: connect, declare or verify the topology, run until any error, back off,
 //! start again. lapin's own recovery is off because it leaves pending confirms hanging after a disconnect. Publishers
-//! and consumers never repair a session: they report it broken ([`link::Link::fail`]) and use the next one.
+//! and consumers never repair a session: they report it broken ([`open_connection::OpenConnection::fail`]) and use the next one.
 
 mod consumer;
 mod declare;
 mod hints;
-mod link;
+mod open_connection;
 mod properties;
 mod publisher;
 mod session;
@@ -25,7 +25,7 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use crate::backoff::Backoff;
 use crate::{BusSettings, Event, Health, Hint, PublishError, hint};
 pub(crate) use consumer::RabbitConsumer;
-use link::Link;
+use open_connection::OpenConnection;
 use session::{SessionSenders, Supervisor};
 pub(crate) use settle::RabbitDelivery;
 
@@ -39,7 +39,7 @@ pub struct RabbitBus(Arc<Shared>);
 /// Held by every handle and consumer; the supervisor stops when the last one is dropped.
 #[derive(Debug)]
 struct Shared {
-    links: watch::Receiver<Option<Arc<Link>>>,
+    links: watch::Receiver<Option<Arc<OpenConnection>>>,
     health: watch::Receiver<Health>,
     hints: broadcast::Sender<Hint>,
     outgoing_hints: mpsc::Sender<Hint>,

@@ -7,7 +7,7 @@ use lapin::{Channel, message};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
-use super::link::Link;
+use super::open_connection::OpenConnection;
 use super::settle::RabbitDelivery;
 use super::{Shared, properties};
 use crate::Delivery;
@@ -17,7 +17,7 @@ use crate::delivery::Settlement;
 #[derive(Debug)]
 pub(crate) struct RabbitConsumer {
     bus: Arc<Shared>,
-    links: watch::Receiver<Option<Arc<Link>>>,
+    links: watch::Receiver<Option<Arc<OpenConnection>>>,
     queue: &'static str,
     /// A task, so that it cannot be cancelled halfway: that would leave a consumer at the broker whose deliveries
     /// nobody reads.
@@ -27,7 +27,7 @@ pub(crate) struct RabbitConsumer {
 
 #[derive(Debug)]
 struct Subscription {
-    link: Arc<Link>,
+    link: Arc<OpenConnection>,
     channel: Channel,
     deliveries: lapin::Consumer,
 }
@@ -66,11 +66,11 @@ impl RabbitConsumer {
 
 /// Retries in each new session. `None` once the bus is closed.
 async fn subscribe(
-    mut links: watch::Receiver<Option<Arc<Link>>>,
+    mut links: watch::Receiver<Option<Arc<OpenConnection>>>,
     queue: &'static str,
     prefetch: u16,
 ) -> Option<Subscription> {
-    let usable = |link: &Option<Arc<Link>>| link.as_ref().is_some_and(|link| link.is_usable());
+    let usable = |link: &Option<Arc<OpenConnection>>| link.as_ref().is_some_and(|link| link.is_usable());
     loop {
         let link = links.wait_for(usable).await.ok()?.clone()?;
         match subscribe_on(&link, queue, prefetch).await {
@@ -80,7 +80,11 @@ async fn subscribe(
     }
 }
 
-async fn subscribe_on(link: &Link, queue: &str, prefetch: u16) -> lapin::Result<(Channel, lapin::Consumer)> {
+async fn subscribe_on(
+    link: &OpenConnection,
+    queue: &str,
+    prefetch: u16,
+) -> lapin::Result<(Channel, lapin::Consumer)> {
     let channel = link.create_channel().await?;
     channel.basic_qos(prefetch, BasicQosOptions::default()).await?;
     let tag = "".into();

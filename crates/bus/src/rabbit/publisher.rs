@@ -17,7 +17,7 @@ use lapin::{Channel, Confirmation, Connection, PublisherConfirm};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 use tokio::time::timeout;
 
-use super::link::Failure;
+use super::open_connection::Failure;
 use super::properties;
 use super::topology::EVENTS_EXCHANGE;
 use crate::{ConfirmOutcome, Event, PublishError, verdict};

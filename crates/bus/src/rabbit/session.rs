@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::declare;
 use super::hints::{HINTS_MAX, decode, encode};
-use super::link::Link;
+use super::open_connection::OpenConnection;
 use super::publisher::PublishLimits;
 use super::topology::LIVE_EXCHANGE;
 use crate::backoff::Backoff;
@@ -33,7 +33,7 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 const HINT_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) struct SessionSenders {
-    pub(super) links: watch::Sender<Option<Arc<Link>>>,
+    pub(super) links: watch::Sender<Option<Arc<OpenConnection>>>,
     pub(super) health: watch::Sender<Health>,
     pub(super) hints: broadcast::Sender<Hint>,
 }
@@ -51,7 +51,7 @@ pub(super) struct Supervisor {
 }
 
 struct Session {
-    link: Arc<Link>,
+    link: Arc<OpenConnection>,
     events: futures_util::stream::BoxStream<'static, Event>,
     live: Channel,
     hints: lapin::Consumer,
@@ -133,7 +133,7 @@ impl Supervisor {
         let options = BasicConsumeOptions { no_ack: true, exclusive: true, ..Default::default() };
         let hints = live.basic_consume(queue.into(), "".into(), options, FieldTable::default()).await?;
 
-        let link = Arc::new(Link::new(connection, self.publish_limits));
+        let link = Arc::new(OpenConnection::new(connection, self.publish_limits));
         Ok(Session { link, events, live, hints })
     }
 
@@ -172,7 +172,7 @@ impl Supervisor {
     }
 
     /// Returns the reason if the connection has ended.
-    fn on_connection_event(&self, link: &Link, event: Option<Event>) -> Option<String> {
+    fn on_connection_event(&self, link: &OpenConnection, event: Option<Event>) -> Option<String> {
         match event {
             Some(Event::ConnectionBlocked(reason)) => {
                 tracing::warn!(bus.reason = %reason, "the broker blocks publishers");
@@ -205,7 +205,7 @@ impl Supervisor {
         }
     }
 
-    fn report_up(&self, link: &Arc<Link>) {
+    fn report_up(&self, link: &Arc<OpenConnection>) {
         tracing::info!(bus.host = %self.uri.authority.host, bus.port = self.uri.authority.port, "connected to the broker");
         metrics::gauge!("bus_connected").set(1.0);
         self.outlets.health.send_replace(Health { connected: true, blocked: None, last_error: None });

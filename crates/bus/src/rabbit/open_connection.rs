@@ -10,7 +10,7 @@ use crate::{Event, PublishError};
 
 /// An open connection with a verified topology. Replaced, never repaired.
 #[derive(Debug)]
-pub(super) struct Link {
+pub(super) struct OpenConnection {
     connection: Arc<Connection>,
     publisher: mpsc::Sender<Job>,
     failure: Arc<Failure>,
@@ -22,7 +22,7 @@ pub(super) struct Failure {
     happened: CancellationToken,
 }
 
-impl Link {
+impl OpenConnection {
     pub(super) fn new(connection: Connection, limits: PublishLimits) -> Self {
         let (connection, failure) = (Arc::new(connection), Arc::<Failure>::default());
         let publisher = Publisher::spawn(Arc::clone(&connection), Arc::clone(&failure), limits);
