@@ -1,4 +1,4 @@
-use crate::{Delivery, memory, rabbit};
+use crate::{ReceivedEvent, memory, rabbit};
 
 /// Consumers of the same queue compete for its events.
 #[derive(Debug)]
@@ -12,7 +12,7 @@ pub(crate) enum Source {
 
 impl EventConsumer {
     /// Waits for the next delivery, across reconnects. `None` once the bus is closed. Cancel safe.
-    pub async fn next(&mut self) -> Option<Delivery> {
+    pub async fn next(&mut self) -> Option<ReceivedEvent> {
         match &mut self.0 {
             Source::Memory(consumer) => consumer.next().await,
             Source::Rabbit(consumer) => consumer.next().await,

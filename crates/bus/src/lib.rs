@@ -7,21 +7,21 @@
 mod backoff;
 mod bus;
 mod consumer;
-mod delivery;
 mod event;
 mod health;
 mod hint;
 mod memory;
 mod publish;
 mod rabbit;
+mod received_event;
 mod settings;
 
 pub use bus::Bus;
 pub use consumer::EventConsumer;
-pub use delivery::{Delivery, SettleError};
 pub use event::Event;
 pub use health::Health;
 pub use hint::{Hint, MAX_HINT_BODY_BYTES, MAX_HINT_TOPIC_BYTES};
 pub use publish::{ConfirmOutcome, MAX_EVENT_BODY_BYTES, PublishError, verdict};
 pub use rabbit::topology;
+pub use received_event::{ReceivedEvent, SettleError};
 pub use settings::{BusSettings, Role, SettingsError};

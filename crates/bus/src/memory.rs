@@ -9,9 +9,9 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, broadcast};
 use tokio_util::sync::CancellationToken;
 
 use crate::backoff::Backoff;
-use crate::delivery::Settlement;
+use crate::received_event::Settlement;
 use crate::topology::DELIVERY_LIMIT;
-use crate::{BusSettings, Delivery, Event, Health, Hint, PublishError};
+use crate::{BusSettings, Event, Health, Hint, PublishError, ReceivedEvent};
 use queue::{MemoryQueue, Slot};
 
 #[derive(Debug, Clone)]
@@ -103,12 +103,12 @@ impl MemoryConsumer {
         Self { bus: Arc::clone(bus), queue: Arc::clone(queue), prefetch }
     }
 
-    pub(crate) async fn next(&mut self) -> Option<Delivery> {
+    pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
         let closed = &self.bus.closed;
         let turn = closed.run_until_cancelled(Arc::clone(&self.prefetch).acquire_owned()).await?;
         let turn = turn.expect("the semaphore is never closed");
         let (message, slot) = closed.run_until_cancelled(self.queue.pop()).await?;
-        Some(Delivery {
+        Some(ReceivedEvent {
             body: message.body.clone(),
             message_id: Some(message.message_id.clone()),
             routing_key: message.name.clone(),

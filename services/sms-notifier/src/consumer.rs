@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::topology::DELIVERY_LIMIT;
-use deskbell_bus::{Bus, Delivery, EventConsumer};
+use deskbell_bus::{Bus, EventConsumer, ReceivedEvent};
 use futures_util::FutureExt as _;
 use futures_util::future::join_all;
 use tokio::sync::Notify;
@@ -55,7 +55,7 @@ pub(crate) async fn run(
     }
 }
 
-pub fn gather(first: Delivery, events: &mut EventConsumer, most: usize) -> Vec<Delivery> {
+pub fn gather(first: ReceivedEvent, events: &mut EventConsumer, most: usize) -> Vec<ReceivedEvent> {
     let mut batch = vec![first];
     while batch.len() < most {
         match events.next().now_or_never() {
@@ -67,15 +67,15 @@ pub fn gather(first: Delivery, events: &mut EventConsumer, most: usize) -> Vec<D
 }
 
 /// Records a batch and claims what can be sent at once. Acknowledge only after this succeeds.
-pub async fn take_up(engine: &Engine, batch: &[Delivery], slots: usize) -> Result<TakenUp, StepError> {
+pub async fn take_up(engine: &Engine, batch: &[ReceivedEvent], slots: usize) -> Result<TakenUp, StepError> {
     let events: Vec<RawEvent<'_>> =
         batch.iter().map(|delivery| RawEvent { name: &delivery.event_name, body: &delivery.body }).collect();
     engine.take_up(&events, slots).await
 }
 
-pub async fn acknowledge(batch: Vec<Delivery>) {
+pub async fn acknowledge(batch: Vec<ReceivedEvent>) {
     // If the session is gone the broker redelivers, and the inbox deduplicates.
-    let _over = join_all(batch.into_iter().map(Delivery::ack)).await;
+    let _over = join_all(batch.into_iter().map(ReceivedEvent::ack)).await;
 }
 
 /// Retries events that the broker gave up on, since the cause may have passed. Those that still fail are stored
@@ -95,7 +95,7 @@ pub(crate) async fn run_dead(engine: Engine, bus: Bus, wake: Arc<Notify>, shutdo
 }
 
 /// Records the event, or else stores it as a dead letter. Acknowledge only after this succeeds.
-pub async fn consume_dead(engine: &Engine, delivery: &Delivery) -> Result<(), StepError> {
+pub async fn consume_dead(engine: &Engine, delivery: &ReceivedEvent) -> Result<(), StepError> {
     let event = RawEvent { name: &delivery.event_name, body: &delivery.body };
     if delivery.delivery_count < TRIES_MAX {
         match engine.take_up(&[event], 0).await {

@@ -10,8 +10,8 @@ use tokio::task::JoinHandle;
 use super::open_connection::OpenConnection;
 use super::settle::RabbitDelivery;
 use super::{Shared, properties};
-use crate::Delivery;
-use crate::delivery::Settlement;
+use crate::ReceivedEvent;
+use crate::received_event::Settlement;
 
 /// Consumes one queue on its own channel, resubscribing in each new session.
 #[derive(Debug)]
@@ -37,7 +37,7 @@ impl RabbitConsumer {
         Self { links: bus.links.clone(), bus, queue, subscribing: None, subscription: None }
     }
 
-    pub(crate) async fn next(&mut self) -> Option<Delivery> {
+    pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
         loop {
             if self.subscription.is_none() {
                 self.subscription = Some(self.subscribe().await?);
@@ -93,14 +93,14 @@ async fn subscribe_on(
     Ok((channel, deliveries))
 }
 
-fn wrap(delivery: message::Delivery, channel: &Channel, bus: &Shared) -> Delivery {
+fn wrap(delivery: message::Delivery, channel: &Channel, bus: &Shared) -> ReceivedEvent {
     let consume = &bus.consume;
     let delivery_count = properties::delivery_count(&delivery.properties);
     let routing_key = delivery.routing_key.to_string();
     let event_name =
         delivery.properties.kind().as_ref().map_or_else(|| routing_key.clone(), ToString::to_string);
     let retry_delay = consume.retry.delay(delivery_count);
-    Delivery {
+    ReceivedEvent {
         message_id: delivery.properties.message_id().as_ref().map(ToString::to_string),
         routing_key,
         event_name,

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use deskbell_bus::{Bus, BusSettings, Delivery, Event, EventConsumer};
+use deskbell_bus::{Bus, BusSettings, Event, EventConsumer, ReceivedEvent};
 use deskbell_testkit::{TestVhost, shared};
 use uuid::Uuid;
 
@@ -58,7 +58,7 @@ pub async fn publish(bus: &Bus, body: &'static str) -> Event {
     event
 }
 
-pub async fn next(consumer: &mut EventConsumer) -> Delivery {
+pub async fn next(consumer: &mut EventConsumer) -> ReceivedEvent {
     soon("a delivery", consumer.next()).await.expect("the bus is open")
 }
 

@@ -6,7 +6,7 @@ use crate::{memory, rabbit};
 /// Dropping it unsettled, for instance in a panic, retries it.
 #[derive(Debug)]
 #[must_use = "a delivery that is dropped comes back"]
-pub struct Delivery {
+pub struct ReceivedEvent {
     /// The encoded envelope, as it arrived.
     pub body: Bytes,
     /// The AMQP `message_id`, unvalidated.
@@ -35,7 +35,7 @@ pub(crate) enum Settlement {
 #[error("the session of this delivery is over; it will be delivered again")]
 pub struct SettleError;
 
-impl Delivery {
+impl ReceivedEvent {
     /// Removes the event from the queue. Call it after the transaction that records the event has committed.
     pub async fn ack(self) -> Result<(), SettleError> {
         match self.settlement {
