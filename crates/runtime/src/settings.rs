@@ -35,7 +35,7 @@ pub use listeners::{
 };
 pub use mail::MailSettings;
 pub use names::{SHORT_NAMES, environment_name};
-pub use notifications::{FirstRecipients, NotificationSettings};
+pub use notifications::{FirstRecipients, FirstStartSettings};
 pub use notifier::NotifierSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use reach::Reach;
@@ -67,7 +67,7 @@ pub struct Settings {
     pub monitoring: MonitoringSettings,
     pub twilio: TwilioSettings,
     pub mail: MailSettings,
-    pub notifications: NotificationSettings,
+    pub notifications: FirstStartSettings,
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
     /// The files that were read, by name.

@@ -13,7 +13,7 @@ use deskbell_domain::people::user::UserRole;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, RecipientId, UserId};
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::{FirstRecipients, NotificationSettings as FirstSettings};
+use deskbell_runtime::settings::{FirstRecipients, FirstStartSettings};
 use deskbell_store::Store;
 use deskbell_store::model::user::User;
 use rand::seq::IndexedRandom as _;
@@ -158,7 +158,7 @@ async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) ->
 }
 
 /// `NewChat` implies `CustomerReply`.
-fn types_of(first: &FirstSettings) -> BTreeSet<NoticeType> {
+fn types_of(first: &FirstStartSettings) -> BTreeSet<NoticeType> {
     let mut types: BTreeSet<NoticeType> = first.types.iter().copied().collect();
     if types.contains(&NoticeType::NewChat) {
         types.insert(NoticeType::CustomerReply);

@@ -19,7 +19,7 @@ const NUMBERS_EXPECTED: &str = "expected telephone numbers such as +1 415 555 26
 
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct NotificationSettings {
+pub struct FirstStartSettings {
     /// Whether SMS are sent at all; `false` writes them to the log instead.
     pub enabled: bool,
     /// The owner's mobile number. Counts as verified.
@@ -47,7 +47,7 @@ pub struct FirstRecipients {
     pub managers: Vec<PhoneNumber>,
 }
 
-impl NotificationSettings {
+impl FirstStartSettings {
     /// The explicitly configured country. Only this is known to all services, so use it to parse numbers they share.
     pub(super) const fn chosen_country(&self) -> Option<Country> {
         self.default_country
@@ -84,9 +84,9 @@ impl NotificationSettings {
 }
 
 /// Omits the phone numbers.
-impl std::fmt::Debug for NotificationSettings {
+impl std::fmt::Debug for FirstStartSettings {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("NotificationSettings")
+        f.debug_struct("FirstStartSettings")
             .field("enabled", &self.enabled)
             .field("owner_phone_number", &self.owner_phone_number.as_ref().map(|_| "set"))
             .field("manager_phone_numbers", &self.manager_phone_numbers.len())
@@ -98,7 +98,7 @@ impl std::fmt::Debug for NotificationSettings {
     }
 }
 
-impl Section for NotificationSettings {
+impl Section for FirstStartSettings {
     fn check(&self, check: &mut Check<'_>) {
         if let Some(owner) = &self.owner_phone_number {
             check.expect("owner_phone_number", looks_like_a_number(owner), NUMBER_EXPECTED);

@@ -4,14 +4,14 @@
 use deskbell_domain::Clock;
 use deskbell_domain::people::recipient::{Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_runtime::settings::NotificationSettings as FirstSettings;
+use deskbell_runtime::settings::FirstStartSettings;
 use deskbell_store::Store;
 
 use super::{types_of, without_repeats};
 use crate::audit::{self, Actor};
 
 pub(super) async fn run(
-    first: &FirstSettings,
+    first: &FirstStartSettings,
     stored: &NotificationSettings,
     store: &Store,
     clock: &dyn Clock,
@@ -54,7 +54,7 @@ async fn add(people: &[Recipient], store: &Store, clock: &dyn Clock) -> anyhow::
 
 /// The environment variables whose values differ from the panel's.
 fn passed_over(
-    first: &FirstSettings,
+    first: &FirstStartSettings,
     stored: &NotificationSettings,
     listed: &[Recipient],
     people: &[Recipient],
