@@ -6,7 +6,8 @@ use crate::memory::MemoryBus;
 use crate::rabbit::RabbitBus;
 use crate::settings::Endpoint;
 use crate::{
-    BusSettings, Event, EventConsumer, Health, Hint, MAX_EVENT_BODY_BYTES, PublishError, SettingsError, hint,
+    BusSettings, BusSettingsError, Event, EventConsumer, Health, Hint, MAX_EVENT_BODY_BYTES, PublishError,
+    hint,
 };
 
 /// Clones share one connection, which closes when the last is dropped.
@@ -23,7 +24,7 @@ impl Bus {
     ///
     /// # Panics
     /// Outside of a Tokio runtime.
-    pub fn open(settings: &BusSettings) -> Result<Self, SettingsError> {
+    pub fn open(settings: &BusSettings) -> Result<Self, BusSettingsError> {
         Ok(match settings.endpoint()? {
             Endpoint::Memory => Self::Memory(MemoryBus::open(settings)),
             Endpoint::Rabbit(uri) => Self::Rabbit(RabbitBus::open(*uri, settings)),

@@ -24,4 +24,4 @@ pub use hint::{Hint, MAX_HINT_BODY_BYTES, MAX_HINT_TOPIC_BYTES};
 pub use publish::{ConfirmOutcome, MAX_EVENT_BODY_BYTES, PublishError, verdict};
 pub use rabbit::topology;
 pub use received_event::{ReceivedEvent, SettleError};
-pub use settings::{BusSettings, Role, SettingsError};
+pub use settings::{BusSettings, BusSettingsError, Role};

@@ -66,29 +66,29 @@ impl BusSettings {
         self
     }
 
-    pub fn validate(&self) -> Result<(), SettingsError> {
+    pub fn validate(&self) -> Result<(), BusSettingsError> {
         self.endpoint().map(drop)
     }
 
-    pub(crate) fn endpoint(&self) -> Result<Endpoint, SettingsError> {
+    pub(crate) fn endpoint(&self) -> Result<Endpoint, BusSettingsError> {
         // The URL holds a password, so no error repeats it.
-        let mut url = Url::parse(&self.url).map_err(|_| SettingsError::InvalidUrl)?;
+        let mut url = Url::parse(&self.url).map_err(|_| BusSettingsError::InvalidUrl)?;
         match url.scheme() {
             "memory" => Ok(Endpoint::Memory),
             // An unescaped password: its first part would be mistaken for the host.
-            "amqp" | "amqps" if url[Position::AfterHost..].contains('@') => Err(SettingsError::InvalidUrl),
+            "amqp" | "amqps" if url[Position::AfterHost..].contains('@') => Err(BusSettingsError::InvalidUrl),
             "amqp" | "amqps" => {
                 // Ignore trailing slashes: no virtual host is called "" or "deskbell/".
                 let path = url.path().trim_end_matches('/').to_owned();
                 url.set_path(&path);
-                let mut uri: AMQPUri = url.as_str().parse().map_err(|_| SettingsError::InvalidUrl)?;
+                let mut uri: AMQPUri = url.as_str().parse().map_err(|_| BusSettingsError::InvalidUrl)?;
                 if let Some(Host::Ipv6(address)) = url.host() {
                     // The AMQP parser drops an IPv6 host and would use localhost.
                     uri.authority.host = address.to_string();
                 }
                 Ok(Endpoint::Rabbit(Box::new(uri)))
             }
-            scheme => Err(SettingsError::UnknownScheme(scheme.to_owned())),
+            scheme => Err(BusSettingsError::UnknownScheme(scheme.to_owned())),
         }
     }
 }
@@ -113,7 +113,7 @@ pub(crate) enum Endpoint {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum SettingsError {
+pub enum BusSettingsError {
     #[error(
         "AMQP_URL is not a valid URL: it looks like amqp://user:password@host:5672/vhost or memory:, with @ / ? # % in a \
          password written as %40 %2F %3F %23 %25"
@@ -127,7 +127,7 @@ pub enum SettingsError {
 mod tests {
     use super::*;
 
-    fn check(url: &str) -> Result<(), SettingsError> {
+    fn check(url: &str) -> Result<(), BusSettingsError> {
         BusSettings::new(url, "test").validate()
     }
 
@@ -156,7 +156,7 @@ mod tests {
 
     #[test]
     fn anything_else_is_an_error_that_names_the_setting_and_hides_the_url() {
-        assert_eq!(check("kafka://u:secret@x"), Err(SettingsError::UnknownScheme("kafka".into())));
+        assert_eq!(check("kafka://u:secret@x"), Err(BusSettingsError::UnknownScheme("kafka".into())));
         for url in [
             "",
             "localhost",
@@ -168,7 +168,7 @@ mod tests {
             "amqp://u:p@ss#secret@host/deskbell",
         ] {
             let error = check(url).unwrap_err();
-            assert_eq!(error, SettingsError::InvalidUrl, "{url}");
+            assert_eq!(error, BusSettingsError::InvalidUrl, "{url}");
             assert!(error.to_string().contains("AMQP_URL") && !error.to_string().contains("secret"));
         }
     }
