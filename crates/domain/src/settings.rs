@@ -117,23 +117,23 @@ impl Default for NotificationSettings {
 
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {expected}")]
-pub struct SettingsError {
+pub struct InvalidSetting {
     pub field: &'static str,
     pub expected: String,
 }
 
-pub fn check_business_name(name: &str) -> Result<(), SettingsError> {
+pub fn check_business_name(name: &str) -> Result<(), InvalidSetting> {
     let name = name.trim();
     if (1..=BUSINESS_NAME_MAX).contains(&name.chars().count()) && !name.chars().any(char::is_control) {
         return Ok(());
     }
     let expected = format!("1 to {BUSINESS_NAME_MAX} characters on one line");
-    Err(SettingsError { field: "business_name", expected })
+    Err(InvalidSetting { field: "business_name", expected })
 }
 
 impl NotificationSettings {
-    pub fn validate(&self) -> Result<(), SettingsError> {
-        let refuse = |field, expected: String| Err(SettingsError { field, expected });
+    pub fn validate(&self) -> Result<(), InvalidSetting> {
+        let refuse = |field, expected: String| Err(InvalidSetting { field, expected });
         check_business_name(&self.business_name)?;
         if self.customer_reply_after_s > CUSTOMER_REPLY_AFTER_S_MAX {
             return refuse("customer_reply_after_s", format!("at most {CUSTOMER_REPLY_AFTER_S_MAX} seconds"));

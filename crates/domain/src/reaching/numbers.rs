@@ -7,7 +7,7 @@ use super::MailAudience;
 use crate::delivery::DeliveryReason;
 use crate::people::recipient::Recipient;
 use crate::phone::{Country, PhoneNumber, dialled};
-use crate::settings::{NotificationSettings, SettingsError};
+use crate::settings::{InvalidSetting, NotificationSettings};
 
 const COUNTRIES_MAX: usize = 50;
 const DAILY_CAP_SEGMENTS_MAX: u32 = 10_000;
@@ -52,8 +52,8 @@ impl CustomerTexts {
         self.terms_url.as_deref().zip(self.privacy_url.as_deref())
     }
 
-    pub(crate) fn validate(&self) -> Result<(), SettingsError> {
-        let refuse = |field, expected: String| Err(SettingsError { field, expected });
+    pub(crate) fn validate(&self) -> Result<(), InvalidSetting> {
+        let refuse = |field, expected: String| Err(InvalidSetting { field, expected });
         if self.countries.len() > COUNTRIES_MAX {
             return refuse("customer_texts/countries", format!("at most {COUNTRIES_MAX} countries"));
         }
