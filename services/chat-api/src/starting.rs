@@ -66,6 +66,6 @@ async fn command(
         now,
         unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
         urgent: raised.urgency.is_some(),
-        raise: chat_events::first_message(EventContext { clock, now, trace }, raised, chat),
+        event: chat_events::first_message(EventContext { clock, now, trace }, raised, chat),
     })
 }

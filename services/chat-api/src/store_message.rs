@@ -83,7 +83,7 @@ pub(crate) async fn append(
     let (message_id, words) = (MessageId::mint(clock), message.body.as_str());
     let urgency = urgency_of(words, message.urgent, &state.settings.current()).filter(|_| !message.is_quiet);
     let context = EventContext { clock, now, trace };
-    let raise_urgent = match urgency {
+    let urgent_event = match urgency {
         Some(urgency) => urgent(state, context, urgency, source, message_id, &message).await?,
         None => None,
     };
@@ -94,12 +94,12 @@ pub(crate) async fn append(
         token_hash: message.token_hash,
         now,
         by_text: message.by_text,
-        needs_answer: raise_urgent.is_some() || !(message.is_quiet || needs_no_answer(words)),
-        is_over: raise_urgent.is_none() && !message.is_quiet && is_over(words),
+        needs_answer: urgent_event.is_some() || !(message.is_quiet || needs_no_answer(words)),
+        is_over: urgent_event.is_none() && !message.is_quiet && is_over(words),
         body: message.body.into_string(),
-        raise_urgent,
+        urgent_event,
     };
-    let emergency = command.raise_urgent.is_some().then_some(message_id);
+    let emergency = command.urgent_event.is_some().then_some(message_id);
     stored(state, emergency, write(state, command)).await
 }
 

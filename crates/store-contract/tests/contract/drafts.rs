@@ -26,7 +26,7 @@ pub fn any_hash() -> TokenHash {
 }
 
 /// An event whose payload contains its message's sequence number.
-pub fn raise(clock: &dyn Clock, name: &'static str) -> PendingEvent {
+pub fn pending_event(clock: &dyn Clock, name: &'static str) -> PendingEvent {
     PendingEvent {
         event_id: EventId::mint(clock),
         name,
@@ -49,7 +49,7 @@ pub fn start_by(clock: &dyn Clock, body: &str) -> StartConversation {
         now: clock.now(),
         unassigned_due_at: None,
         urgent: false,
-        raise: raise(clock, "new_chat"),
+        event: pending_event(clock, "new_chat"),
     }
 }
 
@@ -64,12 +64,12 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         needs_answer: true,
         is_over: false,
         by_text: None,
-        raise_urgent: None,
+        urgent_event: None,
     }
 }
 
 pub fn urgent_append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
-    AppendMessage { raise_urgent: Some(raise(&db.clock, "urgent_chat")), ..append(db, to, body) }
+    AppendMessage { urgent_event: Some(pending_event(&db.clock, "urgent_chat")), ..append(db, to, body) }
 }
 
 /// A client's retry of the same request, to which the server gives new ids.
@@ -77,7 +77,7 @@ pub fn start_again(clock: &dyn Clock, first: &StartConversation) -> StartConvers
     StartConversation {
         conversation_id: ConversationId::mint(clock),
         message_id: MessageId::mint(clock),
-        raise: raise(clock, "new_chat"),
+        event: pending_event(clock, "new_chat"),
         ..first.clone()
     }
 }

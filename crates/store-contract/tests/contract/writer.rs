@@ -16,7 +16,7 @@ use tokio::task::JoinHandle;
 
 use crate::db::Db;
 use crate::drafts::{
-    append, append_again, created, raise, repeated, start, start_again, started, urgent_append,
+    append, append_again, created, pending_event, repeated, start, start_again, started, urgent_append,
 };
 
 on_both_databases![
@@ -59,8 +59,8 @@ fn obstacle(db: &Db) -> Obstacle {
         released.lock().unwrap().recv().unwrap();
         Vec::new()
     };
-    let raise = PendingEvent { encode: Arc::new(encode), ..raise(&db.clock, "new_chat") };
-    Obstacle { command: StartConversation { raise, ..start(db, "wait") }, reached, release }
+    let event = PendingEvent { encode: Arc::new(encode), ..pending_event(&db.clock, "new_chat") };
+    Obstacle { command: StartConversation { event, ..start(db, "wait") }, reached, release }
 }
 
 impl Obstacle {
@@ -173,8 +173,8 @@ async fn events_are_handed_on_exactly_for_what_is_new(db: Db) {
     let mut handed_on = Vec::new();
     writer.committed.recv_many(&mut handed_on, 100).await;
     let expected = [
-        (chat.raise.event_id, "new_chat", b"message 1".to_vec()),
-        (urgent.raise_urgent.unwrap().event_id, "urgent_chat", b"message 3".to_vec()),
+        (chat.event.event_id, "new_chat", b"message 1".to_vec()),
+        (urgent.urgent_event.unwrap().event_id, "urgent_chat", b"message 3".to_vec()),
     ];
     let found: Vec<_> =
         handed_on.iter().map(|event| (event.id, event.name.as_str(), event.payload.clone())).collect();
@@ -232,7 +232,7 @@ async fn a_message_that_the_database_refuses_takes_no_other_down(db: Db) {
     let obstacle = obstacle(&db);
     let placed = obstacle.place(&writer);
     // A duplicate event id can only be our own bug, and must not fail the rest of the batch.
-    let broken = StartConversation { raise: chat.raise.clone(), ..start(&db, "broken") };
+    let broken = StartConversation { event: chat.event.clone(), ..start(&db, "broken") };
     let mut starts = Box::pin(join_all(
         [start(&db, "one"), broken, start(&db, "two")].map(|command| writer.handle.start(command)),
     ));

@@ -65,7 +65,7 @@ pub struct StartConversation {
     /// When the reminder is due, if reminders are on.
     pub unassigned_due_at: Option<Timestamp>,
     pub urgent: bool,
-    pub raise: PendingEvent,
+    pub event: PendingEvent,
 }
 
 #[derive(Clone, Debug)]
@@ -85,7 +85,7 @@ pub struct AppendMessage {
     /// Whether the message ends an emergency.
     pub is_over: bool,
     /// Set for an urgent message. Not raised if the conversation recently rang as urgent.
-    pub raise_urgent: Option<PendingEvent>,
+    pub urgent_event: Option<PendingEvent>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -219,14 +219,14 @@ fn decide_append(
         wait(state, command.now);
     }
     plan.created_at = plan.created_at.max(command.now);
-    if let Some(raise) =
-        command.raise_urgent.filter(|_| !state.is_blocked && rings_as_urgent(state.urgent_since, command.now))
+    if let Some(event) =
+        command.urgent_event.filter(|_| !state.is_blocked && rings_as_urgent(state.urgent_since, command.now))
     {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
         // This message gets a notice of its own.
         state.added_due_at = added_before;
-        plan.events.push(raise.into_event(message.seq));
+        plan.events.push(event.into_event(message.seq));
     }
     known.insert(key, message.clone());
     plan.messages.push(message.clone());

@@ -29,7 +29,7 @@ pub(crate) async fn insert_starts(
     starts: &[&StartConversation],
     lease_until: Timestamp,
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
-    let events: Vec<OutboxEvent> = starts.iter().map(|start| start.raise.clone().into_event(1)).collect();
+    let events: Vec<OutboxEvent> = starts.iter().map(|start| start.event.clone().into_event(1)).collect();
     let statement = InsertStarts::new(starts, &events, lease_until);
     let fresh: Vec<SqlUuid> = statement.get_results(conn).await?;
     let fresh: HashSet<ConversationId> = fresh.into_iter().map(Into::into).collect();

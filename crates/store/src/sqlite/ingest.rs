@@ -29,7 +29,7 @@ pub(crate) async fn insert_starts(
             continue;
         }
         insert_message(conn, &start.first_message()).await?;
-        let event = start.raise.clone().into_event(1);
+        let event = start.event.clone().into_event(1);
         insert_event(conn, &event, start.now, lease_until).await?;
         fresh.insert(start.conversation_id);
         events.push(event);

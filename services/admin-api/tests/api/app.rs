@@ -141,7 +141,7 @@ impl TestApp {
             now: clock.now(),
             unassigned_due_at: None,
             urgent: false,
-            raise: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
+            event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };
         self.store.start_conversation(start).await.unwrap();
         // The chat's own event is not under test.
@@ -161,7 +161,7 @@ impl TestApp {
             needs_answer: true,
             is_over: false,
             by_text: None,
-            raise_urgent: None,
+            urgent_event: None,
         };
         self.store.append_message(append).await.unwrap();
     }

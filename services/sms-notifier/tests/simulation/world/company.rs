@@ -80,7 +80,7 @@ impl World {
             needs_answer: true,
             is_over: false,
             by_text: None,
-            raise_urgent: None,
+            urgent_event: None,
         };
         self.store.append_message(command).await.unwrap();
         talk.messages += 1;

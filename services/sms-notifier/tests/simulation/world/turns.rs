@@ -25,7 +25,7 @@ impl World {
         let is_urgent = self.draw(4) == 0;
         let kind = if is_urgent { NoticeType::UrgentChat } else { NoticeType::NewChat };
         let bytes = self.new_chat(kind, event_id, conversation_id, message_id);
-        let raise = PendingEvent { event_id, name: kind.as_str(), encode: Arc::new(move |_| bytes.clone()) };
+        let event = PendingEvent { event_id, name: kind.as_str(), encode: Arc::new(move |_| bytes.clone()) };
         let token_hash = VisitorToken::generate(&mut *self.rng.lock().unwrap()).hash();
         let phone = format!("+44740012345{}", self.started.len());
         let is_by_text = self.days_pass && self.started.len() % 2 == 1;
@@ -47,7 +47,7 @@ impl World {
                 .new_chat_reminder_at(is_urgent, clock.now())
                 .filter(|_| self.days_pass),
             urgent: is_urgent,
-            raise: raise.clone(),
+            event: event.clone(),
         };
         let text = InboundText {
             id: command.client_message_id,
@@ -66,8 +66,8 @@ impl World {
         }
         // Some processes die before they hand their event over.
         if self.draw(4) > 0 {
-            let payload = (raise.encode)(1);
-            self.handed_over.push(OutboxEvent { id: event_id, name: raise.name.to_owned(), payload });
+            let payload = (event.encode)(1);
+            self.handed_over.push(OutboxEvent { id: event_id, name: event.name.to_owned(), payload });
         }
     }
 
