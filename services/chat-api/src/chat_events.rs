@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use deskbell_domain::conversations::body::preview;
 use deskbell_domain::conversations::urgency::UrgentWords;
-use deskbell_domain::notices::first_message::{RaisedNotice, Urgency};
+use deskbell_domain::notices::first_message::{MessageNotice, Urgency};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::network::EmergencyShare;
 use deskbell_domain::notices::reminders::WaitNotice;
@@ -37,7 +37,7 @@ impl EventContext<'_> {
 
 pub(crate) fn first_message(
     context: EventContext<'_>,
-    raised: RaisedNotice,
+    raised: MessageNotice,
     chat: ChatEvent,
 ) -> PendingEvent {
     let event_id = EventId::mint(context.clock);

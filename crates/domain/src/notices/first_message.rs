@@ -13,7 +13,7 @@ pub enum Urgency {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RaisedNotice {
+pub struct MessageNotice {
     pub kind: NoticeType,
     pub urgency: Option<Urgency>,
 }
@@ -22,14 +22,14 @@ pub fn notice_for_first_message(
     urgency: Option<Urgency>,
     settings: &NotificationSettings,
     now: Timestamp,
-) -> RaisedNotice {
+) -> MessageNotice {
     let open = settings.opening_hours.as_ref().is_none_or(|hours| hours.is_open(now));
     let kind = match (urgency, open) {
         (Some(_), _) => NoticeType::UrgentChat,
         (None, true) => NoticeType::NewChat,
         (None, false) => NoticeType::OfflineHours,
     };
-    RaisedNotice { kind, urgency }
+    MessageNotice { kind, urgency }
 }
 
 pub fn urgency_of(text: &str, is_marked: bool, settings: &NotificationSettings) -> Option<Urgency> {
