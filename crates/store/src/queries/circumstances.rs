@@ -28,7 +28,7 @@ const UNDER_WAY: [&str; 7] = ["ready", "sending", "ambiguous", "accepted", "sent
 
 /// Chat state is not read if all notices are fresh.
 #[derive(Default)]
-pub(super) struct Circumstances {
+pub(super) struct ConversationsNow {
     pub(super) settings: NotificationSettings,
     pub(super) people: Vec<Recipient>,
     settled: HashSet<Uuid>,
@@ -41,7 +41,7 @@ pub(super) struct Circumstances {
     latest: HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>,
 }
 
-impl Circumstances {
+impl ConversationsNow {
     pub(super) async fn read(
         conn: &mut Conn,
         company: Company,

@@ -12,7 +12,7 @@ use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 
 use super::super::write_deliveries;
-use super::circumstances::Circumstances;
+use super::circumstances::ConversationsNow;
 use super::company::Company;
 use super::customer_claim::CustomerChecks;
 use super::events::{insert_deliveries, insert_inbox};
@@ -122,7 +122,7 @@ async fn grant(
     }
     let (to_customers, mut due): (Vec<_>, Vec<_>) = due.into_iter().partition(Delivery::is_to_customer);
     add_companions(conn, &mut due, request).await?;
-    let circumstances = Circumstances::read(conn, company, &due, &planned, request).await?;
+    let circumstances = ConversationsNow::read(conn, company, &due, &planned, request).await?;
     let recent = RecentTexts::read(conn, &due, request).await?;
     let rules = request.rules(&circumstances.settings);
     let texts = texts_of(due, new, &circumstances, &recent, request);
@@ -187,7 +187,7 @@ fn choose(due: &mut Vec<Delivery>, planned: Vec<Delivery>, request: &ClaimReques
 fn texts_of(
     candidates: Vec<Delivery>,
     new: HashSet<DeliveryId>,
-    circumstances: &Circumstances,
+    circumstances: &ConversationsNow,
     recent: &RecentTexts,
     request: &ClaimRequest<'_>,
 ) -> (Vec<DueText>, ClaimDecisions) {
