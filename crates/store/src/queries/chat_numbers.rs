@@ -9,7 +9,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use super::texts::DueText;
+use super::texts::Bundle;
 use crate::notices::ClaimRequest;
 use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, recipient_id, used_at};
 use crate::schema::{attempts, deliveries};
@@ -22,7 +22,7 @@ const FAILURES_MAX: i64 = 100;
 /// Picks the sending number for a granted text; `None` for the main one. Runs under the sender's lock.
 pub(super) async fn assign(
     conn: &mut Conn,
-    text: &DueText,
+    text: &Bundle,
     request: &ClaimRequest<'_>,
 ) -> QueryResult<Option<String>> {
     let delivery = &text.delivery;

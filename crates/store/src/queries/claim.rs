@@ -17,7 +17,7 @@ use super::company::Company;
 use super::customer_claim::CustomerChecks;
 use super::events::{insert_deliveries, insert_inbox};
 use super::recent_texts::RecentTexts;
-use super::texts::{DueText, add_companions};
+use super::texts::{Bundle, add_companions};
 use super::transitions::apply_transition;
 use super::{Conn, PipelinedConn, admin, budgets, chat_numbers, due, recipients, visitor_keys};
 use crate::model::delivery::{Delivery, NewAttempt};
@@ -33,7 +33,7 @@ const OVER_CAP_MAX: Duration = Duration::from_secs(3 * 86_400);
 struct ClaimDecisions {
     /// Candidates that are not inserted yet.
     new: HashSet<DeliveryId>,
-    granted: Vec<(DueText, NewAttempt)>,
+    granted: Vec<(Bundle, NewAttempt)>,
     given_up: Vec<Delivery>,
     withdrawn: Vec<Delivery>,
     held_back: Vec<Delivery>,
@@ -56,8 +56,8 @@ impl ClaimDecisions {
     }
 
     /// Leaves texts for a later claim. New notices and those of a bundle being resent must be written to be found.
-    fn leave(&mut self, texts: impl Iterator<Item = DueText>, until: Timestamp) {
-        for mut delivery in texts.flat_map(DueText::into_deliveries) {
+    fn leave(&mut self, texts: impl Iterator<Item = Bundle>, until: Timestamp) {
+        for mut delivery in texts.flat_map(Bundle::into_deliveries) {
             if delivery.next_at.is_none() || self.new.contains(&delivery.id) {
                 delivery.next_at.get_or_insert(until);
                 self.left.push(delivery);
@@ -190,7 +190,7 @@ fn texts_of(
     circumstances: &ConversationsNow,
     recent: &RecentTexts,
     request: &ClaimRequest<'_>,
-) -> (Vec<DueText>, ClaimDecisions) {
+) -> (Vec<Bundle>, ClaimDecisions) {
     let mut decisions = ClaimDecisions { new, ..ClaimDecisions::default() };
     let mut texts = Vec::new();
     for mut delivery in candidates {
@@ -218,7 +218,7 @@ fn texts_of(
                     Some(until) => {
                         decisions.hold_back(delivery, DeliveryReason::ManyChats, until, request.now);
                     }
-                    None => DueText::add(&mut texts, delivery),
+                    None => Bundle::add(&mut texts, delivery),
                 }
             }
         }
@@ -228,7 +228,7 @@ fn texts_of(
 
 /// Reserves budget for each text in turn.
 fn admit(
-    (texts, mut decisions): (Vec<DueText>, ClaimDecisions),
+    (texts, mut decisions): (Vec<Bundle>, ClaimDecisions),
     mut recent: RecentTexts,
     settings: &NotificationSettings,
     budget: &mut SenderBudget,
@@ -311,7 +311,7 @@ async fn admit_to_customers(
             checks.count(&delivery, attempt.segments);
             visitor_keys::add_link(conn, &delivery, &attempt, now).await?;
             apply_transition(&mut delivery, &begin(request.policy, now), now);
-            decisions.granted.push((DueText { delivery, others: Vec::new() }, attempt));
+            decisions.granted.push((Bundle { delivery, others: Vec::new() }, attempt));
         }
     }
     Ok(())
@@ -342,7 +342,7 @@ async fn write(
 
 async fn insert_attempts(
     conn: &mut impl PipelinedConn,
-    granted: &[(DueText, NewAttempt)],
+    granted: &[(Bundle, NewAttempt)],
     now: Timestamp,
 ) -> QueryResult<()> {
     let rows: Vec<_> =
@@ -353,7 +353,7 @@ async fn insert_attempts(
     Ok(())
 }
 
-async fn insert_links(conn: &mut impl PipelinedConn, granted: &[(DueText, NewAttempt)]) -> QueryResult<()> {
+async fn insert_links(conn: &mut impl PipelinedConn, granted: &[(Bundle, NewAttempt)]) -> QueryResult<()> {
     let rows: Vec<_> =
         granted.iter().filter_map(|(text, attempt)| LinkInsert::new(&text.delivery, attempt)).collect();
     if !rows.is_empty() {

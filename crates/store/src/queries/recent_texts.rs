@@ -12,7 +12,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::texts::{DueText, shares};
+use super::texts::{Bundle, shares};
 use super::{Conn, PipelinedConn};
 use crate::model::delivery::Delivery;
 use crate::notices::ClaimRequest;
@@ -99,7 +99,7 @@ impl RecentTexts {
 
     /// Until when a text is held back for bundling; `None` unless all its notices have to wait. Also counts the
     /// text for later calls.
-    pub(super) fn held_until(&mut self, text: &DueText, now: Timestamp) -> Option<Timestamp> {
+    pub(super) fn held_until(&mut self, text: &Bundle, now: Timestamp) -> Option<Timestamp> {
         let own: HashSet<DeliveryId> = text.deliveries().map(|delivery| delivery.id).collect();
         let waits = text.deliveries().map(|delivery| self.waits_until(delivery, &own, now));
         let until = waits.min().flatten();

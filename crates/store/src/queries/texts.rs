@@ -27,12 +27,12 @@ pub(super) const HELD_BACK: [&str; 2] =
     [DeliveryReason::ManyChats.as_str(), DeliveryReason::DailyCap.as_str()];
 
 /// A due text: `delivery` carries it, and `others` are bundled into it.
-pub(super) struct DueText {
+pub(super) struct Bundle {
     pub(super) delivery: Delivery,
     pub(super) others: Vec<Delivery>,
 }
 
-impl DueText {
+impl Bundle {
     /// Adds a delivery to a matching bundle, or starts a new text.
     pub(super) fn add(texts: &mut Vec<Self>, mut delivery: Delivery) {
         let is_same = |text: &&mut Self| {
