@@ -2,7 +2,7 @@
 //! requests. Every transition is decided by the domain's rules under the delivery's row lock.
 
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryPolicy, Progress, Transition};
-use deskbell_domain::notices::budget::{CapNews, MAILS_PER_DAY, SenderBudget, SpendRules};
+use deskbell_domain::notices::budget::{CapWarning, MAILS_PER_DAY, SenderBudget, SpendRules};
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
@@ -21,8 +21,8 @@ pub type PlanEvent<'a> =
     dyn Fn(EventId, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
 
 /// Plans the notices about the daily cap.
-pub type PlanNews<'a> =
-    dyn Fn(CapNews, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
+pub type PlanCapWarning<'a> =
+    dyn Fn(CapWarning, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
 
 /// Plans the notices to colleagues about a recipient who has become unreachable.
 pub type PlanUnreachable<'a> =
@@ -58,7 +58,7 @@ pub struct ClaimRequest<'a> {
     /// Used if the company has not set a country.
     pub default_country: Country,
     pub prepare: &'a PrepareText<'a>,
-    pub plan_news: &'a PlanNews<'a>,
+    pub plan_cap_warning: &'a PlanCapWarning<'a>,
 }
 
 /// A delivery whose attempt is committed: the request may start.

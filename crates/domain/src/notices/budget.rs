@@ -89,7 +89,7 @@ pub enum Admission {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CapNews {
+pub enum CapWarning {
     /// 80% of the cap is used.
     Near,
     /// Notices wait for the next day.
@@ -153,12 +153,12 @@ impl SenderBudget {
     }
 
     /// The cap warning to send the owner now, if any. Each is sent once a day.
-    pub fn news(&mut self, was_refused: bool, rules: &SpendRules) -> Option<CapNews> {
+    pub fn cap_warning(&mut self, was_refused: bool, rules: &SpendRules) -> Option<CapWarning> {
         let near = rules.daily_cap - rules.daily_cap / 5;
         let (news, of) = if was_refused {
-            (CapNews::Reached, rules.daily_cap)
+            (CapWarning::Reached, rules.daily_cap)
         } else if self.segments >= near {
-            (CapNews::Near, near)
+            (CapWarning::Near, near)
         } else {
             return None;
         };
@@ -217,16 +217,16 @@ mod tests {
         let mut budget = SenderBudget { segments: 79, ..SenderBudget::unused() };
         let mut at = |segments, was_refused, rules: &SpendRules| {
             budget.segments = segments;
-            budget.news(was_refused, rules)
+            budget.cap_warning(was_refused, rules)
         };
         assert_eq!(at(79, false, &rules), None);
-        assert_eq!(at(80, false, &rules), Some(CapNews::Near));
+        assert_eq!(at(80, false, &rules), Some(CapWarning::Near));
         assert_eq!((at(79, false, &rules), at(81, false, &rules)), (None, None));
-        assert_eq!([at(90, true, &rules), at(90, true, &rules)], [Some(CapNews::Reached), None]);
+        assert_eq!([at(90, true, &rules), at(90, true, &rules)], [Some(CapWarning::Reached), None]);
         let raised = SpendRules { daily_cap: 200, ..rules };
-        assert_eq!([at(120, false, &raised), at(160, false, &raised)], [None, Some(CapNews::Near)]);
+        assert_eq!([at(120, false, &raised), at(160, false, &raised)], [None, Some(CapWarning::Near)]);
         budget.roll_over(TOMORROW);
-        assert_eq!((budget.segments, budget.news(true, &rules)), (0, Some(CapNews::Reached)));
+        assert_eq!((budget.segments, budget.cap_warning(true, &rules)), (0, Some(CapWarning::Reached)));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::{DeliveryPolicy, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::budget::CapNews;
+use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
@@ -76,7 +76,7 @@ impl Ask {
             chat_number: None,
             link_expires_at: db.in_s(3_600),
         };
-        let plan_news = |_: CapNews, _: &NotificationSettings, people: &[Recipient]| {
+        let plan_cap_warning = |_: CapWarning, _: &NotificationSettings, people: &[Recipient]| {
             let told = people.iter().filter(|_| self.tells_of_cap);
             let event_id = EventId::mint(&db.clock);
             told.map(|person| NewDelivery {
@@ -97,7 +97,7 @@ impl Ask {
             now: db.now(),
             default_country: "US".parse().unwrap(),
             prepare: &prepare,
-            plan_news: &plan_news,
+            plan_cap_warning: &plan_cap_warning,
         };
         store.claim(&request).await.unwrap()
     }

@@ -133,10 +133,10 @@ async fn grant(
     if !to_customers.is_empty() {
         admit_to_customers(conn, to_customers, &mut decisions, &mut budget, request).await?;
     }
-    let news = budget.news(decisions.is_cap_reached, &rules).filter(|_| !request.is_mail());
+    let warning = budget.cap_warning(decisions.is_cap_reached, &rules).filter(|_| !request.is_mail());
     write(conn, &decisions, &later, request, &budget).await?;
-    if let Some(news) = news {
-        let planned = (request.plan_news)(news, &circumstances.settings, &circumstances.people);
+    if let Some(warning) = warning {
+        let planned = (request.plan_cap_warning)(warning, &circumstances.settings, &circumstances.people);
         let planned: Vec<_> =
             planned.into_iter().map(|notice| Delivery::planned(notice, request.now)).collect();
         insert_deliveries(conn, &planned).await?;

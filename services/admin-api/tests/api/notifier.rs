@@ -128,7 +128,7 @@ async fn send_what_is_due(app: &TestApp) -> Vec<Texted> {
         now,
         default_country: "US".parse().unwrap(),
         prepare: &prepare,
-        plan_news: &|_, _, _| Vec::new(),
+        plan_cap_warning: &|_, _, _| Vec::new(),
     };
     app.store.claim(&request).await.unwrap();
     texted.into_inner().unwrap()

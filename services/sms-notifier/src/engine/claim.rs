@@ -29,7 +29,9 @@ macro_rules! claim_request {
             now: $engine.clock().now(),
             default_country: $engine.options.default_country,
             prepare: &|delivery, summary, settings| $engine.prepare(delivery, summary, settings),
-            plan_news: &|news, settings, recipients| $engine.plan_cap_news(news, settings, recipients),
+            plan_cap_warning: &|warning, settings, recipients| {
+                $engine.plan_cap_warning(warning, settings, recipients)
+            },
         }
     };
 }

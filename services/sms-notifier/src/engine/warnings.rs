@@ -1,7 +1,7 @@
 //! Notices about delivery problems: unreachable recipients and the daily limit.
 
 use deskbell_domain::EventId;
-use deskbell_domain::notices::budget::CapNews;
+use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
@@ -41,30 +41,37 @@ impl Engine {
         };
         let mut told = texted(recipients);
         told.retain(|person| person.id != lost.id);
-        self.plan_news(provider, NoticeKind::RecipientUnreachable, Some(&lost.name), preview, settings, &told)
+        self.plan_warning(
+            provider,
+            NoticeKind::RecipientUnreachable,
+            Some(&lost.name),
+            preview,
+            settings,
+            &told,
+        )
     }
 
     /// Plans a text to the owner about the daily limit, or to everybody if the owner cannot be texted.
-    pub(super) fn plan_cap_news(
+    pub(super) fn plan_cap_warning(
         &self,
-        news: CapNews,
+        warning: CapWarning,
         settings: &NotificationSettings,
         recipients: &[Recipient],
     ) -> Vec<NewDelivery> {
         // The link is appended to this text.
-        let preview = match news {
-            CapNews::Near => "80% used. To raise it:",
-            CapNews::Reached => "reached. Chats wait for tomorrow. To raise it:",
+        let preview = match warning {
+            CapWarning::Near => "80% used. To raise it:",
+            CapWarning::Reached => "reached. Chats wait for tomorrow. To raise it:",
         };
         let mut told = texted(recipients);
         let is_reached = |person: &Recipient| person.role == RecipientRole::Owner && !person.is_lost();
         if told.iter().any(is_reached) {
             told.retain(is_reached);
         }
-        self.plan_news(self.provider.name(), NoticeKind::DailyLimit, None, preview, settings, &told)
+        self.plan_warning(self.provider.name(), NoticeKind::DailyLimit, None, preview, settings, &told)
     }
 
-    fn plan_news(
+    fn plan_warning(
         &self,
         provider: &'static str,
         kind: NoticeKind,
