@@ -23,7 +23,7 @@ mod state;
 mod status;
 
 pub use backoff::{Backoff, Jitter};
-pub use claim::{begin, hold_back, if_too_old, let_sleep, no_longer_due, withdraw};
+pub use claim::{begin, hold_back, if_too_old, no_longer_due, postpone, withdraw};
 pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, or_from_main_number};
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, ask_again_at};

@@ -23,7 +23,7 @@ pub fn hold_back(reason: DeliveryReason, until: Timestamp, now: Timestamp) -> Tr
 }
 
 /// Postpones a late notice until the quiet hours end.
-pub fn let_sleep(until: Timestamp) -> Transition {
+pub fn postpone(until: Timestamp) -> Transition {
     Transition { next_at: Some(until), due_at: Some(until), ..Transition::to(DeliveryState::Ready) }
 }
 

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{
-    DeliveryReason, begin, hold_back, if_too_old, let_sleep, no_longer_due, withdraw,
+    DeliveryReason, begin, hold_back, if_too_old, no_longer_due, postpone, withdraw,
 };
 use deskbell_domain::notices::budget::{Admission, SenderBudget, SpendRules};
 use deskbell_domain::settings::NotificationSettings;
@@ -210,7 +210,7 @@ fn texts_of(
                 decisions.hold_back(delivery, reason, not_before, request.now);
             }
             (Ok(not_before), None) if not_before > request.now => {
-                apply_transition(&mut delivery, &let_sleep(not_before), request.now);
+                apply_transition(&mut delivery, &postpone(not_before), request.now);
                 decisions.held_back.push(delivery);
             }
             (Ok(_), _) => {
