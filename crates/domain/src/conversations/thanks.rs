@@ -3,9 +3,9 @@
 //! A message counts only if it consists entirely of such phrases, in any of the widget's languages. The lists are
 //! conservative: a missing phrase costs one extra text, but a question mistaken for a courtesy costs a customer.
 
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
-/// Folded as by [`fold_text`]: lower case, no accents, apostrophes as spaces.
+/// Simplified as by [`simplify`]: lower case, no accents, apostrophes as spaces.
 #[rustfmt::skip]
 const PHRASES: &[&str] = &[
     // English
@@ -42,8 +42,8 @@ pub fn needs_no_answer(text: &str) -> bool {
     if !text.chars().all(|c| says_no_more(c) || is_sign(c)) {
         return false;
     }
-    let folded = fold_text(text);
-    let mut words = folded.trim();
+    let simplified = simplify(text);
+    let mut words = simplified.trim();
     if words.is_empty() {
         return text.contains(is_sign);
     }
@@ -58,7 +58,7 @@ pub fn needs_no_answer(text: &str) -> bool {
     true
 }
 
-/// How people say that an emergency is over, folded like [`PHRASES`].
+/// How people say that an emergency is over, simplified like [`PHRASES`].
 #[rustfmt::skip]
 const OVER: &[&str] = &[
     "no need to come", "do not come", "don t come", "no longer needed", "not needed any more", "not needed anymore", "false alarm",
@@ -79,10 +79,10 @@ const THANKS_WORDS_MAX: usize = 6;
 
 /// Whether a message says that an emergency is over, or only says thanks. Nobody is woken for it.
 pub fn is_over(text: &str) -> bool {
-    let folded = fold_text(text);
-    let says = |phrases: &[&str]| phrases.iter().any(|phrase| folded.contains(&format!(" {phrase} ")));
+    let simplified = simplify(text);
+    let says = |phrases: &[&str]| phrases.iter().any(|phrase| simplified.contains(&format!(" {phrase} ")));
     let is_short =
-        folded.split_whitespace().count() <= THANKS_WORDS_MAX && !folded.contains(char::is_numeric);
+        simplified.split_whitespace().count() <= THANKS_WORDS_MAX && !simplified.contains(char::is_numeric);
     (says(OVER) || (says(THANKS) && is_short)) && !says(YET) && !text.contains(['?', '؟'])
 }
 

@@ -25,7 +25,7 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use aho_corasick::AhoCorasick;
 use serde::{Deserialize, Serialize};
 
-use crate::text::simplify::{fold_phrase, fold_text};
+use crate::text::simplify::{simplify, simplify_phrase};
 use language::without_digraphs;
 use rule::{Parts, Rule};
 
@@ -107,7 +107,7 @@ impl UrgentWords {
 
 fn is_word(word: &str) -> bool {
     let is_short = word.chars().count() <= WORD_MAX_CHARS;
-    is_short && !word.chars().any(char::is_control) && fold_phrase(word).is_some()
+    is_short && !word.chars().any(char::is_control) && simplify_phrase(word).is_some()
 }
 
 impl Matcher {
@@ -134,13 +134,13 @@ impl Matcher {
 
     /// The first matching phrase among those that `is_sought` accepts.
     fn find(&self, text: &str, is_sought: impl Fn(&str) -> bool) -> Option<&str> {
-        let folded = fold_text(text);
-        let without_digraphs = match without_digraphs(&folded) {
+        let simplified = simplify(text);
+        let without_digraphs = match without_digraphs(&simplified) {
             Cow::Owned(other) => other,
             Cow::Borrowed(_) => String::new(),
         };
         let mut is_there = vec![false; self.signs.patterns_len()];
-        for text in [&folded, &without_digraphs] {
+        for text in [&simplified, &without_digraphs] {
             self.signs.find_overlapping_iter(text).for_each(|sign| is_there[sign.pattern()] = true);
         }
         let parts = LazyCell::new(|| Parts::of(text));

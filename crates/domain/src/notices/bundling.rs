@@ -11,7 +11,7 @@ use crate::company::clock::CompanyClock;
 use crate::conversations::sms_answer::label;
 use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
 use crate::notices::network::{EmergencyShare, NetworkHash};
-use crate::text::simplify::fold_phrase;
+use crate::text::simplify::simplify_phrase;
 use crate::time::Timestamp;
 
 /// The sliding window in which notices are counted.
@@ -52,7 +52,7 @@ impl FloodLane {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FloodMark {
     lane: FloodLane,
-    /// The start of the customer's message, folded; `None` if it has no words.
+    /// The start of the customer's message, simplified; `None` if it has no words.
     words: Option<String>,
     network: Option<NetworkHash>,
     /// Whether its network has used up its share of emergencies, so that it is bundled.
@@ -65,7 +65,7 @@ impl FloodMark {
         let lane = FloodLane::of(kind)?;
         Some(Self {
             lane,
-            words: fold_phrase(&facts.preview),
+            words: simplify_phrase(&facts.preview),
             network: facts.network,
             is_used_up: lane == FloodLane::Urgent && facts.emergency_share == EmergencyShare::UsedUp,
         })

@@ -3,31 +3,31 @@
 use unicode_normalization::char::{canonical_combining_class, decompose_compatible};
 
 /// In bytes. More than any message needs, unless it consists of ligatures that expand to whole sentences.
-const FOLDED_MAX: usize = 16_384;
+const SIMPLIFIED_MAX: usize = 16_384;
 
 /// Folds a text to search in. It begins and ends with a space, so that the spaces of a pattern are word boundaries.
-pub(crate) fn fold_text(text: &str) -> String {
-    let mut folded = Folded::with_capacity(text.len());
+pub(crate) fn simplify(text: &str) -> String {
+    let mut simplified = Simplified::with_capacity(text.len());
     for c in text.chars() {
-        if folded.0.len() > FOLDED_MAX {
+        if simplified.0.len() > SIMPLIFIED_MAX {
             break;
         }
         if c.is_ascii() {
-            folded.push(c.to_ascii_lowercase());
+            simplified.push(c.to_ascii_lowercase());
         } else {
-            fold_char(c, &mut folded);
+            simplify_char(c, &mut simplified);
         }
     }
-    folded.finish()
+    simplified.finish()
 }
 
 /// Compatibility decomposition (Unicode Standard Annex 15) splits off accents and unifies the forms of a letter.
 /// Working per character is enough, because the order of accents does not matter here.
-fn fold_char(c: char, folded: &mut Folded) {
+fn simplify_char(c: char, simplified: &mut Simplified) {
     c.to_lowercase().for_each(|c| {
         decompose_compatible(c, |part| {
             if canonical_combining_class(part) == 0 {
-                part.to_lowercase().for_each(|c| folded.push(c));
+                part.to_lowercase().for_each(|c| simplified.push(c));
             }
         });
     });
@@ -36,12 +36,12 @@ fn fold_char(c: char, folded: &mut Folded) {
 /// Folds a word or phrase to search for; `None` when it has no letter or digit.
 ///
 /// Chinese, Japanese, Thai, Lao, Khmer and Burmese write no spaces between words: there it may match anywhere.
-pub(crate) fn fold_phrase(phrase: &str) -> Option<String> {
-    let folded = fold_text(phrase);
-    match folded.trim() {
+pub(crate) fn simplify_phrase(phrase: &str) -> Option<String> {
+    let simplified = simplify(phrase);
+    match simplified.trim() {
         "" => None,
         bare if bare.chars().any(is_unspaced_script) => Some(bare.to_owned()),
-        _ => Some(folded),
+        _ => Some(simplified),
     }
 }
 
@@ -51,9 +51,9 @@ fn is_unspaced_script(c: char) -> bool {
         | '\u{3040}'..='\u{30ff}' | '\u{3400}'..='\u{4dbf}' | '\u{4e00}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')
 }
 
-struct Folded(String);
+struct Simplified(String);
 
-impl Folded {
+impl Simplified {
     fn with_capacity(bytes: usize) -> Self {
         let mut text = String::with_capacity(bytes + 2);
         text.push(' ');

@@ -7,7 +7,7 @@ use crate::settings::NotificationSettings;
 
 use crate::notices::wording::as_sent;
 use crate::sms::LEFT_TO_RIGHT;
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
 /// Characters of the company's name that identify a quote of one of our texts.
 const TELLING_CHARS: usize = 12;
@@ -72,8 +72,8 @@ pub fn is_automatic(words: &str, settings: &NotificationSettings, after: Duratio
 
 /// False for "I'm driving back, please cancel", which has words that no auto-reply uses.
 fn says_no_more(words: &str) -> bool {
-    let of_phones = fold_text(&LIKELY.join(" "));
-    fold_text(words).split_whitespace().all(|word| of_phones.contains(&format!(" {word} ")))
+    let of_phones = simplify(&LIKELY.join(" "));
+    simplify(words).split_whitespace().all(|word| of_phones.contains(&format!(" {word} ")))
 }
 
 /// The text before the first quotation mark and after the last. Apostrophes do not count.
@@ -97,8 +97,8 @@ pub(super) fn is_likely(words: &str) -> bool {
 }
 
 fn says(words: &str, phrases: &[&str]) -> bool {
-    let words = fold_text(words);
-    phrases.iter().any(|phrase| words.contains(&fold_text(phrase)))
+    let words = simplify(words);
+    phrases.iter().any(|phrase| words.contains(&simplify(phrase)))
 }
 
 /// In every language, a reaction contains one of our texts in quotation marks. Our texts begin with the

@@ -1,7 +1,7 @@
 //! How people choose a customer: by a number, or with "yes" if there is only one.
 
 use crate::ids::ConversationId;
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
 /// Most customers numbered at a time: a larger number may be a price.
 const NUMBERS_MAX: usize = 9;
@@ -19,8 +19,8 @@ const NOBODY: [&str; 21] = [
 ];
 
 pub(super) fn is_nobody(words: &str) -> bool {
-    let folded = fold_text(words);
-    NOBODY.contains(&folded.trim())
+    let simplified = simplify(words);
+    NOBODY.contains(&simplified.trim())
 }
 
 /// First words of a reply that points at a customer.
@@ -33,19 +33,22 @@ const POINTING_WORDS_MAX: usize = 5;
 
 /// Whether a text answers "to whom?" rather than a customer: "the tiles guy", "Ben I think".
 pub(super) fn points_at_somebody(words: &str, has_name: bool) -> bool {
-    let folded = fold_text(words);
-    let points = has_name || folded.split_whitespace().next().is_some_and(|first| POINTING.contains(&first));
-    points && folded.split_whitespace().count() <= POINTING_WORDS_MAX && !folded.contains(char::is_numeric)
+    let simplified = simplify(words);
+    let points =
+        has_name || simplified.split_whitespace().next().is_some_and(|first| POINTING.contains(&first));
+    points
+        && simplified.split_whitespace().count() <= POINTING_WORDS_MAX
+        && !simplified.contains(char::is_numeric)
 }
 
 /// A lone zero withdraws the held replies.
 pub(super) fn is_zero(words: &str) -> bool {
-    fold_text(words).trim() == NOBODY[0]
+    simplify(words).trim() == NOBODY[0]
 }
 
 pub(super) fn are_several(words: &str) -> bool {
-    let folded = fold_text(words);
-    let numbers: Vec<&str> = folded.split_whitespace().filter(|word| !JOINTS.contains(word)).collect();
+    let simplified = simplify(words);
+    let numbers: Vec<&str> = simplified.split_whitespace().filter(|word| !JOINTS.contains(word)).collect();
     numbers.len() > 1 && numbers.iter().all(|number| alone(number).is_some())
 }
 
@@ -53,8 +56,8 @@ const JOINTS: [&str; 6] = ["and", "y", "et", "und", "e", "و"];
 
 /// `None` unless the whole text is a yes or a no.
 pub(super) fn yes_or_no(words: &str) -> Option<bool> {
-    let folded = fold_text(words);
-    let word = folded.trim();
+    let simplified = simplify(words);
+    let word = simplified.trim();
     YES.contains(&word).then_some(true).or_else(|| NO.contains(&word).then_some(false))
 }
 

@@ -1,7 +1,7 @@
 //! How customers are labelled in a question.
 
 use crate::conversations::body::single_line;
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
 /// Short enough for six customers to fit into a text.
 const NAME_CHARS: usize = 14;
@@ -38,6 +38,6 @@ pub fn same_beginning(all: &[&str]) -> usize {
 
 /// Whether two names look the same in a question.
 pub(super) fn is_same(one: &str, other: &str) -> bool {
-    let shown = |name| fold_text(&label(Some(name), None, false));
+    let shown = |name| simplify(&label(Some(name), None, false));
     shown(one) == shown(other)
 }

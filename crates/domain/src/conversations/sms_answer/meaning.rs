@@ -353,7 +353,7 @@ impl Phone<'_> {
     }
 
     fn waits_already(&self, words: &str) -> bool {
-        let fold = crate::text::simplify::fold_text;
+        let fold = crate::text::simplify::simplify;
         self.waiting.iter().any(|waiting| fold(waiting) == fold(words))
     }
 

@@ -1,7 +1,7 @@
 //! Matches customers' names in hastily typed replies.
 
 use crate::notices::wording::as_sent;
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
 /// The fewest letters that identify a name.
 const TELLING_LETTERS: usize = 3;
@@ -24,7 +24,7 @@ pub(super) fn fit(words: &str, name: &str) -> Option<Fit> {
 }
 
 fn fit_one(words: &str, name: &str) -> Option<Fit> {
-    let (words, name) = (fold_text(words), fold_text(name));
+    let (words, name) = (simplify(words), simplify(name));
     let begins_part = |word: &str| name.split_whitespace().any(|part| part.starts_with(word));
     let is_part = |word: &str| name.split_whitespace().any(|part| part == word);
     let mut words = words.split_whitespace().skip_while(|word| matches!(*word, "to" | "for")).peekable();
@@ -39,15 +39,15 @@ fn fit_one(words: &str, name: &str) -> Option<Fit> {
 
 /// Requires the whole first name: "Mon" may be a day, and "Price" may not be a surname.
 pub(super) fn begins_with_first_name(words: &str, name: &str) -> bool {
-    let words = fold_text(words);
+    let words = simplify(words);
     let first = words.split_whitespace().find(|word| !matches!(*word, "to" | "for"));
     words.trim() != TEXTER
-        && as_sent(name).iter().any(|name| fold_text(name).split_whitespace().next() == first)
+        && as_sent(name).iter().any(|name| simplify(name).split_whitespace().next() == first)
 }
 
 /// Whether words are a question to somebody of this name: "Leo, can you take this one?"
 pub(super) fn is_asked(words: &str, name: &str) -> bool {
-    let (words_folded, name) = (fold_text(words), fold_text(name));
+    let (words_folded, name) = (simplify(words), simplify(name));
     let first = words_folded.split_whitespace().next().unwrap_or_default();
     let is_called = first.chars().count() >= TELLING_LETTERS && name.split_whitespace().next() == Some(first);
     is_called && !WORDS.contains(&first) && words.contains(['?', '؟'])
@@ -55,9 +55,9 @@ pub(super) fn is_asked(words: &str, name: &str) -> bool {
 
 /// Whether a part of a name is among the words.
 pub(super) fn is_in(words: &str, name: &str) -> bool {
-    let words = fold_text(words);
+    let words = simplify(words);
     as_sent(name).iter().any(|name| {
-        let name = fold_text(name);
+        let name = simplify(name);
         let mut telling = name.split_whitespace().filter(|part| part.chars().count() >= TELLING_LETTERS);
         telling.any(|part| !WORDS.contains(&part) && words.contains(&format!(" {part} ")))
     })

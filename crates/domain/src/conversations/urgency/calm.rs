@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use aho_corasick::AhoCorasick;
 
 use super::language::without_digraphs;
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
 /// Words before a phrase that are searched for another time: "last week I smelled gas".
 const BEFORE_MAX: usize = 4;
@@ -142,7 +142,7 @@ static SIGNS_OF_NOW: LazyLock<AhoCorasick> = LazyLock::new(|| signs(NOW));
 static SIGNS_OF_OWN: LazyLock<AhoCorasick> = LazyLock::new(|| signs(OWN));
 
 fn signs(words: &[&str]) -> AhoCorasick {
-    AhoCorasick::new(words.iter().map(|words| without_digraphs(&fold_text(words)).into_owned()))
+    AhoCorasick::new(words.iter().map(|words| without_digraphs(&simplify(words)).into_owned()))
         .expect("a few hundred short patterns are far below the automaton's limits")
 }
 

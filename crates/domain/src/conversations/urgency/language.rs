@@ -6,7 +6,7 @@ use rust_stemmers::{Algorithm, Stemmer};
 
 use super::arabic;
 
-/// All word lists are folded: lower case, no accents, apostrophes as spaces.
+/// All word lists are simplified: lower case, no accents, apostrophes as spaces.
 pub(super) struct Language {
     pub(super) tag: &'static str,
     algorithm: Algorithm,
@@ -88,8 +88,8 @@ pub(super) fn deny(before: &[String], from: &[String]) -> bool {
     is_service || is_asked || (is_denied && !is_cry)
 }
 
-/// Splits a folded text into words; "cannot", "can't" and "cant" all become "can", "not".
-pub(super) fn words(folded: &str) -> Vec<String> {
+/// Splits a simplified text into words; "cannot", "can't" and "cant" all become "can", "not".
+pub(super) fn words(simplified: &str) -> Vec<String> {
     let apart = |word| match word {
         "cant" | "cannot" => ["can", "not"],
         "wont" => ["won", "not"],
@@ -97,7 +97,7 @@ pub(super) fn words(folded: &str) -> Vec<String> {
         "t" => ["not", ""],
         _ => [word, ""],
     };
-    let words = folded.split_whitespace().flat_map(apart);
+    let words = simplified.split_whitespace().flat_map(apart);
     words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 

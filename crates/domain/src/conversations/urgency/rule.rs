@@ -6,14 +6,14 @@ use std::iter;
 use super::calm::is_calm;
 use super::language::{LANGUAGES, Language, deny, words};
 use super::{defaults, synonyms};
-use crate::text::simplify::{fold_phrase, fold_text};
+use crate::text::simplify::{simplify, simplify_phrase};
 
 /// Most words allowed between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
 const BETWEEN_MAX: usize = 3;
 const SIGN_CHARS: usize = 5;
 
 pub(super) enum Rule {
-    /// A literal match on folded text: for unsupported languages, unspaced scripts and phrases with punctuation.
+    /// A literal match on simplified text: for unsupported languages, unspaced scripts and phrases with punctuation.
     Exact(String),
     /// The words in order, in any inflection and with a few others between them, within one clause.
     Words(Phrase),
@@ -48,7 +48,7 @@ const fn is_break(c: char) -> bool {
 
 impl Parts {
     pub(super) fn of(text: &str) -> Self {
-        let part = |part| Part { words: words(&fold_text(part)), stems: Default::default() };
+        let part = |part| Part { words: words(&simplify(part)), stems: Default::default() };
         Self(text.split(is_break).map(part).collect())
     }
 }
@@ -63,18 +63,20 @@ impl Part {
 impl Rule {
     /// `None` when there is no letter or digit in it.
     pub(super) fn new(language: &str, phrase: &str) -> Option<Self> {
-        let folded = fold_phrase(phrase)?;
-        let is_row_of_words = folded.starts_with(' ') && !phrase.contains(is_break);
+        let simplified = simplify_phrase(phrase)?;
+        let is_row_of_words = simplified.starts_with(' ') && !phrase.contains(is_break);
         Some(match Language::find(language) {
-            Some(language) if is_row_of_words => Self::Words(Phrase::new(language, phrase, &words(&folded))),
-            _ => Self::Exact(folded),
+            Some(language) if is_row_of_words => {
+                Self::Words(Phrase::new(language, phrase, &words(&simplified)))
+            }
+            _ => Self::Exact(simplified),
         })
     }
 
-    /// Substrings for the prefilter: a folded text can match only if it contains one from each row.
+    /// Substrings for the prefilter: a simplified text can match only if it contains one from each row.
     pub(super) fn signs(&self) -> Vec<Vec<String>> {
         match self {
-            Self::Exact(folded) => vec![vec![folded.clone()]],
+            Self::Exact(simplified) => vec![vec![simplified.clone()]],
             Self::Words(phrase) => {
                 let before = if phrase.language.has_prefixes() { "" } else { " " };
                 let sign = |word: &Word| format!("{before}{}", word.sign);

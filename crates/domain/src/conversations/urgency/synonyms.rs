@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use super::language::Language;
 use super::rule::Word;
-use crate::text::simplify::fold_text;
+use crate::text::simplify::simplify;
 
 #[rustfmt::skip]
 const EN: &[&str] = &[
@@ -131,7 +131,7 @@ static ROWS: LazyLock<HashMap<(&str, String), Vec<Word>>> = LazyLock::new(|| {
 });
 
 fn ready(language: &'static Language, row: &str) -> ((&'static str, String), Vec<Word>) {
-    let words: Vec<_> = fold_text(row).split_whitespace().map(|word| Word::new(language, word)).collect();
+    let words: Vec<_> = simplify(row).split_whitespace().map(|word| Word::new(language, word)).collect();
     ((language.tag, words[0].stem.clone()), words)
 }
 
