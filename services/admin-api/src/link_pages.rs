@@ -14,7 +14,7 @@ use crate::state::AppState;
 mod chat_view;
 mod form;
 mod layout;
-mod standing;
+mod status_line;
 
 pub(crate) mod assets;
 pub(crate) mod change;

@@ -15,7 +15,7 @@ use deskbell_store::model::conversation::{Conversation, Message};
 use maud::{Markup, html};
 
 use super::layout::chat_page;
-use super::standing::{customer, is_waiting, standing};
+use super::status_line::{customer, is_waiting, status_line};
 use super::{LIST, address, company_clock};
 use crate::access::LinkHolder;
 use crate::problems::{no_such_conversation, store_problem};
@@ -127,7 +127,7 @@ impl Chat {
                 div {
                     h1 { bdi { (self.customer()) } }
                     p {
-                        (standing(&self.conversation, self.holder.recipient_id, &self.names, &self.clock))
+                        (status_line(&self.conversation, self.holder.recipient_id, &self.names, &self.clock))
                         @if self.presence.online { " · on the website" }
                     }
                 }

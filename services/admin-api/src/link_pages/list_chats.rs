@@ -9,7 +9,7 @@ use deskbell_store::model::link::OpenedChat;
 use maud::html;
 
 use super::layout::{list_page, refusal, see_other};
-use super::standing::{customer, is_waiting, standing};
+use super::status_line::{customer, is_waiting, status_line};
 use super::{address, company_clock, is_unwatched};
 use crate::access::LinkHolder;
 use crate::problems::store_problem;
@@ -54,7 +54,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
                     a href=(address(chat.id)) {
                         strong { bdi { (customer(chat)) } }
                         @if let Some(opened) = reader_of(chat) {
-                            span.by { (standing(chat, opened.recipient_id, &names, &clock)) }
+                            span.by { (status_line(chat, opened.recipient_id, &names, &clock)) }
                         }
                         @if let Some(preview) = previews.get(&chat.id) { span.said dir="auto" { (preview.body) } }
                     }

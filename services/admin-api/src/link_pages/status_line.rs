@@ -17,7 +17,7 @@ pub(super) fn is_waiting(chat: &Conversation) -> bool {
 }
 
 /// For example "Urgent, Sam has it, waiting since 14:02".
-pub(super) fn standing(
+pub(super) fn status_line(
     chat: &Conversation,
     reader: RecipientId,
     names: &Names,
