@@ -1,6 +1,6 @@
 //! Checks that the public URLs are reachable and that no proxy hides the clients' addresses.
 
-use deskbell_http::MetProxy;
+use deskbell_http::ProxyWarnings;
 use deskbell_runtime::settings::{PublicSettings, Reach, SettingsWarning, WarningTopic};
 use url::Url;
 
@@ -41,7 +41,7 @@ fn place(url: &Url) -> Option<&'static str> {
 
 /// Observed requests take precedence over warnings derived from the settings.
 pub(crate) fn proxies(warnings: &[SettingsWarning]) -> Check {
-    let met = MetProxy::so_far();
+    let met = ProxyWarnings::so_far();
     if let Some(proxy) = met.untrusted {
         let title = format!(
             "all visitors come through {proxy}, which is not trusted, so they count as one and are limited together"

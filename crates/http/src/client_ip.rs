@@ -13,7 +13,7 @@ use actix_web::{FromRequest, HttpRequest};
 use deskbell_runtime::settings::{ForwardedHeader, HttpSettings};
 use ipnet::IpNet;
 
-use crate::met_proxy;
+use crate::proxy_warnings;
 
 /// App data; without it no proxy is trusted.
 #[derive(Debug, Clone, Default)]
@@ -73,7 +73,7 @@ impl TrustedProxies {
 
     fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         if !self.trusts(peer) {
-            met_proxy::notice_untrusted(peer, headers);
+            proxy_warnings::notice_untrusted(peer, headers);
             return peer;
         }
         let mut client = peer;
@@ -93,7 +93,7 @@ impl TrustedProxies {
                 break;
             }
         }
-        met_proxy::notice_cdn(client, headers);
+        proxy_warnings::notice_cdn(client, headers);
         client
     }
 }

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use deskbell_http::{ClientIp, MetProxy, NetworkKey};
+use deskbell_http::{ClientIp, NetworkKey, ProxyWarnings};
 
 use crate::server::{TestServer, http_settings, routes};
 
@@ -18,13 +18,13 @@ async fn seen(server: &TestServer, headers: &[(&str, &str)]) -> String {
 async fn nobody_is_believed_unless_configured() {
     let server = TestServer::start().await;
     seen(&server, &[]).await;
-    assert_eq!(MetProxy::so_far().untrusted, None);
+    assert_eq!(ProxyWarnings::so_far().untrusted, None);
     assert_eq!(
         seen(&server, &[("x-forwarded-for", "203.0.113.9"), ("forwarded", "for=203.0.113.9")]).await,
         "127.0.0.1"
     );
     assert_eq!(
-        MetProxy::so_far().untrusted,
+        ProxyWarnings::so_far().untrusted,
         Some(IpAddr::from([127, 0, 0, 1])),
         "but the operator hears of it"
     );
@@ -89,7 +89,7 @@ async fn a_cdn_that_counts_as_one_visitor_is_noticed() {
     let server = TestServer::with(http_settings(&[trusted]), routes).await;
     let through = async |edge, visitor| {
         assert_eq!(seen(&server, &[("x-forwarded-for", edge), ("cf-connecting-ip", visitor)]).await, edge);
-        MetProxy::so_far().cdn
+        ProxyWarnings::so_far().cdn
     };
     let (one, other) = ("198.51.100.1", "198.51.100.2");
     for made_up in [one, "127.0.0.1", "203.0.113.8", "203.0.113.9"] {

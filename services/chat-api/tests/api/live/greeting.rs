@@ -1,4 +1,4 @@
-use deskbell_http::MetProxy;
+use deskbell_http::ProxyWarnings;
 use deskbell_testkit::WebSocket;
 use reqwest::Method;
 use serde_json::json;
@@ -92,11 +92,11 @@ async fn every_refusal_of_a_handshake_is_a_problem(app: TestApp) {
     let chat = app.started(&message("Hello")).await;
     let plain = app.get(&format!("/api/v1/conversations/{}/live", chat.id)).await;
     plain.assert_problem(426, "websocket_required");
-    assert!(!MetProxy::so_far().drops_websockets);
+    assert!(!ProxyWarnings::so_far().drops_websockets);
     let stripped = [("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ=="), ("sec-websocket-version", "13")];
     let path = format!("/api/v1/conversations/{}/live", chat.id);
     app.call(Method::GET, &path, &stripped, Vec::new()).await.assert_problem(426, "websocket_required");
-    assert!(MetProxy::so_far().drops_websockets, "a browser has asked for one, and a proxy has lost it");
+    assert!(ProxyWarnings::so_far().drops_websockets, "a browser has asked for one, and a proxy has lost it");
 
     let url = app.live_url(&chat.id);
     let refused = async |url: &str, headers: &[(&str, &str)]| {

@@ -31,7 +31,7 @@ static DROPS_WEBSOCKETS: AtomicBool = AtomicBool::new(false);
 
 /// Proxy problems that this process has observed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MetProxy {
+pub struct ProxyWarnings {
     /// A proxy that is not trusted, so all its clients count as one.
     pub untrusted: Option<IpAddr>,
     /// A client that has forwarded for several addresses: probably a CDN server.
@@ -40,7 +40,7 @@ pub struct MetProxy {
     pub drops_websockets: bool,
 }
 
-impl MetProxy {
+impl ProxyWarnings {
     /// Since the process started.
     pub fn so_far() -> Self {
         Self {
