@@ -44,7 +44,7 @@ const ERASE_TRIES: usize = 3;
 
 impl Store {
     pub async fn change_settings(&self, change: &SettingsChange<'_>) -> StoreResult<Option<i64>> {
-        change!(self, |conn, queries| queries::audited::change_settings(conn, change))
+        change!(self, |conn, queries| queries::company::settings::change_settings(conn, change))
     }
 
     pub async fn seed(
@@ -53,12 +53,12 @@ impl Store {
         recipients: &[Recipient],
         now: Timestamp,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::seed(conn, settings, recipients, now))
+        change!(self, |conn, queries| queries::company::settings::seed(conn, settings, recipients, now))
     }
 
     /// Returns false if the number is taken.
     pub async fn add_recipient(&self, recipient: &Recipient, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::add_recipient(conn, recipient, entry))
+        change!(self, |conn, queries| queries::people::recipients::add_recipient(conn, recipient, entry))
     }
 
     /// Changing the number revokes the links sent to the old one.
@@ -68,7 +68,7 @@ impl Store {
         edit: &EditRecipient<'_>,
         now: Timestamp,
     ) -> StoreResult<RecipientEditOutcome> {
-        change!(self, |conn, queries| queries::audited::edit_recipient(conn, id, edit, now))
+        change!(self, |conn, queries| queries::people::recipients::edit_recipient(conn, id, edit, now))
     }
 
     /// `None` unless `ids` are exactly the existing recipients.
@@ -77,12 +77,12 @@ impl Store {
         ids: &[RecipientId],
         entry: &AuditEntry,
     ) -> StoreResult<Option<Vec<Recipient>>> {
-        change!(self, |conn, queries| queries::audited::order_recipients(conn, ids, entry))
+        change!(self, |conn, queries| queries::people::recipients::order_recipients(conn, ids, entry))
     }
 
     /// Also revokes their links. Returns false if there is no such recipient.
     pub async fn remove_recipient(&self, id: RecipientId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::remove_recipient(conn, id, entry))
+        change!(self, |conn, queries| queries::people::recipients::remove_recipient(conn, id, entry))
     }
 
     /// Returns false unless the delivery exists and ended as unknown.
@@ -92,15 +92,17 @@ impl Store {
         now: Timestamp,
         entry: &AuditEntry,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::acknowledge_delivery(conn, id, now, entry))
+        change!(self, |conn, queries| queries::notices::deliveries::acknowledge_delivery(
+            conn, id, now, entry
+        ))
     }
 
     pub async fn add_user(&self, user: &User, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::add_user(conn, user, entry))
+        change!(self, |conn, queries| queries::people::users::add_user(conn, user, entry))
     }
 
     pub async fn change_password(&self, user: &User, hash: &str, entry: &AuditEntry) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::audited::change_password(conn, user, hash, entry))
+        change!(self, |conn, queries| queries::people::users::change_password(conn, user, hash, entry))
     }
 
     pub async fn change_conversation(
@@ -109,7 +111,9 @@ impl Store {
         change: ConversationChange,
         entry: &AuditEntry,
     ) -> StoreResult<Changed> {
-        change!(self, |conn, queries| queries::audited::change_conversation(conn, id, change, entry))
+        change!(self, |conn, queries| queries::conversations::change::change_conversation(
+            conn, id, change, entry
+        ))
     }
 
     /// Also plans the colleague's notice, unless they already have the conversation. `None` if not found.
@@ -122,7 +126,7 @@ impl Store {
         default_country: Country,
     ) -> StoreResult<Option<Conversation>> {
         change!(self, |conn, queries| {
-            queries::hand_over::hand_over(conn, id, given, entry, clock, default_country)
+            queries::conversations::hand_over::hand_over(conn, id, given, entry, clock, default_country)
         })
     }
 
@@ -135,12 +139,12 @@ impl Store {
         entry: &AuditEntry,
     ) -> StoreResult<usize> {
         for _ in 1..ERASE_TRIES {
-            match change!(self, |conn, queries| queries::erase::erase(conn, ids, now, entry)) {
+            match change!(self, |conn, queries| queries::conversations::erase::erase(conn, ids, now, entry)) {
                 Err(error) if error.is_transient() => {}
                 done => return done,
             }
         }
-        change!(self, |conn, queries| queries::erase::erase(conn, ids, now, entry))
+        change!(self, |conn, queries| queries::conversations::erase::erase(conn, ids, now, entry))
     }
 
     pub async fn open_link(
@@ -150,12 +154,12 @@ impl Store {
         now: Timestamp,
         entry: &DescribeLinkOpened<'_>,
     ) -> StoreResult<LinkUse> {
-        change!(self, |conn, queries| queries::audited::open_link(conn, token, browser, now, entry))
+        change!(self, |conn, queries| queries::links::open_link(conn, token, browser, now, entry))
     }
 
     /// Also closes the chats opened with them. Returns how many links were still valid.
     pub async fn revoke_links(&self, id: ConversationId, entry: &AuditEntry) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::audited::revoke_links(conn, id, entry))
+        change!(self, |conn, queries| queries::links::revoke_links(conn, id, entry))
     }
 
     /// Returns false if the dead letter was already replayed.
@@ -165,12 +169,12 @@ impl Store {
         event: &OutboxEvent,
         entry: &AuditEntry,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::replay(conn, message, event, entry))
+        change!(self, |conn, queries| queries::events::replay(conn, message, event, entry))
     }
 
     /// Deletes a dead letter. Returns false if it is gone or was replayed.
     pub async fn dismiss(&self, id: DeadLetterId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::dismiss(conn, id, entry))
+        change!(self, |conn, queries| queries::events::dismiss(conn, id, entry))
     }
 
     /// Returns false if the event already exists.
@@ -180,7 +184,7 @@ impl Store {
         entry: &AuditEntry,
         lease_until: Timestamp,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::audited::write_event_once(conn, event, entry, lease_until))
+        change!(self, |conn, queries| queries::events::write_event_once(conn, event, entry, lease_until))
     }
 
     pub async fn write_event(
@@ -189,6 +193,6 @@ impl Store {
         entry: &AuditEntry,
         lease_until: Timestamp,
     ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::audited::write_event(conn, event, entry, lease_until))
+        change!(self, |conn, queries| queries::events::write_event(conn, event, entry, lease_until))
     }
 }

@@ -101,7 +101,7 @@ impl Store {
     }
 
     pub async fn ping(&self) -> StoreResult<()> {
-        read!(self, |conn, queries| queries::admin::ping(conn))
+        read!(self, |conn, queries| queries::health::ping(conn))
     }
 }
 

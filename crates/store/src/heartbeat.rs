@@ -15,7 +15,7 @@ const BEAT_TIMEOUT: Duration = Duration::from_secs(5);
 impl Store {
     /// Writes a service's heartbeat and remembers the result for [`Self::check_writes`].
     pub async fn beat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
-        let beat = async { change!(self, |conn, queries| queries::heartbeats::beat(conn, service, now)) };
+        let beat = async { change!(self, |conn, queries| queries::health::beat(conn, service, now)) };
         let beat = tokio::time::timeout(BEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
             Err(StoreError::Unavailable(format!("nothing was written within {} s", BEAT_TIMEOUT.as_secs())))
         });
@@ -35,11 +35,11 @@ impl Store {
 
     /// The database server's clock.
     pub async fn time(&self) -> StoreResult<Timestamp> {
-        read!(self, |conn, queries| queries::heartbeats::time(conn))
+        read!(self, |conn, queries| queries::health::time(conn))
     }
 
     pub async fn heartbeats(&self) -> StoreResult<Vec<(String, Timestamp)>> {
-        read!(self, |conn, queries| queries::heartbeats::list(conn))
+        read!(self, |conn, queries| queries::health::list(conn))
     }
 
     /// Returns the error of this process's latest heartbeat, if it failed.

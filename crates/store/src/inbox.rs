@@ -22,17 +22,17 @@ impl Store {
         filter: &ConversationFilter,
         limit: u16,
     ) -> StoreResult<Vec<Conversation>> {
-        read!(self, |conn, queries| queries::inbox::list(conn, filter, limit))
+        read!(self, |conn, queries| queries::conversations::list::list(conn, filter, limit))
     }
 
     pub async fn search_hit(&self, id: ConversationId, text: &str) -> StoreResult<Option<Hit>> {
-        read!(self, |conn, queries| queries::search::hit(conn, id, text))
+        read!(self, |conn, queries| queries::conversations::search::hit(conn, id, text))
     }
 
     /// Unordered; unknown ids are skipped.
     pub async fn conversations_of(&self, ids: &[ConversationId]) -> StoreResult<Vec<Conversation>> {
         let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
-        read!(self, |conn, queries| queries::inbox::find_all(conn, keys))
+        read!(self, |conn, queries| queries::conversations::list::find_all(conn, keys))
     }
 
     /// Only matches contacts stored by [`Self::know_customers`].
@@ -41,37 +41,38 @@ impl Store {
         contact: &Contact,
         limit: i64,
     ) -> StoreResult<Vec<Conversation>> {
-        read!(self, |conn, queries| queries::customers::others(conn, contact, limit))
+        read!(self, |conn, queries| queries::conversations::same_customer::others(conn, contact, limit))
     }
 
     pub async fn unknown_customers(&self, limit: i64) -> StoreResult<Vec<Contact>> {
-        read!(self, |conn, queries| queries::customers::unknown(conn, limit))
+        read!(self, |conn, queries| queries::conversations::same_customer::unknown(conn, limit))
     }
 
     pub async fn know_customers(&self, contacts: &[Contact]) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::customers::know(conn, contacts))
+        change!(self, |conn, queries| queries::conversations::same_customer::know(conn, contacts))
     }
 
     pub async fn previews(&self, ids: &[ConversationId]) -> StoreResult<HashMap<ConversationId, Preview>> {
         let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
-        read!(self, |conn, queries| queries::inbox::previews(conn, keys)).map(HashMap::from_iter)
+        read!(self, |conn, queries| queries::conversations::list::previews(conn, keys))
+            .map(HashMap::from_iter)
     }
 
     /// Excludes closed conversations.
     pub async fn conversation_counts(&self, user: UserId) -> StoreResult<ConversationCounts> {
-        read!(self, |conn, queries| queries::inbox::counts(conn, user))
+        read!(self, |conn, queries| queries::conversations::list::counts(conn, user))
     }
 
     pub async fn add_note(&self, note: &Note) -> StoreResult<NoteOutcome> {
-        change!(self, |conn, queries| queries::notes::add(conn, note))
+        change!(self, |conn, queries| queries::conversations::notes::add(conn, note))
     }
 
     pub async fn notes(&self, id: ConversationId, limit: i64) -> StoreResult<Vec<Note>> {
-        read!(self, |conn, queries| queries::notes::latest(conn, id, limit))
+        read!(self, |conn, queries| queries::conversations::notes::latest(conn, id, limit))
     }
 
     pub async fn quick_replies(&self) -> StoreResult<VersionedReplies> {
-        read!(self, |conn, queries| queries::quick_replies::read(conn))
+        read!(self, |conn, queries| queries::company::quick_replies::read(conn))
     }
 
     pub async fn change_quick_replies(
@@ -80,15 +81,15 @@ impl Store {
         version: i64,
         entry: &AuditEntry,
     ) -> StoreResult<Option<i64>> {
-        change!(self, |conn, queries| queries::quick_replies::change(conn, replies, version, entry))
+        change!(self, |conn, queries| queries::company::quick_replies::change(conn, replies, version, entry))
     }
 
     /// All users, oldest first.
     pub async fn colleagues(&self, limit: i64) -> StoreResult<Vec<Colleague>> {
-        read!(self, |conn, queries| queries::users::colleagues(conn, limit))
+        read!(self, |conn, queries| queries::people::users::colleagues(conn, limit))
     }
 
     pub async fn set_away(&self, id: UserId, until: Option<Timestamp>) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::users::set_away(conn, id, until)).map(|_| ())
+        change!(self, |conn, queries| queries::people::users::set_away(conn, id, until)).map(|_| ())
     }
 }

@@ -17,7 +17,7 @@ const VIEWS_MAX: usize = 5_000;
 impl Store {
     /// `None` unless the token opens the conversation.
     pub async fn live_view(&self, id: ConversationId, token: TokenHash) -> StoreResult<Option<LiveView>> {
-        read!(self, |conn, queries| queries::live::opened_by(conn, id, token))
+        read!(self, |conn, queries| queries::conversations::open_windows::opened_by(conn, id, token))
     }
 
     /// Unknown ids are skipped.
@@ -25,7 +25,9 @@ impl Store {
         let mut views = Vec::with_capacity(ids.len());
         for part in ids.chunks(VIEWS_MAX) {
             let keys: Vec<SqlUuid> = part.iter().copied().map(SqlUuid::from).collect();
-            views.extend(read!(self, |conn, queries| queries::live::views(conn, keys))?);
+            views.extend(read!(self, |conn, queries| queries::conversations::open_windows::views(
+                conn, keys
+            ))?);
         }
         Ok(views)
     }
@@ -37,7 +39,9 @@ impl Store {
     ) -> StoreResult<()> {
         for part in ids.chunks(VIEWS_MAX) {
             let keys: Vec<SqlUuid> = part.iter().copied().map(SqlUuid::from).collect();
-            change!(self, |conn, queries| queries::presence::set_online_until(conn, keys, until))?;
+            change!(self, |conn, queries| queries::conversations::presence::set_online_until(
+                conn, keys, until
+            ))?;
         }
         Ok(())
     }
@@ -51,7 +55,12 @@ impl Store {
     ) -> StoreResult<()> {
         for part in ids.chunks(VIEWS_MAX) {
             let keys: Vec<SqlUuid> = part.iter().copied().map(SqlUuid::from).collect();
-            change!(self, |conn, queries| queries::presence::note_left(conn, keys, left_at, noted_until))?;
+            change!(self, |conn, queries| queries::conversations::presence::note_left(
+                conn,
+                keys,
+                left_at,
+                noted_until
+            ))?;
         }
         Ok(())
     }
@@ -62,21 +71,21 @@ impl Store {
         ids: &[ConversationId],
     ) -> StoreResult<HashMap<ConversationId, Timestamp>> {
         let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
-        read!(self, |conn, queries| queries::presence::online_until(conn, keys))
+        read!(self, |conn, queries| queries::conversations::presence::online_until(conn, keys))
     }
 
     /// Returns false if the message was already seen or does not exist.
     pub async fn mark_seen(&self, id: ConversationId, by: Author, seq: i64) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::live::mark_seen(conn, id, by, seq))
+        change!(self, |conn, queries| queries::conversations::open_windows::mark_seen(conn, id, by, seq))
     }
 
     /// Newest first.
     pub async fn first_answers(&self, since: Timestamp, limit: u16) -> StoreResult<Vec<FirstAnswer>> {
-        read!(self, |conn, queries| queries::live::first_answers(conn, since, limit))
+        read!(self, |conn, queries| queries::conversations::open_windows::first_answers(conn, since, limit))
     }
 
     /// Epoch of the sequence numbers. A different one means that a backup was restored.
     pub async fn epoch(&self) -> StoreResult<String> {
-        read!(self, |conn, queries| queries::live::epoch(conn))
+        read!(self, |conn, queries| queries::conversations::open_windows::epoch(conn))
     }
 }

@@ -131,11 +131,11 @@ impl Store {
     }
 
     pub async fn claim(&self, request: &ClaimRequest<'_>) -> StoreResult<Claim> {
-        change!(self, |conn, queries| queries::claim::claim(conn, request))
+        change!(self, |conn, queries| queries::notices::claim::claim(conn, request))
     }
 
     pub async fn look_again(&self, now: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::look_again::look_again(conn, now))
+        change!(self, |conn, queries| queries::notices::look_again::look_again(conn, now))
     }
 
     pub async fn record_and_claim(
@@ -145,7 +145,9 @@ impl Store {
         plan: &PlanEvent<'_>,
         request: &ClaimRequest<'_>,
     ) -> StoreResult<(Vec<RecordedEvent>, Claim)> {
-        change!(self, |conn, queries| queries::claim::record_and_claim(conn, consumer, events, plan, request))
+        change!(self, |conn, queries| queries::notices::claim::record_and_claim(
+            conn, consumer, events, plan, request
+        ))
     }
 
     /// Returns one result per change; `None` if there is no such attempt.
@@ -157,12 +159,12 @@ impl Store {
         if changes.is_empty() {
             return Ok(Vec::new());
         }
-        change!(self, |conn, queries| queries::transitions::apply(conn, sender, changes))
+        change!(self, |conn, queries| queries::notices::transitions::apply(conn, sender, changes))
     }
 
     /// Attempts whose lease expired while their request was in flight.
     pub async fn lost_attempts(&self, now: Timestamp, limit: i64) -> StoreResult<Vec<AttemptId>> {
-        read!(self, |conn, queries| queries::deliveries::lost_attempts(conn, now, limit))
+        read!(self, |conn, queries| queries::notices::deliveries::lost_attempts(conn, now, limit))
     }
 
     /// Ambiguous deliveries due for a lookup, with their latest attempts. Leased until `lease_until`, so that
@@ -174,7 +176,7 @@ impl Store {
         lease_until: Timestamp,
         limit: i64,
     ) -> StoreResult<Vec<(Delivery, Attempt)>> {
-        change!(self, |conn, queries| queries::unsure::take_ambiguous(
+        change!(self, |conn, queries| queries::notices::unconfirmed::take_ambiguous(
             conn,
             providers,
             now,
@@ -192,7 +194,7 @@ impl Store {
         again_at: &(dyn Fn(Timestamp) -> Option<Timestamp> + Send + Sync),
         limit: i64,
     ) -> StoreResult<Vec<Attempt>> {
-        change!(self, |conn, queries| queries::unsure::take_unconfirmed(
+        change!(self, |conn, queries| queries::notices::unconfirmed::take_unconfirmed(
             conn, providers, now, again_at, limit
         ))
     }
@@ -202,16 +204,16 @@ impl Store {
         now: Timestamp,
         plan: &PlanUnreachable<'_>,
     ) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::recipients::tell_of_unreachable(conn, now, plan))
+        change!(self, |conn, queries| queries::people::recipients::tell_of_unreachable(conn, now, plan))
     }
 
     /// Returns a past time if something is due now.
     pub async fn next_due_at(&self, now: Timestamp, urgent_only: bool) -> StoreResult<Option<Timestamp>> {
-        read!(self, |conn, queries| queries::deliveries::next_due_at(conn, now, urgent_only))
+        read!(self, |conn, queries| queries::notices::deliveries::next_due_at(conn, now, urgent_only))
     }
 
     pub async fn notice_health(&self, now: Timestamp) -> StoreResult<NoticeHealth> {
-        read!(self, |conn, queries| queries::deliveries::health(conn, now))
+        read!(self, |conn, queries| queries::notices::deliveries::health(conn, now))
     }
 
     /// Recipients whom an urgent chat has rung since `since`, each with the last such notice. Excludes those
@@ -221,20 +223,20 @@ impl Store {
         id: ConversationId,
         since: Timestamp,
     ) -> StoreResult<Vec<(RecipientId, DeliveryId)>> {
-        read!(self, |conn, queries| queries::deliveries::rung_by(conn, id, since))
+        read!(self, |conn, queries| queries::notices::deliveries::rung_by(conn, id, since))
     }
 
     pub async fn attempt(&self, id: AttemptId) -> StoreResult<Option<(Attempt, Delivery)>> {
-        read!(self, |conn, queries| queries::deliveries::attempt(conn, id))
+        read!(self, |conn, queries| queries::notices::deliveries::attempt(conn, id))
     }
 
     /// Whether another sender has used this database or is about to.
     pub async fn has_sender_besides(&self, sender: &str) -> StoreResult<bool> {
-        read!(self, |conn, queries| queries::budgets::has_sender_besides(conn, sender))
+        read!(self, |conn, queries| queries::notices::budgets::has_sender_besides(conn, sender))
     }
 
     pub async fn budget(&self, sender: &str) -> StoreResult<SenderBudget> {
-        change!(self, |conn, queries| queries::budgets::lock(conn, sender))
+        change!(self, |conn, queries| queries::notices::budgets::lock(conn, sender))
     }
 }
 

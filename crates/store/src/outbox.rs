@@ -16,7 +16,7 @@ impl Store {
         lease_until: Timestamp,
         limit: i64,
     ) -> StoreResult<Vec<OutboxEvent>> {
-        change!(self, |conn, queries| queries::due::take_outbox(conn, now, lease_until, limit))
+        change!(self, |conn, queries| queries::notices::due::take_outbox(conn, now, lease_until, limit))
     }
 
     /// Returns false if the event already exists.

@@ -14,30 +14,30 @@ use crate::types::SqlUuid;
 
 impl Store {
     pub async fn settings(&self) -> StoreResult<VersionedSettings> {
-        read!(self, |conn, queries| queries::admin::settings(conn))
+        read!(self, |conn, queries| queries::company::settings::settings(conn))
     }
 
     /// The owner comes first.
     pub async fn recipients(&self) -> StoreResult<Vec<Recipient>> {
-        read!(self, |conn, queries| queries::recipients::list(conn))
+        read!(self, |conn, queries| queries::people::recipients::list(conn))
     }
 
     pub async fn count_users(&self) -> StoreResult<i64> {
-        read!(self, |conn, queries| queries::users::count(conn))
+        read!(self, |conn, queries| queries::people::users::count(conn))
     }
 
     /// Oldest first.
     pub async fn users(&self, limit: i64) -> StoreResult<Vec<User>> {
-        read!(self, |conn, queries| queries::users::list(conn, limit))
+        read!(self, |conn, queries| queries::people::users::list(conn, limit))
     }
 
     /// `email` must be lower case.
     pub async fn user_by_email(&self, email: &str) -> StoreResult<Option<User>> {
-        read!(self, |conn, queries| queries::users::by_email(conn, email))
+        read!(self, |conn, queries| queries::people::users::by_email(conn, email))
     }
 
     pub async fn user(&self, id: UserId) -> StoreResult<Option<User>> {
-        read!(self, |conn, queries| queries::users::by_id(conn, id))
+        read!(self, |conn, queries| queries::people::users::by_id(conn, id))
     }
 
     pub async fn add_session(
@@ -46,24 +46,24 @@ impl Store {
         session: &Session,
         entry: &AuditEntry,
     ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::people::begin_session(conn, token, session, entry))
+        change!(self, |conn, queries| queries::people::sessions::begin_session(conn, token, session, entry))
     }
 
     /// For actions that change nothing else.
     pub async fn write_audit(&self, entry: &AuditEntry) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::admin::write_audit(conn, entry))
+        change!(self, |conn, queries| queries::audit::write_audit(conn, entry))
     }
 
     pub async fn session(&self, token: TokenHash, now: Timestamp) -> StoreResult<Option<(Session, User)>> {
-        read!(self, |conn, queries| queries::users::session(conn, token, now))
+        read!(self, |conn, queries| queries::people::sessions::session(conn, token, now))
     }
 
     pub async fn end_session(&self, token: TokenHash) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::users::delete_session(conn, token)).map(|_| ())
+        change!(self, |conn, queries| queries::people::sessions::delete_session(conn, token)).map(|_| ())
     }
 
     pub async fn forget_sessions(&self, before: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::users::forget_sessions(conn, before))
+        change!(self, |conn, queries| queries::people::sessions::forget_sessions(conn, before))
     }
 
     pub async fn peek_link(&self, token: TokenHash) -> StoreResult<Option<Link>> {
@@ -100,7 +100,7 @@ impl Store {
     }
 
     pub async fn deliveries(&self, filter: &DeliveryFilter, limit: i64) -> StoreResult<Vec<Delivery>> {
-        read!(self, |conn, queries| queries::deliveries::list(conn, filter, limit))
+        read!(self, |conn, queries| queries::notices::deliveries::list(conn, filter, limit))
     }
 
     pub async fn deliveries_of_conversation(
@@ -108,36 +108,37 @@ impl Store {
         id: ConversationId,
         limit: i64,
     ) -> StoreResult<Vec<Delivery>> {
-        read!(self, |conn, queries| queries::deliveries::of_conversation(conn, id, limit))
+        read!(self, |conn, queries| queries::notices::deliveries::of_conversation(conn, id, limit))
     }
 
     pub async fn attempts_of(&self, deliveries: &[Delivery]) -> StoreResult<Vec<Attempt>> {
         let ids: Vec<SqlUuid> = deliveries.iter().map(|delivery| delivery.id.into()).collect();
-        read!(self, |conn, queries| queries::deliveries::attempts_of(conn, &ids))
+        read!(self, |conn, queries| queries::notices::deliveries::attempts_of(conn, &ids))
     }
 
     /// Newest first.
     pub async fn audit_log(&self, before: Option<AuditId>, limit: i64) -> StoreResult<Vec<AuditEntry>> {
-        read!(self, |conn, queries| queries::admin::audit_log(conn, before, limit))
+        read!(self, |conn, queries| queries::audit::audit_log(conn, before, limit))
     }
 
     pub async fn audit_of(&self, target: &str, limit: i64) -> StoreResult<Vec<AuditEntry>> {
-        read!(self, |conn, queries| queries::admin::audit_of(conn, target, limit))
+        read!(self, |conn, queries| queries::audit::audit_of(conn, target, limit))
     }
 
     pub async fn browser_key(&self, id: UserId) -> StoreResult<Option<String>> {
-        read!(self, |conn, queries| queries::users::browser_key(conn, id))
+        read!(self, |conn, queries| queries::people::users::browser_key(conn, id))
     }
 
     pub async fn confirm_session(&self, token: TokenHash, now: Timestamp) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::users::confirm_session(conn, token, now)).map(drop)
+        change!(self, |conn, queries| queries::people::sessions::confirm_session(conn, token, now)).map(drop)
     }
 
     pub async fn extend_session(&self, token: TokenHash, until: Timestamp) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::users::extend_session(conn, token, until)).map(|_| ())
+        change!(self, |conn, queries| queries::people::sessions::extend_session(conn, token, until))
+            .map(|_| ())
     }
 
     pub async fn deliveries_of_event(&self, event: EventId, limit: i64) -> StoreResult<Vec<Delivery>> {
-        read!(self, |conn, queries| queries::deliveries::of_event(conn, event, limit))
+        read!(self, |conn, queries| queries::notices::deliveries::of_event(conn, event, limit))
     }
 }

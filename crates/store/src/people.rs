@@ -48,19 +48,24 @@ pub struct NewChallenge<'a> {
 
 impl Store {
     pub async fn add_setup_code(&self, code: TokenHash, now: Timestamp) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::people::add_setup_code(conn, code, now, SETUP_CODES_KEPT))
+        change!(self, |conn, queries| queries::people::setup::add_setup_code(
+            conn,
+            code,
+            now,
+            SETUP_CODES_KEPT
+        ))
     }
 
     pub async fn knows_setup_code(&self, code: TokenHash) -> StoreResult<bool> {
-        read!(self, |conn, queries| queries::people::knows_setup_code(conn, code))
+        read!(self, |conn, queries| queries::people::setup::knows_setup_code(conn, code))
     }
 
     pub async fn set_up(&self, setup: &Setup<'_>) -> StoreResult<SetupOutcome> {
-        change!(self, |conn, queries| queries::people::set_up(conn, setup))
+        change!(self, |conn, queries| queries::people::setup::set_up(conn, setup))
     }
 
     pub async fn edit_user(&self, id: UserId, edit: &EditUser<'_>) -> StoreResult<UserEditOutcome> {
-        change!(self, |conn, queries| queries::people::edit(conn, id, edit, None))
+        change!(self, |conn, queries| queries::people::users::edit(conn, id, edit, None))
     }
 
     pub async fn edit_user_and_recipient(
@@ -69,19 +74,19 @@ impl Store {
         edit: &EditUser<'_>,
         edit_recipient: &EditRecipient<'_>,
     ) -> StoreResult<UserEditOutcome> {
-        change!(self, |conn, queries| queries::people::edit(conn, id, edit, Some(edit_recipient)))
+        change!(self, |conn, queries| queries::people::users::edit(conn, id, edit, Some(edit_recipient)))
     }
 
     pub async fn statuses(&self) -> StoreResult<SignInStatuses> {
-        read!(self, |conn, queries| queries::people::statuses(conn))
+        read!(self, |conn, queries| queries::people::users::statuses(conn))
     }
 
     pub async fn sign_in_status(&self, id: UserId) -> StoreResult<(SignInStatus, Option<Timestamp>)> {
-        read!(self, |conn, queries| queries::people::sign_in_status(conn, id))
+        read!(self, |conn, queries| queries::people::users::sign_in_status(conn, id))
     }
 
     pub async fn sessions_of(&self, id: UserId, now: Timestamp, limit: i64) -> StoreResult<Vec<OpenSession>> {
-        read!(self, |conn, queries| queries::people::sessions_of(conn, id, now, limit))
+        read!(self, |conn, queries| queries::people::sessions::sessions_of(conn, id, now, limit))
     }
 
     /// Returns false if the user has no such session.
@@ -91,12 +96,12 @@ impl Store {
         token: TokenHash,
         entry: &AuditEntry,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::end_session_of(conn, id, token, entry))
+        change!(self, |conn, queries| queries::people::sessions::end_session_of(conn, id, token, entry))
     }
 
     /// Returns how many sessions ended.
     pub async fn end_sessions(&self, id: UserId, entry: &AuditEntry) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::people::end_sessions_audited(conn, id, entry))
+        change!(self, |conn, queries| queries::people::sessions::end_sessions_audited(conn, id, entry))
     }
 
     pub async fn add_invitation(
@@ -105,7 +110,7 @@ impl Store {
         token: TokenHash,
         entry: &AuditEntry,
     ) -> StoreResult<Invited> {
-        change!(self, |conn, queries| queries::invitations::add(
+        change!(self, |conn, queries| queries::people::invitations::add(
             conn,
             invitation,
             token,
@@ -115,15 +120,15 @@ impl Store {
     }
 
     pub async fn invitations(&self) -> StoreResult<Vec<Invitation>> {
-        read!(self, |conn, queries| queries::invitations::waiting(conn, INVITATIONS_MAX))
+        read!(self, |conn, queries| queries::people::invitations::waiting(conn, INVITATIONS_MAX))
     }
 
     pub async fn peek_invitation(&self, token: TokenHash) -> StoreResult<Option<Invitation>> {
-        read!(self, |conn, queries| queries::invitations::peek(conn, token))
+        read!(self, |conn, queries| queries::people::invitations::peek(conn, token))
     }
 
     pub async fn withdraw_invitation(&self, id: InvitationId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::invitations::withdraw(conn, id, entry))
+        change!(self, |conn, queries| queries::people::invitations::withdraw(conn, id, entry))
     }
 
     pub async fn accept_invitation(
@@ -131,19 +136,19 @@ impl Store {
         accept: &AcceptInvitation<'_>,
         describe: &DescribeAccepted<'_>,
     ) -> StoreResult<Accepted> {
-        change!(self, |conn, queries| queries::invitations::accept(conn, accept, describe))
+        change!(self, |conn, queries| queries::people::invitations::accept(conn, accept, describe))
     }
 
     pub async fn forget_invitations(&self, before: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::invitations::forget(conn, before))
+        change!(self, |conn, queries| queries::people::invitations::forget(conn, before))
     }
 
     pub async fn totp(&self, user: UserId) -> StoreResult<Option<Totp>> {
-        read!(self, |conn, queries| queries::credentials::totp(conn, user))
+        read!(self, |conn, queries| queries::people::credentials::totp(conn, user))
     }
 
     pub async fn begin_totp(&self, user: UserId, secret: &[u8], now: Timestamp) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::begin_totp(conn, user, secret, now))
+        change!(self, |conn, queries| queries::people::credentials::begin_totp(conn, user, secret, now))
     }
 
     pub async fn confirm_totp(
@@ -151,11 +156,11 @@ impl Store {
         confirmation: &TotpConfirmation<'_>,
         entry: &AuditEntry,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::confirm_totp(conn, confirmation, entry))
+        change!(self, |conn, queries| queries::people::credentials::confirm_totp(conn, confirmation, entry))
     }
 
     pub async fn use_totp_step(&self, user: UserId, step: i64) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::use_totp_step(conn, user, step))
+        change!(self, |conn, queries| queries::people::credentials::use_totp_step(conn, user, step))
     }
 
     pub async fn use_recovery_code(
@@ -164,15 +169,17 @@ impl Store {
         code: TokenHash,
         entry: &AuditEntry,
     ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::use_recovery_code(conn, user, code, entry))
+        change!(self, |conn, queries| queries::people::credentials::use_recovery_code(
+            conn, user, code, entry
+        ))
     }
 
     pub async fn end_totp(&self, user: UserId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::end_totp(conn, user, entry))
+        change!(self, |conn, queries| queries::people::credentials::end_totp(conn, user, entry))
     }
 
     pub async fn add_challenge(&self, challenge: &NewChallenge<'_>, now: Timestamp) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::add_challenge(
+        change!(self, |conn, queries| queries::people::credentials::add_challenge(
             conn,
             challenge,
             now,
@@ -186,23 +193,28 @@ impl Store {
         user: Option<UserId>,
         now: Timestamp,
     ) -> StoreResult<Option<Value>> {
-        change!(self, |conn, queries| queries::credentials::take_challenge(conn, id, user, now))
+        change!(self, |conn, queries| queries::people::credentials::take_challenge(conn, id, user, now))
     }
 
     pub async fn forget_challenges(&self, before: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::credentials::forget_challenges(conn, before))
+        change!(self, |conn, queries| queries::people::credentials::forget_challenges(conn, before))
     }
 
     pub async fn add_passkey(&self, passkey: &Passkey, entry: &AuditEntry) -> StoreResult<PasskeyAdded> {
-        change!(self, |conn, queries| queries::credentials::add_passkey(conn, passkey, PASSKEYS_MAX, entry))
+        change!(self, |conn, queries| queries::people::credentials::add_passkey(
+            conn,
+            passkey,
+            PASSKEYS_MAX,
+            entry
+        ))
     }
 
     pub async fn passkeys_of(&self, user: UserId) -> StoreResult<Vec<Passkey>> {
-        read!(self, |conn, queries| queries::credentials::passkeys_of(conn, user))
+        read!(self, |conn, queries| queries::people::credentials::passkeys_of(conn, user))
     }
 
     pub async fn passkey(&self, credential_id: &[u8]) -> StoreResult<Option<Passkey>> {
-        read!(self, |conn, queries| queries::credentials::passkey(conn, credential_id))
+        read!(self, |conn, queries| queries::people::credentials::passkey(conn, credential_id))
     }
 
     pub async fn note_passkey_use(
@@ -211,12 +223,14 @@ impl Store {
         credential: &Value,
         now: Timestamp,
     ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::credentials::note_passkey_use(conn, id, credential, now))
-            .map(|_| ())
+        change!(self, |conn, queries| queries::people::credentials::note_passkey_use(
+            conn, id, credential, now
+        ))
+        .map(|_| ())
     }
 
     /// Returns false if the user has no such passkey.
     pub async fn remove_passkey(&self, user: UserId, id: PasskeyId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::credentials::remove_passkey(conn, user, id, entry))
+        change!(self, |conn, queries| queries::people::credentials::remove_passkey(conn, user, id, entry))
     }
 }

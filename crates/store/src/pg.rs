@@ -148,7 +148,7 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
 
 pub(crate) async fn versions(pool: &PgPool) -> StoreResult<(Vec<String>, Vec<String>)> {
     let mut connection = pool.get().await?;
-    let applied = queries::admin::applied_migrations(&mut connection).await?;
+    let applied = queries::health::applied_migrations(&mut connection).await?;
     Ok((applied, known_versions::<diesel::pg::Pg>(&MIGRATIONS)))
 }
 

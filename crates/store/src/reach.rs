@@ -22,17 +22,18 @@ impl Store {
         kind: Option<SenderKind>,
         is_alone: bool,
     ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::budgets::announce(conn, sender, kind, is_alone))
+        change!(self, |conn, queries| queries::notices::budgets::announce(conn, sender, kind, is_alone))
     }
 
     /// `None` if the notifier cannot text customers.
     pub async fn sender_kind(&self) -> StoreResult<Option<SenderKind>> {
-        read!(self, |conn, queries| queries::budgets::announced(conn))
+        read!(self, |conn, queries| queries::notices::budgets::announced(conn))
     }
 
     /// The number that customers can text, in E.164 form. Unknown for a Messaging Service.
     pub async fn company_number(&self) -> StoreResult<Option<String>> {
-        let sender: StoreResult<_> = read!(self, |conn, queries| queries::budgets::two_way_sender(conn));
+        let sender: StoreResult<_> =
+            read!(self, |conn, queries| queries::notices::budgets::two_way_sender(conn));
         Ok(sender?.filter(|sender| sender.starts_with('+')))
     }
 
@@ -41,11 +42,11 @@ impl Store {
         chats: &[Conversation],
         default_country: Country,
     ) -> StoreResult<Vec<Reach>> {
-        read!(self, |conn, queries| queries::reach::of(conn, chats, default_country))
+        read!(self, |conn, queries| queries::reaching::reach::of(conn, chats, default_country))
     }
 
     pub async fn unseen_answers_due(&self, now: Timestamp, limit: i64) -> StoreResult<Vec<ConversationId>> {
-        read!(self, |conn, queries| queries::unseen_answers::due(conn, now, limit))
+        read!(self, |conn, queries| queries::reaching::unseen_answers::due(conn, now, limit))
     }
 
     /// Sends a chat's unseen answers if they are due or `send_now` is set. Otherwise returns the time of the next
@@ -57,7 +58,7 @@ impl Store {
         default_country: Country,
         send_now: Option<&AuditEntry>,
     ) -> StoreResult<Option<Timestamp>> {
-        change!(self, |conn, queries| queries::unseen_answers::look(
+        change!(self, |conn, queries| queries::reaching::unseen_answers::look(
             conn,
             id,
             clock,
@@ -68,7 +69,7 @@ impl Store {
 
     /// Failed texts to customers that have not been followed up yet.
     pub async fn missed_customers(&self, limit: i64) -> StoreResult<Vec<Delivery>> {
-        read!(self, |conn, queries| queries::unreached::missed(conn, limit))
+        read!(self, |conn, queries| queries::reaching::unreached::missed(conn, limit))
     }
 
     /// Falls back to mail, or marks the chat as unreached and plans the notices. Idempotent.
@@ -78,7 +79,12 @@ impl Store {
         clock: &dyn Clock,
         default_country: Country,
     ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::unreached::follow_up(conn, text, clock, default_country))
+        change!(self, |conn, queries| queries::reaching::unreached::follow_up(
+            conn,
+            text,
+            clock,
+            default_country
+        ))
     }
 
     /// Makes `key` a visitor token for the link's chat. `None` if the link is invalid.
@@ -88,7 +94,7 @@ impl Store {
         key: TokenHash,
         now: Timestamp,
     ) -> StoreResult<Option<Conversation>> {
-        change!(self, |conn, queries| queries::visitor_keys::open_link(conn, link, key, now))
+        change!(self, |conn, queries| queries::reaching::visitor_keys::open_link(conn, link, key, now))
     }
 
     /// Opts out the number or address that got the link. `None` if the link is invalid.
@@ -98,7 +104,7 @@ impl Store {
         silence: Silence,
         now: Timestamp,
     ) -> StoreResult<Option<ConversationId>> {
-        change!(self, |conn, queries| queries::visitor_keys::decline_link(conn, link, silence, now))
+        change!(self, |conn, queries| queries::reaching::visitor_keys::decline_link(conn, link, silence, now))
     }
 
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
@@ -107,7 +113,7 @@ impl Store {
         id: ConversationId,
         key: TokenHash,
     ) -> StoreResult<Option<TokenHash>> {
-        read!(self, |conn, queries| queries::visitor_keys::first_token(conn, id, key))
+        read!(self, |conn, queries| queries::reaching::visitor_keys::first_token(conn, id, key))
     }
 
     /// The caller must check that the chat belongs to the customer.
@@ -117,7 +123,9 @@ impl Store {
         contact: &ContactChange,
         author: ContactAuthor,
     ) -> StoreResult<ContactChanged> {
-        change!(self, |conn, queries| queries::contacts::change_by_visitor(conn, id, contact, author))
+        change!(self, |conn, queries| queries::conversations::contacts::change_by_visitor(
+            conn, id, contact, author
+        ))
     }
 
     /// `None` if there is no such chat.
@@ -127,21 +135,23 @@ impl Store {
         contact: &ContactChange,
         entry: &AuditEntry,
     ) -> StoreResult<Option<Conversation>> {
-        change!(self, |conn, queries| queries::contacts::change_by_company(conn, id, contact, entry))
+        change!(self, |conn, queries| queries::conversations::contacts::change_by_company(
+            conn, id, contact, entry
+        ))
     }
 
     /// Customers' texts not yet added to a chat, oldest first.
     pub async fn inbound_texts(&self, limit: i64) -> StoreResult<Vec<InboundText>> {
-        read!(self, |conn, queries| queries::customer_texts::waiting(conn, limit))
+        read!(self, |conn, queries| queries::reaching::customer_texts::waiting(conn, limit))
     }
 
     /// The chat that the sender is active in, or else the one they were last texted about.
     pub async fn chat_of_text(&self, text: &InboundText) -> StoreResult<Option<TextedChat>> {
-        read!(self, |conn, queries| queries::customer_texts::chat_of(conn, text))
+        read!(self, |conn, queries| queries::reaching::customer_texts::chat_of(conn, text))
     }
 
     pub async fn discard_text(&self, text: &InboundText) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::customer_texts::discard(conn, text))
+        change!(self, |conn, queries| queries::reaching::customer_texts::discard(conn, text))
     }
 
     /// Records that a text was added to a chat.
@@ -151,6 +161,6 @@ impl Store {
         id: ConversationId,
         now: Timestamp,
     ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::customer_texts::settle(conn, text, id, now))
+        change!(self, |conn, queries| queries::reaching::customer_texts::settle(conn, text, id, now))
     }
 }

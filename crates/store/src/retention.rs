@@ -46,7 +46,7 @@ impl Store {
     }
 
     pub async fn forget_presence(&self, before: Timestamp) -> StoreResult<usize> {
-        forget!(self, |conn, queries| queries::presence::forget(conn, before))
+        forget!(self, |conn, queries| queries::conversations::presence::forget(conn, before))
     }
 
     pub async fn forget_replayed(&self, before: Timestamp) -> StoreResult<usize> {

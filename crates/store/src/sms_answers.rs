@@ -25,12 +25,12 @@ pub struct SettleAnswer<'a> {
 impl Store {
     /// Chat numbers whose text failed but then got through from the main number, with error codes; newest first.
     pub async fn chat_number_failures(&self, since: Timestamp) -> StoreResult<Vec<(String, i32)>> {
-        read!(self, |conn, queries| queries::chat_numbers::failures(conn, since))
+        read!(self, |conn, queries| queries::notices::chat_numbers::failures(conn, since))
     }
 
     /// Ids of the oldest unprocessed SMS.
     pub async fn new_sms_answers(&self, limit: i64) -> StoreResult<Vec<String>> {
-        read!(self, |conn, queries| queries::sms_answers::new(conn, limit))
+        read!(self, |conn, queries| queries::notices::sms_answers::new(conn, limit))
     }
 
     /// Acts on an SMS in one transaction with its effects. `None` if it is already settled.
@@ -39,11 +39,11 @@ impl Store {
         sid: &str,
         how: &SettleAnswer<'_>,
     ) -> StoreResult<Option<(SmsAnswer, Option<OutboxEvent>)>> {
-        change!(self, |conn, queries| queries::sms_answers::settle(conn, sid, how))
+        change!(self, |conn, queries| queries::notices::sms_answers::settle(conn, sid, how))
     }
 
     /// Deletes settled SMS and those still held for a choice; never unprocessed ones.
     pub async fn forget_sms_answers(&self, before: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::sms_answers::forget(conn, before))
+        change!(self, |conn, queries| queries::notices::sms_answers::forget(conn, before))
     }
 }

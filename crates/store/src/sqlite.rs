@@ -239,7 +239,7 @@ fn run_migrations(path: &str) -> Result<Vec<String>, Box<dyn std::error::Error +
 
 pub(crate) async fn versions(pools: &SqlitePools) -> StoreResult<(Vec<String>, Vec<String>)> {
     let mut lease = PooledConnection::take(&pools.writer).await?;
-    let applied = queries::admin::applied_migrations(&mut lease).await;
+    let applied = queries::health::applied_migrations(&mut lease).await;
     lease.give_back();
     Ok((applied?, known_versions::<diesel::sqlite::Sqlite>(&MIGRATIONS)))
 }

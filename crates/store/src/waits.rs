@@ -21,7 +21,13 @@ impl Store {
         limit: i64,
         plan: &WaitPlan<'_>,
     ) -> StoreResult<Vec<OutboxEvent>> {
-        change!(self, |conn, queries| queries::waits::look(conn, now, lease_until, limit, plan))
+        change!(self, |conn, queries| queries::conversations::waits::look(
+            conn,
+            now,
+            lease_until,
+            limit,
+            plan
+        ))
     }
 
     /// Like [`Self::look_at_waits`], for messages added during a wait.
@@ -32,6 +38,12 @@ impl Store {
         limit: i64,
         plan: &AddedPlan<'_>,
     ) -> StoreResult<Vec<OutboxEvent>> {
-        change!(self, |conn, queries| queries::waits::look_at_added(conn, now, lease_until, limit, plan))
+        change!(self, |conn, queries| queries::conversations::waits::look_at_added(
+            conn,
+            now,
+            lease_until,
+            limit,
+            plan
+        ))
     }
 }

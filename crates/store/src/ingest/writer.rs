@@ -230,7 +230,7 @@ impl Batch {
 
 impl Store {
     async fn commit(&self, batch: Batch) -> StoreResult<Committed> {
-        change!(self, |conn, queries| queries::ingest::commit(conn, batch))
+        change!(self, |conn, queries| queries::conversations::ingest::commit(conn, batch))
     }
 
     async fn ingest(&self, command: Command) -> Outcome {

@@ -1,33 +1,7 @@
-//! The settings and recipients as read in one transaction.
+//! The company's settings, each section one JSON document.
 
-use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{EventId, Timestamp};
+use super::*;
 
-use crate::model::delivery::Delivery;
-use crate::notices::{PlanEvent, RecordedEvent};
-
-#[derive(Default)]
-pub(super) struct Company {
-    pub(super) settings: NotificationSettings,
-    pub(super) people: Vec<Recipient>,
-}
-
-impl Company {
-    /// Plans the deliveries for new events and counts them per event.
-    pub(super) fn plan(
-        &self,
-        events: Vec<EventId>,
-        plan: &PlanEvent<'_>,
-        now: Timestamp,
-    ) -> (Vec<RecordedEvent>, Vec<Delivery>) {
-        let mut planned = Vec::new();
-        let recorded = events.into_iter().map(|event_id| {
-            let notices = plan(event_id, &self.settings, &self.people);
-            let deliveries = notices.len();
-            planned.extend(notices.into_iter().map(|notice| Delivery::planned(notice, now)));
-            RecordedEvent { event_id, deliveries }
-        });
-        (recorded.collect(), planned)
-    }
-}
+pub(crate) mod quick_replies;
+pub(crate) mod settings;
+pub(crate) mod site;

@@ -11,8 +11,11 @@ use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
 use diesel_async::RunQueryDsl;
 
-use super::company::Company;
-use super::{Conn, PipelinedConn, admin, recipients};
+use super::company::settings;
+use super::notices::planning::Company;
+use super::people::recipients;
+use super::{Conn, PipelinedConn, audit};
+use crate::model::admin::AuditEntry;
 use crate::model::delivery::Delivery;
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::insert::{DeliveryInsert, InboxInsert};
@@ -32,7 +35,7 @@ pub(crate) async fn record(
         let (fresh, stored, people) = run_all!(
             conn,
             insert_inbox(conn, consumer, events, now),
-            admin::settings(conn),
+            settings::settings(conn),
             recipients::list(conn),
         )?;
         let (recorded, planned) = Company { settings: stored.settings, people }.plan(fresh, plan, now);
@@ -43,7 +46,7 @@ pub(crate) async fn record(
 }
 
 /// Returns the events that were new, in the given order.
-pub(super) async fn insert_inbox(
+pub(crate) async fn insert_inbox(
     conn: &mut impl PipelinedConn,
     consumer: &str,
     events: &[EventId],
@@ -61,7 +64,7 @@ pub(super) async fn insert_inbox(
     Ok(events.iter().copied().filter(|event| fresh.remove(&SqlUuid::from(*event))).collect())
 }
 
-pub(super) async fn insert_deliveries<'a>(
+pub(crate) async fn insert_deliveries<'a>(
     conn: &mut impl PipelinedConn,
     planned: impl IntoIterator<Item = &'a Delivery>,
 ) -> QueryResult<()> {
@@ -109,7 +112,7 @@ pub(crate) async fn dead_letters(conn: &mut Conn, limit: i64) -> QueryResult<Vec
 }
 
 /// Re-queues a dead letter and deletes its inbox row, so that it counts as new.
-pub(crate) async fn replay(
+pub(crate) async fn requeue(
     conn: &mut Conn,
     message: &DeadLetter,
     event: &OutboxEvent,
@@ -130,7 +133,7 @@ pub(crate) async fn replay(
 }
 
 /// Deletes a dead letter unless it was replayed.
-pub(crate) async fn dismiss(conn: &mut Conn, id: DeadLetterId) -> QueryResult<bool> {
+pub(crate) async fn delete_dead_letter(conn: &mut Conn, id: DeadLetterId) -> QueryResult<bool> {
     let letter = dead_letters::table.filter(dead_letters::id.eq(SqlUuid::from(id)));
     Ok(diesel::delete(letter.filter(dead_letters::replayed_at.is_null())).execute(conn).await? > 0)
 }
@@ -266,4 +269,57 @@ pub(crate) async fn dead_letter(conn: &mut Conn, id: DeadLetterId) -> QueryResul
         .first(conn)
         .await
         .optional()
+}
+
+pub(crate) async fn replay(
+    conn: &mut Conn,
+    message: &DeadLetter,
+    event: &OutboxEvent,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let replayed = requeue(conn, message, event, entry.at).await?;
+        if replayed {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(replayed)
+    })
+    .await
+}
+
+pub(crate) async fn dismiss(conn: &mut Conn, id: DeadLetterId, entry: &AuditEntry) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let dismissed = delete_dead_letter(conn, id).await?;
+        if dismissed {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(dismissed)
+    })
+    .await
+}
+
+pub(crate) async fn write_event(
+    conn: &mut Conn,
+    event: &OutboxEvent,
+    entry: &AuditEntry,
+    lease_until: Timestamp,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        insert_outbox(conn, event, entry.at, lease_until).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
+}
+
+pub(crate) async fn write_event_once(
+    conn: &mut Conn,
+    event: &OutboxEvent,
+    entry: &AuditEntry,
+    lease_until: Timestamp,
+) -> QueryResult<bool> {
+    match write_event(conn, event, entry, lease_until).await {
+        Ok(()) => Ok(true),
+        Err(Error::DatabaseError(DatabaseErrorKind::UniqueViolation, _)) => Ok(false),
+        Err(error) => Err(error),
+    }
 }

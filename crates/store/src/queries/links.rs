@@ -5,7 +5,11 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, chat_numbers};
+use super::notices::chat_numbers;
+use super::people::recipients;
+use super::{Conn, audit};
+use crate::audited::DescribeLinkOpened;
+use crate::model::admin::AuditEntry;
 use crate::model::link::{Link, LinkUse, OpenedChat};
 use crate::schema::{link_chats, links, opened_chats};
 use crate::types::{SqlTimestamp, SqlUuid};
@@ -175,4 +179,43 @@ pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) ->
         .execute(conn)
         .await?;
     Ok(usize::try_from(good).unwrap_or(0))
+}
+
+/// Spends a link and keeps its chats open in the browser until it expires. Fails if the recipient was removed.
+pub(crate) async fn open_link(
+    conn: &mut Conn,
+    token: TokenHash,
+    browser: TokenHash,
+    now: Timestamp,
+    entry: &DescribeLinkOpened<'_>,
+) -> QueryResult<LinkUse> {
+    in_transaction!(conn, async |conn| {
+        // Lock order: recipient, then link, as when editing or removing a recipient.
+        let Some(known) = peek(conn, token).await? else { return Ok(LinkUse::Unknown) };
+        let recipient = recipients::lock(conn, known.recipient_id).await?;
+        let used = spend(conn, token, now).await?;
+        let LinkUse::Spent(link) = used else { return Ok(used) };
+        let Some(recipient) = recipient else { return Ok(LinkUse::Revoked) };
+        let others = other_chats(conn, token).await?;
+        for id in std::iter::once(link.conversation_id).chain(others) {
+            let opened = Link { conversation_id: id, ..link.clone() };
+            keep_open(conn, browser, &opened).await?;
+            audit::write_audit(conn, &entry(&opened, &recipient)).await?;
+        }
+        Ok(LinkUse::Spent(link))
+    })
+    .await
+}
+
+pub(crate) async fn revoke_links(
+    conn: &mut Conn,
+    id: ConversationId,
+    entry: &AuditEntry,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let shut = shut(conn, id, entry.at).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(shut)
+    })
+    .await
 }

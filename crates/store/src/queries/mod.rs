@@ -1,9 +1,16 @@
-//! The ordinary queries, written once and compiled for each database.
+//! The SQL, written once and compiled for each database.
+//!
+//! `pg` and `sqlite` both load this folder, so its files cannot name each other by `crate::`. Each subject imports
+//! everything from here, which makes `super::Conn` and `super::people::users` work at any depth.
 
 use diesel_async::AsyncConnectionCore;
 
 pub(crate) use super::mark_published;
-use super::{Conn, Db};
+use super::{
+    Conn, Db, MATCHES_SQL, NEED_ROOM_SQL, NOW_SQL, PAYLOAD_CONTAINS_SQL, QUARTER_HOUR_OF_ATTEMPT,
+    STARTS_ARE_ONE_STATEMENT, WORD_INDEX_SQL, append_optimistically, containing, insert_starts,
+    lock_conversations, write_appends, write_attempts, write_deliveries,
+};
 
 /// A connection that may have several queries in flight; see `run_all!`.
 pub(crate) trait PipelinedConn: AsyncConnectionCore<Backend = Db> + Send {}
@@ -22,55 +29,13 @@ macro_rules! forget_some {
     }};
 }
 
-pub(crate) mod admin;
-pub(crate) mod audited;
-pub(crate) mod blocking;
-pub(crate) mod budgets;
-pub(crate) mod changes;
-pub(crate) mod chat_numbers;
-pub(crate) mod chats;
-pub(crate) mod circumstances;
-pub(crate) mod claim;
-mod company;
-pub(crate) mod contacts;
-pub(crate) mod credentials;
-mod customer_claim;
-mod customer_receipts;
-pub(crate) mod customer_texts;
-pub(crate) mod customers;
-pub(crate) mod deliveries;
-pub(crate) mod due;
-pub(crate) mod erase;
+pub(crate) mod audit;
+pub(crate) mod company;
+pub(crate) mod conversations;
 pub(crate) mod events;
-pub(crate) mod hand_over;
-pub(crate) mod heartbeats;
-pub(crate) mod inbound_sms;
-pub(crate) mod inbox;
-pub(crate) mod ingest;
-pub(crate) mod invitations;
-mod known_chats;
+pub(crate) mod health;
 pub(crate) mod links;
-pub(crate) mod live;
-pub(crate) mod look_again;
-pub(crate) mod mail;
-pub(crate) mod networks;
-pub(crate) mod notes;
+pub(crate) mod notices;
 pub(crate) mod people;
-pub(crate) mod presence;
-pub(crate) mod quick_replies;
-pub(crate) mod reach;
-mod recent_texts;
-pub(crate) mod recipients;
+pub(crate) mod reaching;
 pub(crate) mod retention;
-pub(crate) mod search;
-mod silenced;
-pub(crate) mod site;
-pub(crate) mod sms_answers;
-mod texts;
-pub(crate) mod transitions;
-pub(crate) mod unreached;
-pub(crate) mod unseen_answers;
-pub(crate) mod unsure;
-pub(crate) mod users;
-pub(crate) mod visitor_keys;
-pub(crate) mod waits;

@@ -38,7 +38,7 @@ pub(crate) async fn forget_conversations(
 }
 
 /// Messages and notes are not listed here: they are deleted by cascade.
-pub(super) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<()> {
+pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<()> {
     let told = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
     diesel::delete(told).execute(conn).await?;
     let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));

@@ -1,6 +1,6 @@
 //! Replies to STOP, START and HELP. Twilio replies itself, except for a short code without a Messaging Service.
 
-use deskbell_domain::sms;
+use deskbell_domain::notices::wording;
 use deskbell_store::model::inbound_sms::{SmsWish, TakenIn};
 use deskbell_twilio::callback::InboundMessage;
 
@@ -22,7 +22,7 @@ pub(super) fn words(wish: SmsWish, taken_in: TakenIn) -> Option<&'static str> {
 
 /// Prefixes the company's name, as in all our texts.
 pub(super) fn text(company: &str, words: &str) -> String {
-    let [name, _] = sms::as_sent(company);
+    let [name, _] = wording::as_sent(company);
     if name.is_empty() { words.to_owned() } else { format!("{name}: {words}") }
 }
 

@@ -1,0 +1,50 @@
+//! The audit log. An entry is written in the transaction of the change that it records.
+
+use deskbell_domain::AuditId;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use crate::model::admin::AuditEntry;
+use crate::schema::audit;
+use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+
+pub(crate) async fn write_audit(conn: &mut Conn, entry: &AuditEntry) -> QueryResult<()> {
+    diesel::insert_into(audit::table)
+        .values((
+            audit::id.eq(SqlUuid::from(entry.id)),
+            audit::at.eq(SqlTimestamp(entry.at)),
+            audit::actor_id.eq(entry.actor_id.map(SqlUuid::from)),
+            audit::actor.eq(&entry.actor),
+            audit::action.eq(&entry.action),
+            audit::target.eq(&entry.target),
+            audit::detail.eq(SqlJson(entry.detail.clone())),
+        ))
+        .execute(conn)
+        .await?;
+    Ok(())
+}
+
+pub(crate) async fn audit_log(
+    conn: &mut Conn,
+    before: Option<AuditId>,
+    limit: i64,
+) -> QueryResult<Vec<AuditEntry>> {
+    let mut query = audit::table.select(AuditEntry::as_select()).into_boxed();
+    if let Some(before) = before {
+        query = query.filter(audit::id.lt(SqlUuid::from(before)));
+    }
+    query.order(audit::id.desc()).limit(limit).load(conn).await
+}
+
+/// Oldest first.
+pub(crate) async fn audit_of(conn: &mut Conn, target: &str, limit: i64) -> QueryResult<Vec<AuditEntry>> {
+    audit::table
+        .filter(audit::target.eq(target))
+        .order(audit::id)
+        .limit(limit)
+        .select(AuditEntry::as_select())
+        .load(conn)
+        .await
+}

@@ -1,0 +1,143 @@
+use deskbell_domain::Timestamp;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::settings::NotificationSettings;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use super::conversations::{same_customer, waits};
+use super::people::recipients;
+use super::{Conn, PipelinedConn, audit, events};
+use crate::audited::SettingsChange;
+use crate::model::admin::VersionedSettings;
+use crate::model::document::{read_settings, update_settings};
+use crate::schema::settings as table;
+use crate::types::{SqlJson, SqlTimestamp};
+
+const NOTIFICATIONS: &str = "notifications";
+
+/// Returns the defaults, at version 0, if nothing is stored.
+pub(crate) async fn settings(conn: &mut impl PipelinedConn) -> QueryResult<VersionedSettings> {
+    let stored: Option<(SqlJson, i64)> = table::table
+        .filter(table::section.eq(NOTIFICATIONS))
+        .select((table::value, table::version))
+        .first(conn)
+        .await
+        .optional()?;
+    let Some((document, version)) = stored else {
+        return Ok(VersionedSettings { settings: NotificationSettings::default(), version: 0 });
+    };
+    Ok(VersionedSettings { settings: read_settings(document.0), version })
+}
+
+/// When the settings or a recipient last changed; `None` if never.
+pub(crate) async fn changed_at(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
+    let stored = table::table.filter(table::section.eq(NOTIFICATIONS)).select(table::updated_at);
+    let changed_at: Option<SqlTimestamp> = stored.first(conn).await.optional()?;
+    Ok(changed_at.map(Into::into))
+}
+
+/// Bumps `changed_at` for a change outside the settings.
+pub(crate) async fn note_change(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+    let stored = table::table.filter(table::section.eq(NOTIFICATIONS));
+    diesel::update(stored).set(table::updated_at.eq(SqlTimestamp(now))).execute(conn).await
+}
+
+/// Returns the new version, or `None` if `version` is stale.
+pub(crate) async fn save_settings(
+    conn: &mut Conn,
+    settings: &NotificationSettings,
+    version: i64,
+    now: Timestamp,
+) -> QueryResult<Option<i64>> {
+    save_section(conn, NOTIFICATIONS, settings, version, now).await
+}
+
+/// Like `save_settings`, for any section.
+pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
+    conn: &mut Conn,
+    section: &str,
+    settings: &T,
+    version: i64,
+    now: Timestamp,
+) -> QueryResult<Option<i64>> {
+    let (new_version, updated_at) = (version.saturating_add(1), SqlTimestamp(now));
+    let of_version = table::table.filter(table::section.eq(section)).filter(table::version.eq(version));
+    let stored: Option<SqlJson> = of_version.select(table::value).first(conn).await.optional()?;
+    let written = match stored {
+        Some(SqlJson(stored)) => {
+            let value = table::value.eq(SqlJson(update_settings(stored, settings)));
+            let set = (value, table::version.eq(new_version), table::updated_at.eq(updated_at));
+            diesel::update(of_version).set(set).execute(conn).await?
+        }
+        None if version == 0 => {
+            let value = table::value.eq(SqlJson(update_settings(Value::Null, settings)));
+            let section = table::section.eq(section);
+            let row = (section, value, table::version.eq(new_version), table::updated_at.eq(updated_at));
+            diesel::insert_into(table::table)
+                .values(row)
+                .on_conflict(table::section)
+                .do_nothing()
+                .execute(conn)
+                .await?
+        }
+        None => 0,
+    };
+    Ok((written > 0).then_some(new_version))
+}
+
+pub(crate) async fn change_settings(
+    conn: &mut Conn,
+    change: &SettingsChange<'_>,
+) -> QueryResult<Option<i64>> {
+    in_transaction!(conn, async |conn| {
+        let was_told = is_anybody_told(conn).await?;
+        let country = settings(conn).await?.settings.country;
+        let saved = save_settings(conn, change.settings, change.version, change.now).await?;
+        if saved.is_some() {
+            tell_of_all_who_wait(conn, was_told, change.now).await?;
+            if change.settings.country != country {
+                same_customer::forget_national_numbers(conn).await?;
+            }
+            audit::write_audit(conn, change.entry).await?;
+            events::insert_outbox(conn, change.event, change.now, change.lease_until).await?;
+        }
+        Ok(saved)
+    })
+    .await
+}
+
+pub(crate) async fn is_anybody_told(conn: &mut Conn) -> QueryResult<bool> {
+    let is_enabled = settings(conn).await?.settings.enabled;
+    Ok(is_enabled && recipients::list(conn).await?.iter().any(Recipient::is_texted))
+}
+
+/// When texting becomes possible, notifies at once about all waiting customers.
+pub(crate) async fn tell_of_all_who_wait(conn: &mut Conn, was_told: bool, now: Timestamp) -> QueryResult<()> {
+    if !was_told && is_anybody_told(conn).await? {
+        waits::look_at_all(conn, now).await?;
+    }
+    Ok(())
+}
+
+/// Writes the initial settings and recipients; false if settings exist. Of concurrent callers, one wins.
+pub(crate) async fn seed(
+    conn: &mut Conn,
+    settings: &NotificationSettings,
+    people: &[Recipient],
+    now: Timestamp,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        if save_settings(conn, settings, 0, now).await?.is_none() {
+            return Ok(false);
+        }
+        for person in people {
+            recipients::insert(conn, person).await?;
+        }
+        Ok(true)
+    })
+    .await
+}

@@ -1,0 +1,162 @@
+//! Site settings, the websites that load the chat, and segment usage.
+
+use std::collections::BTreeMap;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::company::site::SiteSettings;
+use deskbell_domain::delivery::AttemptOutcome;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::settings::NotificationSettings;
+use diesel::QueryResult;
+use diesel::dsl::{sql, sum};
+use diesel::prelude::*;
+use diesel::result::Error::RollbackTransaction;
+use diesel::sql_types::BigInt;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, QUARTER_HOUR_OF_ATTEMPT, audit, events, settings};
+use crate::model::admin::VersionedSettings;
+use crate::model::delivery::MAIL;
+use crate::model::document::read_settings;
+use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
+use crate::schema::{attempts, deliveries, installations, settings as table};
+use crate::types::{SqlJson, SqlTimestamp};
+
+const SITE: &str = "site";
+/// Every time zone's UTC offset is a multiple of this.
+const QUARTER_HOUR_US: i64 = 15 * 60 * 1_000_000;
+const INSTALLATIONS_MAX: i64 = 100;
+
+/// The site section with its own version. Returns the defaults, at version 0, if nothing is stored.
+pub(crate) async fn section(conn: &mut Conn) -> QueryResult<(SiteSettings, i64)> {
+    let stored: Option<(SqlJson, i64)> = table::table
+        .filter(table::section.eq(SITE))
+        .select((table::value, table::version))
+        .first(conn)
+        .await
+        .optional()?;
+    let Some((document, version)) = stored else { return Ok((SiteSettings::default(), 0)) };
+    Ok((read_settings(document.0), version))
+}
+
+pub(crate) async fn read(conn: &mut Conn) -> QueryResult<VersionedSite> {
+    let settings = settings::settings(conn).await?;
+    let (site, version) = section(conn).await?;
+    // Neither version ever decreases, so their sum changes whenever either does.
+    let version = version + settings.version;
+    Ok(VersionedSite { business_name: settings.settings.business_name, site, version })
+}
+
+/// Returns the new version, or `None` if the given one is stale.
+pub(crate) async fn change(conn: &mut Conn, change: &SiteChange<'_>) -> QueryResult<Option<i64>> {
+    let changed = in_transaction!(conn, async |conn| {
+        let (_, site_version) = section(conn).await?;
+        let known = settings::settings(conn).await?;
+        if site_version + known.version != change.version {
+            return Err(RollbackTransaction);
+        }
+        write(conn, change, site_version).await?;
+        let renamed = rename(conn, change, known).await?;
+        audit::write_audit(conn, change.entry).await?;
+        events::insert_outbox(conn, change.event, change.entry.at, change.lease_until).await?;
+        Ok(change.version + 1 + i64::from(renamed))
+    })
+    .await;
+    match changed {
+        Ok(version) => Ok(Some(version)),
+        Err(RollbackTransaction) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+async fn write(conn: &mut Conn, change: &SiteChange<'_>, version: i64) -> QueryResult<()> {
+    let written = settings::save_section(conn, SITE, change.site, version, change.entry.at).await?;
+    written.map(drop).ok_or(RollbackTransaction)
+}
+
+/// The business name is stored only in the notification settings.
+async fn rename(conn: &mut Conn, change: &SiteChange<'_>, known: VersionedSettings) -> QueryResult<bool> {
+    if known.settings.business_name == change.business_name {
+        return Ok(false);
+    }
+    let settings = NotificationSettings { business_name: change.business_name.to_owned(), ..known.settings };
+    match settings::save_settings(conn, &settings, known.version, change.entry.at).await? {
+        Some(_) => Ok(true),
+        None => Err(RollbackTransaction),
+    }
+}
+
+/// Over the limit, websites that may not use the chat are evicted first.
+pub(crate) async fn note_installation(conn: &mut Conn, seen: &WidgetLoad) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let now = SqlTimestamp(seen.at);
+        diesel::insert_into(installations::table)
+            .values((
+                installations::origin.eq(seen.origin.as_str()),
+                installations::allowed.eq(seen.allowed),
+                installations::first_seen_at.eq(now),
+                installations::last_seen_at.eq(now),
+            ))
+            .on_conflict(installations::origin)
+            .do_update()
+            .set((installations::allowed.eq(seen.allowed), installations::last_seen_at.eq(now)))
+            .execute(conn)
+            .await?;
+        let too_many: Vec<String> = installations::table
+            .order((installations::allowed.desc(), installations::last_seen_at.desc()))
+            .select(installations::origin)
+            .offset(INSTALLATIONS_MAX)
+            .limit(INSTALLATIONS_MAX)
+            .load(conn)
+            .await?;
+        if !too_many.is_empty() {
+            diesel::delete(installations::table.filter(installations::origin.eq_any(too_many)))
+                .execute(conn)
+                .await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+/// Most recently seen first.
+pub(crate) async fn installations(conn: &mut Conn) -> QueryResult<Vec<Installation>> {
+    installations::table
+        .order((installations::last_seen_at.desc(), installations::origin))
+        .limit(INSTALLATIONS_MAX)
+        .select(Installation::as_select())
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn segments_by_day(
+    conn: &mut Conn,
+    first: i64,
+    only: Option<&[NoticeKind]>,
+    settings: &NotificationSettings,
+) -> QueryResult<BTreeMap<i64, u64>> {
+    let free =
+        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    // Early enough for every time zone.
+    let from = Timestamp::of_utc_day(first - 1);
+    let other_kinds =
+        NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| !only.contains(kind)));
+    let quarters: Vec<(i64, Option<i64>)> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(deliveries::provider.ne(MAIL))
+        .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
+        .filter(attempts::started_at.ge(SqlTimestamp(from)))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
+        .group_by(sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT))
+        .select((sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT), sum(attempts::segments)))
+        .load(conn)
+        .await?;
+    let mut days = BTreeMap::new();
+    for (quarter, segments) in quarters {
+        let begun = Timestamp::from_micros(quarter.saturating_mul(QUARTER_HOUR_US));
+        let day = settings.day_at(begun).number;
+        let segments = segments.and_then(|segments| u64::try_from(segments).ok()).unwrap_or(0);
+        *days.entry(day).or_default() += segments;
+    }
+    Ok(days.split_off(&first))
+}

@@ -1,0 +1,117 @@
+//! Blocked chats and numbers. A chat is blocked together with the number that started it by text. A number typed
+//! into a chat is left alone, even if it has texted back: a spammer can type anybody's.
+
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::dsl::exists;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, audit, change};
+use crate::model::admin::AuditEntry;
+use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+const LISTED_MAX: i64 = 5_000;
+
+pub(crate) async fn numbers(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
+    let latest_first = blocked_numbers::table.order(blocked_numbers::blocked_at.desc());
+    let numbers: Vec<(String, SqlTimestamp)> = latest_first.limit(LISTED_MAX).load(conn).await?;
+    Ok(numbers.into_iter().map(|(phone, at)| (phone, at.0)).collect())
+}
+
+pub(crate) async fn is_blocked(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
+    diesel::select(exists(blocked_numbers::table.find(phone))).get_result(conn).await
+}
+
+pub(crate) async fn block_chat(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
+    flag(conn, id, true).await?;
+    if let Some(phone) = texter(conn, id).await? {
+        add(conn, &phone, now).await?;
+    }
+    change::close(conn, id, now).await
+}
+
+pub(crate) async fn unblock_chat(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
+    if flag(conn, id, false).await?
+        && let Some(phone) = texter(conn, id).await?
+    {
+        remove(conn, &phone).await?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn block_number(
+    conn: &mut Conn,
+    phone: &str,
+    entry: &AuditEntry,
+) -> QueryResult<Vec<ConversationId>> {
+    in_transaction!(conn, async |conn| {
+        let chats = chats_of(conn, phone).await?;
+        for id in &chats {
+            block_chat(conn, *id, entry.at).await?;
+        }
+        add(conn, phone, entry.at).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(chats)
+    })
+    .await
+}
+
+pub(crate) async fn unblock_number(
+    conn: &mut Conn,
+    phone: &str,
+    entry: &AuditEntry,
+) -> QueryResult<Vec<ConversationId>> {
+    in_transaction!(conn, async |conn| {
+        audit::write_audit(conn, entry).await?;
+        remove(conn, phone).await
+    })
+    .await
+}
+
+async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<usize> {
+    let row = (blocked_numbers::phone.eq(phone), blocked_numbers::blocked_at.eq(SqlTimestamp(now)));
+    diesel::insert_into(blocked_numbers::table).values(row).on_conflict_do_nothing().execute(conn).await
+}
+
+async fn remove(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
+    let chats = chats_of(conn, phone).await?;
+    for id in &chats {
+        flag(conn, *id, false).await?;
+    }
+    diesel::delete(blocked_numbers::table.find(phone)).execute(conn).await?;
+    Ok(chats)
+}
+
+/// Returns whether the flag changed.
+async fn flag(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryResult<bool> {
+    let chat = conversations::table.find(SqlUuid::from(id)).filter(conversations::is_blocked.ne(is_blocked));
+    Ok(diesel::update(chat).set(conversations::is_blocked.eq(is_blocked)).execute(conn).await? > 0)
+}
+
+async fn texter(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
+    let phone = begun_by_their_number().filter(customer_reach::conversation_id.eq(SqlUuid::from(id)));
+    Ok(phone.select(customer_reach::phone).first(conn).await.optional()?.flatten())
+}
+
+/// In id order, the lock order for conversations.
+async fn chats_of(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
+    let ids: Vec<SqlUuid> = begun_by_their_number()
+        .filter(customer_reach::phone.eq(phone))
+        .order(customer_reach::conversation_id)
+        .select(customer_reach::conversation_id)
+        .load(conn)
+        .await?;
+    Ok(ids.into_iter().map(Into::into).collect())
+}
+
+#[diesel::dsl::auto_type(no_type_alias)]
+fn begun_by_their_number() -> _ {
+    let first_text = messages::table
+        .filter(messages::conversation_id.eq(customer_reach::conversation_id))
+        .filter(messages::seq.eq(1i64).and(messages::via.is_not_null()));
+    customer_reach::table
+        .filter(customer_reach::corrections.eq(0i32).and(customer_reach::confirmed_at.is_not_null()))
+        .filter(diesel::dsl::exists(first_text))
+}

@@ -1,0 +1,341 @@
+//! Claiming, assigning, closing and reopening conversations.
+
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::dsl::{Eq, Filter};
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::company::settings;
+use super::people::{recipients, users};
+use super::reaching::unreached;
+use super::{Conn, audit, blocking, conversation};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::{Assignee, Changed, ConversationChange};
+use crate::schema::conversations as table;
+use crate::schema::conversations::dsl;
+use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
+
+pub(crate) async fn change(
+    conn: &mut Conn,
+    id: ConversationId,
+    change: ConversationChange,
+    now: Timestamp,
+) -> QueryResult<Changed> {
+    let Some(held) = lock_conversation(conn, id).await? else { return Ok(Changed::NotFound) };
+    if let Some(taker) = taker(change)
+        && let Some(assignee) = held.assignee(conn).await?
+        && !is_same_person(conn, assignee, taker).await?
+    {
+        return Ok(Changed::TakenBy(assignee));
+    }
+    if let Some(seen) = seen(change)
+        && held.is_answer_due
+        && held.last_seq > seen
+    {
+        return Ok(Changed::Unread);
+    }
+    match change {
+        ConversationChange::Claim(user) => assign(conn, id, Assignee::User(user), &held, now).await?,
+        ConversationChange::Assign(to) => assign(conn, id, to, &held, now).await?,
+        ConversationChange::ClaimByLink(recipient) => claim_by_link(conn, id, recipient, &held, now).await?,
+        ConversationChange::Release => release(conn, id, &held, now).await?,
+        ConversationChange::EndWait { .. } => end_wait(conn, id, &held).await?,
+        ConversationChange::Close { .. } => close(conn, id, now).await?,
+        ConversationChange::Reopen => reopen(conn, id, &held, now).await?,
+        ConversationChange::Block => blocking::block_chat(conn, id, now).await?,
+    };
+    if taker(change).is_some() || matches!(change, ConversationChange::Assign(_) | ConversationChange::Reopen)
+    {
+        blocking::unblock_chat(conn, id).await?;
+    }
+    let changed = conversation::find(conn, id).await?;
+    Ok(changed.map_or(Changed::NotFound, |conversation| Changed::Done(Box::new(conversation))))
+}
+
+const fn taker(change: ConversationChange) -> Option<Assignee> {
+    match change {
+        ConversationChange::Claim(user) => Some(Assignee::User(user)),
+        ConversationChange::ClaimByLink(recipient) => Some(Assignee::Recipient(recipient)),
+        _ => None,
+    }
+}
+
+/// A user and their linked recipient count as one person.
+async fn is_same_person(conn: &mut Conn, one: Assignee, other: Assignee) -> QueryResult<bool> {
+    match (one, other) {
+        (Assignee::User(user), Assignee::Recipient(phone))
+        | (Assignee::Recipient(phone), Assignee::User(user)) => {
+            Ok(recipients::of_user(conn, user).await? == Some(phone))
+        }
+        _ => Ok(one == other),
+    }
+}
+
+/// The last message seen by the person who ends the wait or closes the chat.
+const fn seen(change: ConversationChange) -> Option<i64> {
+    match change {
+        ConversationChange::EndWait { seen } => Some(seen),
+        ConversationChange::Close { seen } => seen,
+        _ => None,
+    }
+}
+
+struct LockedConversation {
+    last_seq: i64,
+    status: ConversationStatus,
+    assignee: Option<UserId>,
+    taker: Option<RecipientId>,
+    is_answer_due: bool,
+}
+
+impl LockedConversation {
+    /// Ignores a disabled user, so that others can take the conversation.
+    async fn assignee(&self, conn: &mut Conn) -> QueryResult<Option<Assignee>> {
+        match (self.assignee, self.taker) {
+            (Some(user), _) => Ok((!users::is_disabled(conn, user).await?).then_some(Assignee::User(user))),
+            (None, Some(recipient)) if self.status == ConversationStatus::Open => {
+                Ok(Some(Assignee::Recipient(recipient)))
+            }
+            (None, _) => Ok(None),
+        }
+    }
+}
+
+async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<LockedConversation>> {
+    // A no-op update takes the row lock on both databases.
+    let held: Option<(SqlEnum, MaybeSqlUuid, MaybeSqlUuid, MaybeSqlTimestamp, i64)> = diesel::update(row(id))
+        .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
+        .returning((dsl::status, dsl::assignee_id, dsl::taker_id, dsl::waiting_since, dsl::last_seq))
+        .get_result(conn)
+        .await
+        .optional()?;
+    let Some((status, assignee, taker, waiting_since, last_seq)) = held else { return Ok(None) };
+    Ok(Some(LockedConversation {
+        last_seq,
+        status: status.read()?,
+        assignee: assignee.into(),
+        taker: taker.into(),
+        is_answer_due: Option::<Timestamp>::from(waiting_since).is_some(),
+    }))
+}
+
+fn row(id: ConversationId) -> Filter<table::table, Eq<dsl::id, SqlUuid>> {
+    table::table.filter(dsl::id.eq(SqlUuid::from(id)))
+}
+
+/// Whether the conversation is assigned to `person` and not closed. Locks it.
+pub(crate) async fn is_with(conn: &mut Conn, id: ConversationId, person: Assignee) -> QueryResult<bool> {
+    let held = lock_conversation(conn, id).await?;
+    let Some(held) = held.filter(|held| held.status != ConversationStatus::Closed) else { return Ok(false) };
+    let Some(assignee) = held.assignee(conn).await? else { return Ok(false) };
+    is_same_person(conn, assignee, person).await
+}
+
+fn no_hand_over() -> (Eq<dsl::hand_over_id, Option<SqlUuid>>, Eq<dsl::handed_over_by, Option<SqlUuid>>) {
+    (dsl::hand_over_id.eq(None), dsl::handed_over_by.eq(None))
+}
+
+fn ids_of(assignee: Assignee) -> (Option<SqlUuid>, Option<SqlUuid>) {
+    match assignee {
+        Assignee::User(id) => (Some(id.into()), None),
+        Assignee::Recipient(id) => (None, Some(id.into())),
+    }
+}
+
+async fn assign(
+    conn: &mut Conn,
+    id: ConversationId,
+    to: Assignee,
+    held: &LockedConversation,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    let (user, phone) = ids_of(to);
+    diesel::update(row(id)).set((dsl::assignee_id.eq(user), dsl::taker_id.eq(phone))).execute(conn).await?;
+    postpone_reminder(conn, id, held, now).await
+}
+
+async fn claim_by_link(
+    conn: &mut Conn,
+    id: ConversationId,
+    recipient: RecipientId,
+    held: &LockedConversation,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    diesel::update(row(id)).set(dsl::taker_id.eq(Some(SqlUuid::from(recipient)))).execute(conn).await?;
+    postpone_reminder(conn, id, held, now).await
+}
+
+/// A recipient who answers by link takes the conversation if it is unassigned.
+pub(crate) async fn claim_by_link_if_free(
+    conn: &mut Conn,
+    id: ConversationId,
+    recipient: RecipientId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let Some(held) = lock_conversation(conn, id).await? else { return Ok(()) };
+    match held.assignee(conn).await? {
+        None => claim_by_link(conn, id, recipient, &held, now).await?,
+        Some(assignee) if is_same_person(conn, assignee, Assignee::Recipient(recipient)).await? => {
+            diesel::update(row(id)).set(no_hand_over()).execute(conn).await?
+        }
+        Some(_) => 0,
+    };
+    Ok(())
+}
+
+/// Marks the conversation as taken, which delays the next reminder.
+async fn postpone_reminder(
+    conn: &mut Conn,
+    id: ConversationId,
+    held: &LockedConversation,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    let remind_at = reminder_while_taken(conn, held, now).await?;
+    diesel::update(row(id))
+        .set((
+            dsl::status.eq("open"),
+            dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
+            dsl::unassigned_repeat.eq(0),
+            dsl::closed_at.eq(None::<SqlTimestamp>),
+            no_hand_over(),
+        ))
+        .execute(conn)
+        .await
+}
+
+/// When to send a reminder if the customer is still waiting in a taken conversation.
+async fn reminder_while_taken(
+    conn: &mut Conn,
+    held: &LockedConversation,
+    now: Timestamp,
+) -> QueryResult<Option<Timestamp>> {
+    if !held.is_answer_due {
+        return Ok(None);
+    }
+    Ok(settings::settings(conn).await?.settings.taken_reminder_at(now))
+}
+
+/// Unassigns the conversation. It goes back to `waiting` if an answer is due.
+async fn release(
+    conn: &mut Conn,
+    id: ConversationId,
+    held: &LockedConversation,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    diesel::update(row(id))
+        .set((dsl::assignee_id.eq(None::<SqlUuid>), dsl::taker_id.eq(None::<SqlUuid>), no_hand_over()))
+        .execute(conn)
+        .await?;
+    if held.status != ConversationStatus::Open || !held.is_answer_due {
+        return Ok(0);
+    }
+    wait(conn, id, now).await
+}
+
+async fn wait(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
+    let remind_at = settings::settings(conn).await?.settings.unassigned_reminder_at(now);
+    diesel::update(row(id))
+        .set((
+            dsl::status.eq("waiting"),
+            dsl::closed_at.eq(None::<SqlTimestamp>),
+            dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
+            dsl::unassigned_repeat.eq(0),
+        ))
+        .execute(conn)
+        .await
+}
+
+/// Ends the wait as an answer would, without a message.
+async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation) -> QueryResult<usize> {
+    if held.status == ConversationStatus::Closed {
+        return Ok(0);
+    }
+    unreached::seen_to(conn, id).await?;
+    diesel::update(row(id))
+        .set((
+            dsl::status.eq("open"),
+            dsl::waiting_since.eq(None::<SqlTimestamp>),
+            dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
+            dsl::added_due_at.eq(None::<SqlTimestamp>),
+            dsl::unreached_seq.eq(0),
+            dsl::unassigned_repeat.eq(0),
+        ))
+        .execute(conn)
+        .await
+}
+
+/// Keeps `waiting_since` and `urgent_since`, so that reopening restores them.
+pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
+    let closed = diesel::update(row(id))
+        .set((
+            dsl::status.eq("closed"),
+            dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
+            dsl::added_due_at.eq(None::<SqlTimestamp>),
+            dsl::unreached_seq.eq(0),
+            dsl::unassigned_repeat.eq(0),
+            dsl::closed_at.eq(Some(SqlTimestamp(now))),
+            no_hand_over(),
+        ))
+        .execute(conn)
+        .await?;
+    unreached::seen_to(conn, id).await?;
+    Ok(closed)
+}
+
+async fn reopen(
+    conn: &mut Conn,
+    id: ConversationId,
+    held: &LockedConversation,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    if held.status != ConversationStatus::Closed {
+        return Ok(0);
+    }
+    if held.is_answer_due && held.assignee.is_none() && held.taker.is_none() {
+        return wait(conn, id, now).await;
+    }
+    let remind_at = reminder_while_taken(conn, held, now).await?;
+    diesel::update(row(id))
+        .set((
+            dsl::status.eq("open"),
+            dsl::closed_at.eq(None::<SqlTimestamp>),
+            dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
+        ))
+        .execute(conn)
+        .await
+}
+
+/// Releases all of a person's conversations; closed ones keep their assignee.
+pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
+    let (user, phone) = ids_of(holder);
+    // Id order, the same lock order as ingest.
+    let kept: Vec<SqlUuid> = table::table
+        .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))
+        .filter(dsl::status.eq_any(["waiting", "open"]))
+        .order(dsl::id)
+        .select(dsl::id)
+        .load(conn)
+        .await?;
+    for id in kept {
+        change(conn, id.into(), ConversationChange::Release, now).await?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn change_conversation(
+    conn: &mut Conn,
+    id: ConversationId,
+    change: ConversationChange,
+    entry: &AuditEntry,
+) -> QueryResult<Changed> {
+    in_transaction!(conn, async |conn| {
+        let changed = self::change(conn, id, change, entry.at).await?;
+        if matches!(changed, Changed::Done(_)) {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(changed)
+    })
+    .await
+}

@@ -1,0 +1,138 @@
+//! Changes to a customer's name, number and mail address after the chat began.
+
+use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::body::mailable;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::phone::dialled;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::reaching::{reach, unreached, visitor_keys};
+use super::{Conn, audit};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::Conversation;
+use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow};
+use crate::schema::{conversations, customer_reach, messages};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Stops a customer from having each answer sent to a different stranger.
+const CORRECTIONS_MAX: i32 = 3;
+
+pub(crate) async fn change_by_visitor(
+    conn: &mut Conn,
+    id: ConversationId,
+    change: &ContactChange,
+    author: ContactAuthor,
+) -> QueryResult<ContactChanged> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(ContactChanged::NotFound) };
+        let corrections =
+            row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
+        if corrections > CORRECTIONS_MAX || (replaces_phone(&chat, change) && has_texted(conn, id).await?) {
+            return Ok(ContactChanged::TooOften);
+        }
+        let consent = change.phone.clone().flatten().zip(author.consent).map(|(phone, sentence)| {
+            (
+                customer_reach::consent_phone.eq(phone),
+                customer_reach::consent_sentence.eq(sentence),
+                customer_reach::consent_at.eq(Some(SqlTimestamp(author.now))),
+            )
+        });
+        diesel::update(reach::row(id))
+            .set((customer_reach::corrections.eq(corrections), consent))
+            .execute(conn)
+            .await?;
+        Ok(ContactChanged::Done(Box::new(write(conn, &chat, &row, change, Some(author.token)).await?)))
+    })
+    .await
+}
+
+pub(crate) async fn change_by_company(
+    conn: &mut Conn,
+    id: ConversationId,
+    change: &ContactChange,
+    entry: &AuditEntry,
+) -> QueryResult<Option<Conversation>> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(None) };
+        audit::write_audit(conn, entry).await?;
+        write(conn, &chat, &row, change, None).await.map(Some)
+    })
+    .await
+}
+
+/// A person who has texted is owed the answer, and may not be the one in the chat window.
+async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
+    let texts = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::via.is_not_null());
+    diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
+}
+
+/// A different spelling of the same number is not a replacement.
+fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
+    let number = |typed: &Option<String>| dialled(typed.as_deref()?, change.country);
+    chat.phone.is_some()
+        && change.phone.as_ref().is_some_and(|phone| phone.is_none() || number(phone) != number(&chat.phone))
+}
+
+fn replaces_email(chat: &Conversation, change: &ContactChange) -> bool {
+    let address = |typed: &Option<String>| {
+        typed.as_deref().map(|typed| mailable(typed).unwrap_or_else(|| typed.to_owned()))
+    };
+    chat.email.is_some() && change.email.as_ref().is_some_and(|email| address(email) != address(&chat.email))
+}
+
+/// The chat must be locked. A replaced number or address can no longer open the chat or text into it.
+pub(crate) async fn write(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &ReachRow,
+    change: &ContactChange,
+    kept_key: Option<TokenHash>,
+) -> QueryResult<Conversation> {
+    let replaces = replaces_phone(chat, change);
+    let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
+    let is_first_address = chat.email.is_none() && matches!(change.email, Some(Some(_)));
+    let is_unseen = row.delivery_id.is_some()
+        && row.told_seq == chat.last_seq
+        && chat.seen_by_visitor < row.told_seq
+        && chat.status != ConversationStatus::Closed;
+    let sent_to = visitor_keys::last_sent_to(conn, chat.id).await?;
+    let went_astray = |bound: &Option<String>| {
+        chat.is_unreached() || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
+    };
+    if (replaces || is_first_number) && went_astray(&row.phone) {
+        unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
+    } else if (replaces_email(chat, change) || is_first_address) && went_astray(&row.email) {
+        unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress).await?;
+    }
+    if replaces_email(chat, change) {
+        visitor_keys::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
+        diesel::update(reach::row(chat.id)).set(customer_reach::email.eq(None::<&str>)).execute(conn).await?;
+    }
+    if replaces {
+        visitor_keys::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
+        let unbound = (
+            customer_reach::phone.eq(None::<&str>),
+            customer_reach::confirmed_at.eq(None::<SqlTimestamp>),
+            customer_reach::delivery_id.eq(None::<SqlUuid>),
+        );
+        diesel::update(reach::row(chat.id)).set(unbound).execute(conn).await?;
+    }
+    let ContactChange { name, phone, email, .. } = change.clone();
+    diesel::update(conversations::table.find(SqlUuid::from(chat.id)))
+        .set((
+            name.map(|name| conversations::name.eq(name)),
+            phone.map(|phone| conversations::phone.eq(phone)),
+            email.map(|email| conversations::email.eq(email)),
+            conversations::known_phone.eq(None::<&str>),
+            conversations::known_email.eq(None::<&str>),
+        ))
+        .returning(Conversation::as_returning())
+        .get_result(conn)
+        .await
+}

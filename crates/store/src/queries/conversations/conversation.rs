@@ -1,0 +1,177 @@
+use deskbell_domain::conversations::Author;
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::dsl::case_when;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::reaching::{reach, visitor_keys};
+use super::{Conn, blocking, change};
+use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
+use crate::schema::{conversations, messages};
+use crate::types::sql::Instant;
+use crate::types::{SqlTimestamp, SqlUuid};
+
+pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
+    conversations::table
+        .filter(conversations::id.eq(SqlUuid::from(id)))
+        .select(Conversation::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+pub(crate) async fn token_fits(conn: &mut Conn, id: ConversationId, token: TokenHash) -> QueryResult<bool> {
+    let is_first = token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
+    Ok(is_first || visitor_keys::opens(conn, id, token).await?)
+}
+
+/// The hash of the conversation's original token.
+pub(crate) async fn token_hash(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<TokenHash>> {
+    let stored: Option<Vec<u8>> = conversations::table
+        .filter(conversations::id.eq(SqlUuid::from(id)))
+        .select(conversations::token_hash)
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(stored.and_then(|stored| stored.try_into().ok()))
+}
+
+pub(crate) async fn messages(
+    conn: &mut Conn,
+    id: ConversationId,
+    after_seq: i64,
+    limit: u16,
+) -> QueryResult<MessagePage> {
+    let mut messages: Vec<Message> = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::seq.gt(after_seq))
+        .order(messages::seq)
+        .limit(i64::from(limit) + 1)
+        .select(Message::as_select())
+        .load(conn)
+        .await?;
+    let has_more = messages.len() > usize::from(limit);
+    messages.truncate(usize::from(limit));
+    Ok(MessagePage { messages, has_more })
+}
+
+/// Allocates the next sequence number and takes the same row lock as ingest.
+async fn next_seq(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<Option<i64>> {
+    // Server clocks may differ. The inbox is sorted by this time, so it must never go back.
+    let latest = case_when(
+        conversations::last_message_at.lt(SqlTimestamp(now)),
+        SqlTimestamp(now).into_sql::<Instant>(),
+    )
+    .otherwise(conversations::last_message_at);
+    diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(id))))
+        .set((
+            conversations::last_seq.eq(conversations::last_seq + 1),
+            conversations::last_message_at.eq(latest),
+        ))
+        .returning(conversations::last_seq)
+        .get_result(conn)
+        .await
+        .optional()
+}
+
+pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Replied> {
+    let result = in_transaction!(conn, async |conn| {
+        let Some(seq) = next_seq(conn, reply.conversation_id, reply.now).await? else {
+            return Err(ReplyAbort::Known(Replied::NotFound));
+        };
+        let known: Option<Message> = messages::table
+            .filter(messages::conversation_id.eq(SqlUuid::from(reply.conversation_id)))
+            .filter(messages::client_message_id.eq(SqlUuid::from(reply.client_message_id)))
+            .select(Message::as_select())
+            .first(conn)
+            .await
+            .optional()?;
+        if let Some(message) = known {
+            let same = message.author == Author::Agent
+                && message.author_id == reply.author_id
+                && message.body == reply.body;
+            return Err(ReplyAbort::Known(if same { Replied::Repeated(message) } else { Replied::Conflict }));
+        }
+        Ok(Replied::Created(write_reply(conn, reply, seq).await?))
+    })
+    .await;
+    match result {
+        Ok(replied) | Err(ReplyAbort::Known(replied)) => Ok(replied),
+        Err(ReplyAbort::Failed(error)) => Err(error),
+    }
+}
+
+/// Stores an answer in the caller's transaction, with no duplicate check. `None` if there is no such chat.
+pub(crate) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
+    match next_seq(conn, reply.conversation_id, reply.now).await? {
+        Some(seq) => write_reply(conn, reply, seq).await.map(Some),
+        None => Ok(None),
+    }
+}
+
+async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
+    let message = insert_reply(conn, reply, seq).await?;
+    if let Some(recipient) = reply.recipient_id {
+        change::claim_by_link_if_free(conn, reply.conversation_id, recipient, reply.now).await?;
+    }
+    end_the_wait(conn, reply, seq).await?;
+    blocking::unblock_chat(conn, reply.conversation_id).await?;
+    reach::ensure(conn, reply.conversation_id, seq - 1).await?;
+    reach::look_at(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
+    Ok(message)
+}
+
+/// Rolls back the transaction, which releases the sequence number.
+enum ReplyAbort {
+    Known(Replied),
+    Failed(diesel::result::Error),
+}
+
+impl From<diesel::result::Error> for ReplyAbort {
+    fn from(error: diesel::result::Error) -> Self {
+        Self::Failed(error)
+    }
+}
+
+async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
+    diesel::insert_into(messages::table)
+        .values((
+            messages::conversation_id.eq(SqlUuid::from(reply.conversation_id)),
+            messages::seq.eq(seq),
+            messages::id.eq(SqlUuid::from(reply.id)),
+            messages::author.eq("agent"),
+            messages::author_id.eq(reply.author_id.map(SqlUuid::from)),
+            messages::client_message_id.eq(SqlUuid::from(reply.client_message_id)),
+            messages::body.eq(&reply.body),
+            messages::created_at.eq(SqlTimestamp(reply.now)),
+            messages::recipient_id.eq(reply.recipient_id.map(SqlUuid::from)),
+        ))
+        .returning(Message::as_returning())
+        .get_result(conn)
+        .await
+}
+
+/// Answering also marks all earlier messages as seen.
+async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
+    let row = conversations::table.filter(conversations::id.eq(SqlUuid::from(reply.conversation_id)));
+    diesel::update(row)
+        .set((
+            conversations::status.eq("open"),
+            conversations::waiting_since.eq(None::<SqlTimestamp>),
+            conversations::unassigned_due_at.eq(None::<SqlTimestamp>),
+            conversations::unassigned_repeat.eq(0),
+            conversations::added_due_at.eq(None::<SqlTimestamp>),
+            conversations::closed_at.eq(None::<SqlTimestamp>),
+            conversations::seen_by_agent.eq(seq),
+            conversations::unreached_seq.eq(0),
+        ))
+        .execute(conn)
+        .await?;
+    let row = conversations::table.filter(conversations::id.eq(SqlUuid::from(reply.conversation_id)));
+    diesel::update(row.filter(conversations::first_reply_at.is_null()))
+        .set(conversations::first_reply_at.eq(Some(SqlTimestamp(reply.now))))
+        .execute(conn)
+        .await
+}

@@ -1,0 +1,271 @@
+//! Erases everything that identifies a customer or that they wrote, without touching other customers' data.
+
+use std::collections::{BTreeMap, HashSet};
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::sms_answer::label;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{ConversationId, DeliveryId, EventId, Timestamp};
+use diesel::QueryResult;
+use diesel::dsl::sql;
+use diesel::prelude::*;
+use diesel::sql_types::{Binary, Bool};
+use diesel_async::RunQueryDsl;
+
+use super::notices::due::lock_deliveries;
+use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, retention};
+use crate::model::admin::AuditEntry;
+use crate::model::delivery::Delivery;
+use crate::notices::NOTIFIER;
+use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
+use crate::types::sql::substr;
+use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+
+/// Shorter numbers would match many payloads by chance.
+const PHONE_MIN_DIGITS: usize = 7;
+/// Enough of a message to cover the excerpt shown in a question.
+const LABELLED_CHARS: i32 = 60;
+/// Excerpt length in stored questions of the older format, which has no names.
+const WORDS_ALONE_CHARS: usize = 14;
+const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
+
+/// Mail address and phone number, as typed.
+type Contact = (Option<String>, Option<String>);
+
+macro_rules! payload_contains {
+    ($text:expr) => {{
+        let (before, behind) = PAYLOAD_CONTAINS_SQL;
+        sql::<Bool>(before).bind::<Binary, _>($text.into_bytes()).sql(behind)
+    }};
+}
+
+pub(crate) async fn erase(
+    conn: &mut Conn,
+    ids: &[ConversationId],
+    now: Timestamp,
+    entry: &AuditEntry,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
+        let labels = labels(conn, keys.clone()).await?;
+        let contacts: Vec<Contact> =
+            diesel::delete(conversations::table.filter(conversations::id.eq_any(keys.clone())))
+                .returning((conversations::email, conversations::phone))
+                .get_results(conn)
+                .await?;
+        let erased = contacts.len();
+        if erased == 0 {
+            return Ok(0);
+        }
+        let names: Vec<String> = ids.iter().map(ToString::to_string).collect();
+        // Events first: this waits for one being recorded concurrently, so its notices are visible below.
+        erase_events(conn, names.clone(), now).await?;
+        erase_dead_letters(conn, names, contacts).await?;
+        // Locking also waits for concurrent sends, so the steps below see everything.
+        let of_chats = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
+        let of_chats: Vec<SqlUuid> = of_chats.select(deliveries::id).load(conn).await?;
+        let texts = lock_deliveries(conn, of_chats).await?;
+        erase_questions(conn, keys.clone(), labels).await?;
+        erase_words(conn, keys.clone()).await?;
+        hand_over_texts(conn, texts, keys.clone()).await?;
+        hand_over_links(conn, keys.clone()).await?;
+        retention::forget_what_belongs_to(conn, keys).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(erased)
+    })
+    .await
+}
+
+/// The labels (name or excerpt) for these customers in questions that ask a recipient whom an answer is for.
+async fn labels(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<Vec<String>> {
+    let said: Vec<(Option<String>, String)> = messages::table
+        .inner_join(conversations::table)
+        .filter(messages::conversation_id.eq_any(keys))
+        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .select((conversations::name, substr(messages::body, 1, LABELLED_CHARS)))
+        .load(conn)
+        .await?;
+    let labels = said.iter().flat_map(|(name, words)| {
+        let alone = words.chars().take(WORDS_ALONE_CHARS).collect::<String>();
+        let [unique, shared] =
+            [false, true].map(|needs_words| label(name.as_deref(), Some(words), needs_words));
+        [unique, shared, format!("\"{alone}\"")]
+    });
+    Ok(labels.collect::<HashSet<_>>().into_iter().collect())
+}
+
+/// Deletes pending events and marks them as recorded, since the broker may still deliver them.
+async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestamp) -> QueryResult<()> {
+    let mut about = diesel::delete(outbox::table).into_boxed();
+    for id in conversations {
+        about = about.or_filter(payload_contains!(id));
+    }
+    let is_question = outbox::name.eq(NoticeKind::AnswerReceipt.as_str());
+    let erased: Vec<SqlUuid> =
+        about.filter(diesel::dsl::not(is_question)).returning(outbox::id).get_results(conn).await?;
+    let erased: Vec<EventId> = erased.into_iter().map(Into::into).collect();
+    events::insert_inbox(conn, NOTIFIER, &erased, now).await?;
+    Ok(())
+}
+
+/// Dead letters could not be parsed, so they are searched for any trace of the customer.
+async fn erase_dead_letters(
+    conn: &mut Conn,
+    conversations: Vec<String>,
+    contacts: Vec<Contact>,
+) -> QueryResult<()> {
+    let emails = contacts.iter().filter_map(|(email, _)| email.clone()).filter(|email| email.contains('@'));
+    let has_number = |phone: &String| phone.chars().filter(char::is_ascii_digit).count() >= PHONE_MIN_DIGITS;
+    let phones = contacts.iter().filter_map(|(_, phone)| phone.clone()).filter(has_number);
+    let traces: Vec<String> = conversations.into_iter().chain(emails).chain(phones).collect();
+    let mut suspects = dead_letters::table.select((dead_letters::id, dead_letters::payload)).into_boxed();
+    for trace in &traces {
+        suspects = suspects.or_filter(payload_contains!(trace.clone()));
+    }
+    let suspects: Vec<(SqlUuid, Vec<u8>)> = suspects.load(conn).await?;
+    let of_them =
+        suspects.into_iter().filter(|(_, payload)| traces.iter().any(|trace| names(payload, trace)));
+    let of_them: Vec<SqlUuid> = of_them.map(|(id, _)| id).collect();
+    diesel::delete(dead_letters::table.filter(dead_letters::id.eq_any(of_them))).execute(conn).await?;
+    Ok(())
+}
+
+/// Whether a payload contains `text` other than as a suffix: `ann@example.com` is not `joann@example.com`.
+fn names(payload: &[u8], text: &str) -> bool {
+    let found = payload.windows(text.len()).enumerate().filter(|(_, window)| *window == text.as_bytes());
+    found.into_iter().any(|(at, _)| at == 0 || !payload[at - 1].is_ascii_alphanumeric())
+}
+
+/// Deletes questions that offer one of these customers. Unsent ones stay, since answers to other customers may
+/// depend on them.
+async fn erase_questions(conn: &mut Conn, keys: Vec<SqlUuid>, labels: Vec<String>) -> QueryResult<()> {
+    let is_question = deliveries::kind.eq(NoticeKind::AnswerReceipt.as_str());
+    diesel::update(deliveries::table.filter(is_question))
+        .filter(deliveries::conversation_id.eq_any(keys))
+        .filter(deliveries::state.eq_any(UNSETTLED))
+        .set(deliveries::conversation_id.eq(None::<SqlUuid>))
+        .execute(conn)
+        .await?;
+    let asked: Vec<(SqlUuid, SqlJson)> = deliveries::table
+        .filter(is_question)
+        .filter(deliveries::state.ne_all(UNSETTLED))
+        .select((deliveries::id, deliveries::facts))
+        .load(conn)
+        .await?;
+    let offers_them = |facts: &SqlJson| {
+        let question = facts.0["preview"].as_str().unwrap_or_default();
+        labels.iter().any(|label| offers(question, label))
+    };
+    let asked: Vec<SqlUuid> =
+        asked.into_iter().filter(|(_, facts)| offers_them(facts)).map(|(id, _)| id).collect();
+    diesel::delete(deliveries::table.filter(deliveries::id.eq_any(asked))).execute(conn).await?;
+    Ok(())
+}
+
+/// Blanks the body of every text that mentioned these chats, bundles included.
+async fn erase_words(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
+    let shared: Vec<Vec<u8>> = link_chats::table
+        .filter(link_chats::conversation_id.eq_any(keys.clone()))
+        .select(link_chats::token_hash)
+        .load(conn)
+        .await?;
+    let linked: Vec<SqlUuid> = links::table
+        .filter(links::conversation_id.eq_any(keys.clone()).or(links::token_hash.eq_any(shared)))
+        .select(links::attempt_id)
+        .load(conn)
+        .await?;
+    // Links are deleted long before texts, so also follow `told_with`.
+    let carriers: Vec<Option<SqlUuid>> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(keys.clone()))
+        .select(deliveries::told_with)
+        .load(conn)
+        .await?;
+    let carriers: Vec<SqlUuid> = carriers.into_iter().flatten().collect();
+    let own = deliveries::table.filter(deliveries::conversation_id.eq_any(keys)).select(deliveries::id);
+    let told = attempts::id.eq_any(linked).or(attempts::delivery_id.eq_any(carriers));
+    diesel::update(attempts::table.filter(told.or(attempts::delivery_id.eq_any(own))))
+        .set(attempts::body.eq(""))
+        .execute(conn)
+        .await?;
+    Ok(())
+}
+
+/// Moves each bundle that also covers other customers to one of them, so that its status and retries survive.
+async fn hand_over_texts(conn: &mut Conn, texts: Vec<Delivery>, keys: Vec<SqlUuid>) -> QueryResult<()> {
+    for text in texts {
+        let companions: Vec<SqlUuid> = deliveries::table
+            .filter(deliveries::told_with.eq(SqlUuid::from(text.id)))
+            .filter(deliveries::conversation_id.ne_all(keys.clone()))
+            .select(deliveries::id)
+            .load(conn)
+            .await?;
+        // Prefer the heir with the fewest attempts, since its own are deleted with it.
+        let heir = lock_deliveries(conn, companions).await?.into_iter().min_by_key(|heir| heir.attempts);
+        if let Some(heir) = heir {
+            hand_over(conn, text.id, heir.id).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Makes delivery `text` stand for the notice of `heir`, and deletes `heir`.
+async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> QueryResult<()> {
+    let about = (
+        deliveries::event_id,
+        deliveries::conversation_id,
+        deliveries::kind,
+        deliveries::priority,
+        deliveries::facts,
+        deliveries::created_at,
+        deliveries::due_at,
+    );
+    type About = (SqlUuid, Option<SqlUuid>, String, i32, SqlJson, SqlTimestamp, SqlTimestamp);
+    let heir = deliveries::table.find(SqlUuid::from(heir));
+    let (event_id, conversation_id, kind, priority, facts, created_at, due_at): About =
+        heir.select(about).first(conn).await?;
+    diesel::delete(heir).execute(conn).await?;
+    diesel::update(deliveries::table.find(SqlUuid::from(text)))
+        .set((
+            deliveries::event_id.eq(event_id),
+            deliveries::conversation_id.eq(conversation_id),
+            deliveries::kind.eq(kind),
+            deliveries::priority.eq(priority),
+            deliveries::facts.eq(facts),
+            deliveries::created_at.eq(created_at),
+            deliveries::due_at.eq(due_at),
+        ))
+        .execute(conn)
+        .await?;
+    Ok(())
+}
+
+/// Keeps links working for the other chats that they open.
+async fn hand_over_links(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
+    let others: Vec<(Vec<u8>, SqlUuid)> = link_chats::table
+        .inner_join(links::table.on(links::token_hash.eq(link_chats::token_hash)))
+        .filter(links::conversation_id.eq_any(keys.clone()))
+        .filter(link_chats::conversation_id.ne_all(keys))
+        .order((link_chats::token_hash, link_chats::conversation_id))
+        .select((link_chats::token_hash, link_chats::conversation_id))
+        .load(conn)
+        .await?;
+    let first_of_each: BTreeMap<Vec<u8>, SqlUuid> = others.into_iter().rev().collect();
+    for (token, chat) in first_of_each {
+        diesel::update(links::table.find(&token)).set(links::conversation_id.eq(chat)).execute(conn).await?;
+        diesel::delete(link_chats::table.find((&token, chat))).execute(conn).await?;
+    }
+    Ok(())
+}
+
+/// Whether a question has this customer among its numbered choices: `1 Ada, 2 Ben`.
+fn offers(question: &str, label: &str) -> bool {
+    question.match_indices(label).any(|(at, _)| {
+        let (before, behind) = (&question[..at], &question[at + label.len()..]);
+        let is_numbered =
+            before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
+        // The label must be followed by the next choice, another sentence or a time.
+        let has_time =
+            || behind.strip_prefix(' ').is_some_and(|time| time.starts_with(|c: char| c.is_ascii_digit()));
+        is_numbered && (behind.is_empty() || behind.starts_with([',', '.']) || has_time())
+    })
+}

@@ -1,0 +1,152 @@
+//! Writes a batch of customers' messages in one transaction.
+
+use std::collections::{HashMap, HashSet};
+
+use deskbell_domain::ClientMessageId;
+use deskbell_domain::people::token::TokenHash;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use super::{
+    STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
+};
+use crate::ingest::{
+    Append, Batch, Committed, ConversationState, IngestError, Ingested, Outcome, StartConversation,
+    decide_appends,
+};
+use crate::model::conversation::Message;
+use crate::schema::{conversations, messages};
+use crate::types::SqlUuid;
+
+/// Writes the batch atomically. Appends to conversations locked by others are skipped and get no outcome; a
+/// lone append waits for the lock instead.
+pub(crate) async fn commit(conn: &mut Conn, batch: Batch) -> QueryResult<Committed> {
+    let Batch { starts, appends, lease_until } = batch;
+    if appends.is_empty() && STARTS_ARE_ONE_STATEMENT {
+        let mut committed = Committed::default();
+        start(conn, &starts, lease_until, &mut committed).await?;
+        return Ok(committed);
+    }
+    if let ([], [lone]) = (&starts[..], &appends[..])
+        && let Some(committed) = append_optimistically(conn, lone, lease_until).await?
+    {
+        return Ok(committed);
+    }
+    in_transaction!(conn, async |conn| {
+        let mut committed = Committed::default();
+        if !starts.is_empty() {
+            start(conn, &starts, lease_until, &mut committed).await?;
+        }
+        if !appends.is_empty() {
+            let is_alone = starts.is_empty() && appends.len() == 1;
+            append(conn, appends, is_alone, lease_until, &mut committed).await?;
+        }
+        Ok(committed)
+    })
+    .await
+}
+
+async fn start(
+    conn: &mut Conn,
+    starts: &[(usize, StartConversation)],
+    lease_until: deskbell_domain::Timestamp,
+    committed: &mut Committed,
+) -> QueryResult<()> {
+    // If a client id occurs twice in a batch, the second is a repeat of the first.
+    let mut first = HashMap::new();
+    for (place, (_, start)) in starts.iter().enumerate() {
+        first.entry(start.client_message_id).or_insert(place);
+    }
+    let mut chosen: Vec<&StartConversation> = starts
+        .iter()
+        .enumerate()
+        .filter(|(place, (_, start))| first[&start.client_message_id] == *place)
+        .map(|(_, (_, start))| start)
+        .collect();
+    // A fixed order keeps two writers with the same starts from deadlocking.
+    chosen.sort_unstable_by_key(|start| start.client_message_id);
+    let (fresh, events) = insert_starts(conn, &chosen, lease_until).await?;
+    let mut repeated = Vec::new();
+    for (place, (index, start)) in starts.iter().enumerate() {
+        if fresh.contains(&start.conversation_id) && first[&start.client_message_id] == place {
+            committed.outcomes.push((*index, Ok(Ingested::Created(start.first_message()))));
+        } else {
+            repeated.push((*index, start));
+        }
+    }
+    committed.events.extend(events);
+    if !repeated.is_empty() {
+        recognise(conn, &repeated, committed).await?;
+    }
+    Ok(())
+}
+
+/// A repeat must match in client id, token and text. Anything else is a conflict that reveals nothing.
+async fn recognise(
+    conn: &mut Conn,
+    repeated: &[(usize, &StartConversation)],
+    committed: &mut Committed,
+) -> QueryResult<()> {
+    let ids: Vec<SqlUuid> = repeated.iter().map(|(_, start)| start.client_message_id.into()).collect();
+    let rows: Vec<(SqlUuid, Vec<u8>, Message)> = conversations::table
+        .inner_join(messages::table)
+        .filter(conversations::start_client_message_id.eq_any(ids))
+        .filter(messages::seq.eq(1))
+        .select((conversations::start_client_message_id, conversations::token_hash, Message::as_select()))
+        .load(conn)
+        .await?;
+    let known: HashMap<ClientMessageId, (Vec<u8>, Message)> =
+        rows.into_iter().map(|(id, hash, message)| (id.into(), (hash, message))).collect();
+    for (index, start) in repeated {
+        committed.outcomes.push((*index, same_start(start, known.get(&start.client_message_id))));
+    }
+    Ok(())
+}
+
+fn same_start(start: &StartConversation, known: Option<&(Vec<u8>, Message)>) -> Outcome {
+    let Some((hash, message)) = known else { return Err(IngestError::Conflict) };
+    let own = <[u8; 32]>::try_from(hash.as_slice())
+        .is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&start.token_hash));
+    if own && message.body == start.body {
+        Ok(Ingested::Repeated(message.clone()))
+    } else {
+        Err(IngestError::Conflict)
+    }
+}
+
+async fn append(
+    conn: &mut Conn,
+    mut appends: Vec<Append>,
+    waits: bool,
+    lease_until: deskbell_domain::Timestamp,
+    committed: &mut Committed,
+) -> QueryResult<()> {
+    let mut ids: Vec<SqlUuid> = appends.iter().map(|append| append.command.conversation_id.into()).collect();
+    ids.sort_unstable_by_key(|key| key.0);
+    ids.dedup();
+    let clients: Vec<SqlUuid> =
+        appends.iter().map(|append| append.command.client_message_id.into()).collect();
+    let repeated = messages::table
+        .filter(messages::conversation_id.eq_any(ids.clone()))
+        .filter(messages::client_message_id.eq_any(clients))
+        .select(Message::as_select());
+    // Lock first, so that the read sees what a concurrent writer has committed.
+    let (locked, existing): (Vec<ConversationState>, Vec<Message>) =
+        run_all!(conn, lock_conversations(conn, &ids, waits), repeated.load(conn))?;
+    if !waits && locked.len() < ids.len() {
+        let locked: HashSet<SqlUuid> = locked.iter().map(|state| state.id.into()).collect();
+        ids.retain(|id| !locked.contains(id));
+        let held = conversations::table.filter(conversations::id.eq_any(ids)).select(conversations::id);
+        let held: HashSet<SqlUuid> = held.load(conn).await?.into_iter().collect();
+        appends.retain(|append| !held.contains(&append.command.conversation_id.into()));
+    }
+    let plan = decide_appends(appends, locked, existing);
+    if !plan.messages.is_empty() {
+        write_appends(conn, &plan, lease_until).await?;
+    }
+    committed.outcomes.extend(plan.outcomes);
+    committed.events.extend(plan.events);
+    Ok(())
+}

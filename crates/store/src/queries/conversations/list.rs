@@ -1,0 +1,213 @@
+//! The inbox list. Keyset pagination keeps a page's cost independent of the number of conversations.
+
+use deskbell_domain::{ConversationId, UserId};
+use diesel::QueryResult;
+use diesel::dsl::{count, not, sql};
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+use diesel_async::RunQueryDsl;
+use uuid::Uuid;
+
+use super::Conn;
+use super::people::recipients;
+use super::search::SearchIn;
+use crate::model::conversation::{
+    Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
+};
+use crate::schema::{conversations, messages};
+use crate::types::sql::{Instant, substr};
+use crate::types::{MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
+
+const PREVIEW_CHARS: i32 = 120;
+/// The customer has an unanswered message. Literal SQL, because a partial index is used only by queries that
+/// repeat its condition.
+const NEEDS_ANSWER: &str = "conversations.waiting_since IS NOT NULL AND conversations.status <> 'closed'";
+
+/// The customer was answered but not reached.
+const ONLY_UNREACHED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \
+    AND conversations.waiting_since IS NULL AND conversations.status <> 'closed'";
+
+#[derive(Clone, Copy)]
+enum Wait {
+    Unanswered,
+    Unreached,
+}
+
+impl Wait {
+    /// The SQL condition, and the column that holds the start of the wait.
+    const fn sql(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Unanswered => (NEEDS_ANSWER, "conversations.waiting_since"),
+            Self::Unreached => (ONLY_UNREACHED, "conversations.last_message_at"),
+        }
+    }
+}
+
+pub(crate) async fn list(
+    conn: &mut Conn,
+    filter: &ConversationFilter,
+    limit: u16,
+) -> QueryResult<Vec<Conversation>> {
+    let searches = match &filter.text {
+        Some(text) => SearchIn::ALL.into_iter().map(|place| Some((place, text))).collect(),
+        None => vec![None],
+    };
+    let is_of_waiting = filter.needs_answer == Some(true) || filter.order == ConversationOrder::Waiting;
+    let waits: &[_] = if is_of_waiting { &[Some(Wait::Unanswered), Some(Wait::Unreached)] } else { &[None] };
+    // One query per combination, so that each uses its own index. Their pages are merged below.
+    let mut found = Vec::new();
+    for search in searches {
+        for wait in waits {
+            found.extend(page(conn, filter, search, *wait, limit).await?);
+        }
+    }
+    found.sort_by(|one, next| {
+        let (one, next) = (filter.order.place(one), filter.order.place(next));
+        match filter.order {
+            ConversationOrder::Recent => next.cmp(&one),
+            ConversationOrder::Waiting => one.cmp(&next),
+        }
+    });
+    found.dedup_by_key(|conversation| conversation.id);
+    found.truncate(usize::from(limit));
+    Ok(found)
+}
+
+async fn page(
+    conn: &mut Conn,
+    filter: &ConversationFilter,
+    search: Option<(SearchIn, &String)>,
+    wait: Option<Wait>,
+    limit: u16,
+) -> QueryResult<Vec<Conversation>> {
+    let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
+    if let Some(status) = filter.status {
+        query = query.filter(conversations::status.eq(status.as_str()));
+    }
+    if let Some(wait) = wait {
+        query = query.filter(sql::<Bool>(wait.sql().0));
+    }
+    if filter.needs_answer == Some(false) {
+        query = query.filter(conversations::status.eq("open")).filter(is_answered());
+    }
+    query = match filter.assignee {
+        Some(Some(user)) => query.filter(is_with(SqlUuid::from(user), phone_of(conn, user).await?)),
+        Some(None) => query.filter(conversations::assignee_id.is_null()).filter(has_no_taker()),
+        None => query,
+    };
+    if filter.urgent {
+        query = query
+            .filter(conversations::urgent_since.is_not_null())
+            .filter(conversations::waiting_since.is_not_null())
+            .filter(conversations::status.eq_any(["waiting", "open"]));
+    }
+    if let Some((place, text)) = search {
+        let Some(condition) = place.condition(text) else { return Ok(Vec::new()) };
+        query = query.filter(condition);
+    }
+    let since = || sql::<Instant>(wait.unwrap_or(Wait::Unanswered).sql().1);
+    // The first cursor condition is logically redundant, but the index scan needs it.
+    query = match (filter.order, filter.after) {
+        (ConversationOrder::Recent, Some((at, id))) => {
+            query.filter(conversations::last_message_at.le(SqlTimestamp(at))).filter(
+                conversations::last_message_at
+                    .lt(SqlTimestamp(at))
+                    .or(conversations::id.lt(SqlUuid::from(id))),
+            )
+        }
+        (ConversationOrder::Waiting, Some((at, id))) => query
+            .filter(since().ge(SqlTimestamp(at)))
+            .filter(since().gt(SqlTimestamp(at)).or(conversations::id.gt(SqlUuid::from(id)))),
+        (_, None) => query,
+    };
+    query = match filter.order {
+        ConversationOrder::Recent => {
+            query.order((conversations::last_message_at.desc(), conversations::id.desc()))
+        }
+        ConversationOrder::Waiting => query.order((since(), conversations::id)),
+    };
+    query.limit(i64::from(limit)).load(conn).await
+}
+
+#[diesel::dsl::auto_type(no_type_alias)]
+fn is_answered() -> _ {
+    conversations::waiting_since
+        .is_null()
+        .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
+}
+
+/// Taking a conversation by link counts only while it is open.
+#[diesel::dsl::auto_type(no_type_alias)]
+fn has_no_taker() -> _ {
+    conversations::taker_id.is_null().or(conversations::status.ne("open"))
+}
+
+/// Assigned to the user, or taken by link on their phone.
+#[diesel::dsl::auto_type(no_type_alias)]
+fn is_with(user: SqlUuid, phone: SqlUuid) -> _ {
+    let by_phone = conversations::taker_id.assume_not_null().eq(phone);
+    conversations::assignee_id
+        .assume_not_null()
+        .eq(user)
+        .or(conversations::assignee_id.is_null().and(conversations::status.eq("open")).and(by_phone))
+}
+
+/// The user's recipient id, or the nil UUID, which matches nobody.
+async fn phone_of(conn: &mut Conn, user: UserId) -> QueryResult<SqlUuid> {
+    let phone = recipients::of_user(conn, user).await?;
+    Ok(phone.map_or(SqlUuid(Uuid::nil()), SqlUuid::from))
+}
+
+pub(crate) async fn counts(conn: &mut Conn, user: UserId) -> QueryResult<ConversationCounts> {
+    let phone = phone_of(conn, user).await?;
+    let (waiting, answered, mine, unassigned, urgent) = conversations::table
+        .filter(conversations::status.eq_any(["waiting", "open"]))
+        .select((
+            count(conversations::id).aggregate_filter(not(is_answered())),
+            count(conversations::id).aggregate_filter(is_answered()),
+            count(conversations::id).aggregate_filter(is_with(SqlUuid::from(user), phone)),
+            count(conversations::id)
+                .aggregate_filter(conversations::assignee_id.is_null().and(has_no_taker())),
+            count(conversations::id).aggregate_filter(
+                conversations::urgent_since.is_not_null().and(conversations::waiting_since.is_not_null()),
+            ),
+        ))
+        .first(conn)
+        .await?;
+    Ok(ConversationCounts { waiting, answered, mine, unassigned, urgent })
+}
+
+pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<Conversation>> {
+    conversations::table
+        .filter(conversations::id.eq_any(ids))
+        .select(Conversation::as_select())
+        .load(conn)
+        .await
+}
+
+/// The start of each conversation's last message.
+pub(crate) async fn previews(
+    conn: &mut Conn,
+    ids: Vec<SqlUuid>,
+) -> QueryResult<Vec<(ConversationId, Preview)>> {
+    type Row = (SqlUuid, SqlEnum, MaybeSqlUuid, MaybeSqlUuid, String);
+    let rows: Vec<Row> = messages::table
+        .inner_join(conversations::table)
+        .filter(conversations::id.eq_any(ids))
+        .filter(messages::seq.eq(conversations::last_seq))
+        .select((
+            messages::conversation_id,
+            messages::author,
+            messages::author_id,
+            messages::recipient_id,
+            substr(messages::body, 1, PREVIEW_CHARS),
+        ))
+        .load(conn)
+        .await?;
+    let preview = |(id, author, author_id, recipient_id, body): Row| {
+        let author = author.read()?;
+        let (author_id, recipient_id) = (author_id.into(), recipient_id.into());
+        Ok((id.into(), Preview { author, author_id, recipient_id, body }))
+    };
+    rows.into_iter().map(preview).collect()
+}

@@ -1,0 +1,59 @@
+use deskbell_domain::ConversationId;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, conversation};
+use crate::model::note::{Note, NoteOutcome};
+use crate::schema::notes;
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Idempotent on the client id.
+pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome> {
+    in_transaction!(conn, async |conn| {
+        if conversation::find(conn, note.conversation_id).await?.is_none() {
+            return Ok(NoteOutcome::NotFound);
+        }
+        if insert(conn, note).await? > 0 {
+            return Ok(NoteOutcome::Created(note.clone()));
+        }
+        let known: Note = notes::table
+            .filter(notes::conversation_id.eq(SqlUuid::from(note.conversation_id)))
+            .filter(notes::client_note_id.eq(SqlUuid::from(note.client_note_id)))
+            .select(Note::as_select())
+            .first(conn)
+            .await?;
+        let same = known.author_id == note.author_id && known.body == note.body;
+        Ok(if same { NoteOutcome::Repeated(known) } else { NoteOutcome::Conflict })
+    })
+    .await
+}
+
+async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
+    diesel::insert_into(notes::table)
+        .values((
+            notes::id.eq(SqlUuid::from(note.id)),
+            notes::conversation_id.eq(SqlUuid::from(note.conversation_id)),
+            notes::client_note_id.eq(SqlUuid::from(note.client_note_id)),
+            notes::author_id.eq(SqlUuid::from(note.author_id)),
+            notes::body.eq(&note.body),
+            notes::created_at.eq(SqlTimestamp(note.created_at)),
+        ))
+        .on_conflict((notes::conversation_id, notes::client_note_id))
+        .do_nothing()
+        .execute(conn)
+        .await
+}
+
+/// The latest ones, oldest first.
+pub(crate) async fn latest(conn: &mut Conn, id: ConversationId, limit: i64) -> QueryResult<Vec<Note>> {
+    let mut notes: Vec<Note> = notes::table
+        .filter(notes::conversation_id.eq(SqlUuid::from(id)))
+        .order(notes::id.desc())
+        .limit(limit)
+        .select(Note::as_select())
+        .load(conn)
+        .await?;
+    notes.reverse();
+    Ok(notes)
+}

@@ -1,0 +1,62 @@
+//! Groups chats by customer. Customers do not log in, so they are matched by mail address or phone number.
+
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use crate::model::conversation::{Contact, Conversation};
+use crate::schema::conversations::{self, dsl};
+use crate::types::SqlUuid;
+
+/// The latest other conversations with the same address or number.
+pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> QueryResult<Vec<Conversation>> {
+    let is_same =
+        dsl::known_email.eq(contact.email.as_deref()).or(dsl::known_phone.eq(contact.phone.as_deref()));
+    conversations::table
+        .filter(dsl::id.ne(SqlUuid::from(contact.conversation_id)))
+        .filter(is_same)
+        .order(dsl::last_message_at.desc())
+        .limit(limit)
+        .select(Conversation::as_select())
+        .load(conn)
+        .await
+}
+
+/// Contacts, as typed, that have not been normalized yet.
+pub(crate) async fn unknown(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Contact>> {
+    let by_email = dsl::email.is_not_null().and(dsl::known_email.is_null());
+    let by_phone = dsl::phone.is_not_null().and(dsl::known_phone.is_null());
+    let unknown: Vec<(SqlUuid, Option<String>, Option<String>)> = conversations::table
+        .filter(by_email.or(by_phone))
+        .select((dsl::id, dsl::email, dsl::phone))
+        .limit(limit)
+        .load(conn)
+        .await?;
+    let contact = |(id, email, phone): (SqlUuid, _, _)| Contact { conversation_id: id.into(), email, phone };
+    Ok(unknown.into_iter().map(contact).collect())
+}
+
+/// Stores normalized contacts. An unusable value is stored as an empty string.
+pub(crate) async fn know(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        for Contact { conversation_id, email, phone } in contacts {
+            let known = (
+                dsl::known_email.eq(email.as_deref().unwrap_or_default()),
+                dsl::known_phone.eq(phone.as_deref().unwrap_or_default()),
+            );
+            let of_chat = conversations::table.filter(dsl::id.eq(SqlUuid::from(*conversation_id)));
+            diesel::update(of_chat).set(known).execute(conn).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+/// Numbers without a country code have to be normalized again when the company's country changes.
+pub(crate) async fn forget_national_numbers(conn: &mut Conn) -> QueryResult<usize> {
+    diesel::update(conversations::table.filter(dsl::phone.not_like("%+%")))
+        .set(dsl::known_phone.eq(None::<String>))
+        .execute(conn)
+        .await
+}

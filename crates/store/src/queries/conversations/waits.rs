@@ -1,0 +1,203 @@
+//! Raises events about customers who are waiting for an answer.
+
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::thanks::needs_no_answer;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::notices::due;
+use super::{Conn, events};
+use crate::model::conversation::{AddedMessages, Conversation, Message, WaitingCustomer};
+use crate::model::event::OutboxEvent;
+use crate::schema::{conversations, messages};
+use crate::types::{SqlTimestamp, SqlUuid};
+use crate::waits::{AddedPlan, WaitPlan};
+
+/// How many of a customer's messages fit into one text.
+const UNANSWERED_MAX: i64 = 5;
+
+pub(crate) async fn look(
+    conn: &mut Conn,
+    now: Timestamp,
+    lease_until: Timestamp,
+    limit: i64,
+    plan: &WaitPlan<'_>,
+) -> QueryResult<Vec<OutboxEvent>> {
+    in_transaction!(conn, async |conn| {
+        let mut raised = Vec::new();
+        for mut conversation in due::waits(conn, now, limit).await? {
+            let id = SqlUuid::from(conversation.id);
+            // Future timestamps come from a wrong clock; clamp them to now.
+            let waiting_since = conversation.waiting_since.map(|since| since.min(now));
+            let urgent_since = conversation.urgent_since.map(|since| since.min(now));
+            (conversation.waiting_since, conversation.urgent_since) = (waiting_since, urgent_since);
+            let last_answer = last_answer(conn, id).await?;
+            let answered = last_answer.as_ref().map_or(0, |answer| answer.seq);
+            // A recipient answering by SMS has read only what their phone was sent.
+            let answered = answered.min(conversation.seen_by_agent);
+            let unanswered = said_after(conn, id, answered, conversation.waiting_since).await?;
+            let waiting = WaitingCustomer { conversation, last_answer, unanswered };
+            let (event, again_at) = plan(&waiting);
+            let told = waiting.conversation.unassigned_repeat + i32::from(event.is_some());
+            diesel::update(conversations::table.filter(conversations::id.eq(id)))
+                .set((
+                    conversations::unassigned_due_at.eq(again_at.map(SqlTimestamp)),
+                    conversations::unassigned_repeat.eq(told),
+                    conversations::waiting_since.eq(waiting_since.map(SqlTimestamp)),
+                    conversations::urgent_since.eq(urgent_since.map(SqlTimestamp)),
+                ))
+                .execute(conn)
+                .await?;
+            if let Some(event) = event {
+                tell(conn, &waiting.conversation, &event, now, lease_until).await?;
+                raised.push(event);
+            }
+        }
+        Ok(raised)
+    })
+    .await
+}
+
+/// Older waits are not raised again.
+const WAITS_MAX: Duration = Duration::from_secs(3 * 86_400);
+
+/// Makes every wait due now and resets its reminder count.
+pub(crate) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+    let waiting = conversations::table
+        .filter(conversations::waiting_since.gt(SqlTimestamp(now.minus(WAITS_MAX))))
+        .filter(conversations::status.ne("closed"))
+        .order(conversations::id)
+        .select(conversations::id);
+    let waiting: Vec<SqlUuid> = locked!(waiting).load(conn).await?;
+    diesel::update(conversations::table.filter(conversations::id.eq_any(waiting)))
+        .set((
+            conversations::unassigned_due_at.eq(Some(SqlTimestamp(now))),
+            conversations::unassigned_repeat.eq(0),
+        ))
+        .execute(conn)
+        .await
+}
+
+async fn last_answer(conn: &mut Conn, id: SqlUuid) -> QueryResult<Option<Message>> {
+    messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::author.eq(Author::Agent.as_str()))
+        .order(messages::seq.desc())
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// The customer's messages after `seq` in this wait: the first one and the latest few.
+async fn said_after(
+    conn: &mut Conn,
+    id: SqlUuid,
+    seq: i64,
+    since: Option<Timestamp>,
+) -> QueryResult<Vec<Message>> {
+    let Some(since) = since else { return Ok(Vec::new()) };
+    let said = || {
+        messages::table
+            .filter(messages::conversation_id.eq(id))
+            .filter(messages::author.eq(Author::Visitor.as_str()))
+            .filter(messages::seq.gt(seq))
+            .filter(messages::created_at.ge(SqlTimestamp(since)))
+            .select(Message::as_select())
+    };
+    let mut latest: Vec<Message> =
+        said().order(messages::seq.desc()).limit(UNANSWERED_MAX).load(conn).await?;
+    latest.reverse();
+    if latest.len() < usize::try_from(UNANSWERED_MAX).unwrap_or(usize::MAX) {
+        return Ok(latest);
+    }
+    let first: Message = said().order(messages::seq).first(conn).await?;
+    if first.seq != latest[0].seq {
+        latest[0] = first;
+    }
+    Ok(latest)
+}
+
+/// A chat's first message gets a notice of its own.
+const FIRST_SEQ: i64 = 1;
+
+pub(crate) async fn look_at_added(
+    conn: &mut Conn,
+    now: Timestamp,
+    lease_until: Timestamp,
+    limit: i64,
+    plan: &AddedPlan<'_>,
+) -> QueryResult<Vec<OutboxEvent>> {
+    in_transaction!(conn, async |conn| {
+        let mut raised = Vec::new();
+        for (conversation, told_seq, reminder_at) in due::added(conn, now, limit).await? {
+            let id = SqlUuid::from(conversation.id);
+            let reminder_at: Option<Timestamp> = reminder_at.into();
+            let last_answer = last_answer(conn, id).await?;
+            let known = told_seq.max(conversation.seen_by_agent).max(FIRST_SEQ);
+            let unanswered = said_after(conn, id, known, conversation.waiting_since).await?;
+            let waiting = WaitingCustomer { conversation, last_answer, unanswered };
+            let added = AddedMessages { waiting, told_seq, is_reminder_due: reminder_at.is_some() };
+            let (event, look) = plan(&added);
+            let reminder_at = [reminder_at, look.remind_at].into_iter().flatten().min();
+            diesel::update(conversations::table.filter(conversations::id.eq(id)))
+                .set((
+                    conversations::added_due_at.eq(look.again_at.map(SqlTimestamp)),
+                    conversations::unassigned_due_at.eq(reminder_at.map(SqlTimestamp)),
+                ))
+                .execute(conn)
+                .await?;
+            if let Some(event) = event {
+                tell(conn, &added.waiting.conversation, &event, now, lease_until).await?;
+                raised.push(event);
+            }
+        }
+        Ok(raised)
+    })
+    .await
+}
+
+/// Writes the event and marks all messages so far as notified.
+async fn tell(
+    conn: &mut Conn,
+    conversation: &Conversation,
+    event: &OutboxEvent,
+    now: Timestamp,
+    lease_until: Timestamp,
+) -> QueryResult<()> {
+    diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(conversation.id))))
+        .set(conversations::told_seq.eq(conversation.last_seq))
+        .execute(conn)
+        .await?;
+    events::insert_outbox(conn, event, now, lease_until).await
+}
+
+/// The first message that a recipient answering by SMS cannot know about: it is unread, and newer than their
+/// last notice.
+pub(crate) async fn unknown_to_phone(
+    conn: &mut Conn,
+    conversation: &Conversation,
+    told_at: Timestamp,
+) -> QueryResult<Option<Message>> {
+    let id = SqlUuid::from(conversation.id);
+    let known = conversation.seen_by_agent.max(FIRST_SEQ);
+    let said =
+        said_after(conn, id, known, conversation.waiting_since.map(|since| since.max(told_at))).await?;
+    Ok(said.into_iter().find(|message| message.created_at > told_at && !needs_no_answer(&message.body)))
+}
+
+/// Restarts the wait from a message that the answer did not cover, and makes it due now.
+pub(crate) async fn go_on(conn: &mut Conn, since: &Message, now: Timestamp) -> QueryResult<usize> {
+    diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(since.conversation_id))))
+        .set((
+            conversations::waiting_since.eq(Some(SqlTimestamp(since.created_at))),
+            conversations::unassigned_due_at.eq(Some(SqlTimestamp(now))),
+            conversations::seen_by_agent.eq(since.seq - 1),
+        ))
+        .execute(conn)
+        .await
+}

@@ -1,0 +1,58 @@
+use deskbell_domain::Timestamp;
+use diesel::QueryResult;
+use diesel::dsl::sql;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, NEED_ROOM_SQL, NOW_SQL};
+use crate::schema::heartbeats;
+use crate::schema::heartbeats::dsl;
+use crate::types::SqlTimestamp;
+use crate::types::sql::Instant;
+
+pub(crate) async fn beat(conn: &mut Conn, service: &str, now: Timestamp) -> QueryResult<()> {
+    let beat_at = dsl::beat_at.eq(SqlTimestamp(now));
+    in_transaction!(conn, async |conn| {
+        for statement in NEED_ROOM_SQL {
+            diesel::sql_query(*statement).execute(conn).await?;
+        }
+        diesel::insert_into(heartbeats::table)
+            .values((dsl::service.eq(service), beat_at))
+            .on_conflict(dsl::service)
+            .do_update()
+            .set(beat_at)
+            .execute(conn)
+            .await
+            .map(drop)
+    })
+    .await
+}
+
+pub(crate) async fn time(conn: &mut Conn) -> QueryResult<Timestamp> {
+    let now: SqlTimestamp = diesel::select(sql::<Instant>(NOW_SQL)).get_result(conn).await?;
+    Ok(now.0)
+}
+
+pub(crate) async fn list(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
+    let beats: Vec<(String, SqlTimestamp)> =
+        heartbeats::table.order(dsl::service).select((dsl::service, dsl::beat_at)).load(conn).await?;
+    Ok(beats.into_iter().map(|(service, at)| (service, at.0)).collect())
+}
+
+pub(crate) async fn ping(conn: &mut Conn) -> QueryResult<()> {
+    diesel::sql_query("SELECT 1").execute(conn).await.map(|_| ())
+}
+
+/// Empty if the migrations table is missing.
+pub(crate) async fn applied_migrations(conn: &mut Conn) -> QueryResult<Vec<String>> {
+    use crate::schema::__diesel_schema_migrations::dsl;
+    match dsl::__diesel_schema_migrations.select(dsl::version).load(conn).await {
+        Err(diesel::result::Error::DatabaseError(_, info)) if missing_table(info.message()) => Ok(Vec::new()),
+        other => other,
+    }
+}
+
+fn missing_table(message: &str) -> bool {
+    message.contains("__diesel_schema_migrations")
+        && (message.contains("exist") || message.contains("no such table"))
+}

@@ -1,0 +1,258 @@
+use std::collections::HashMap;
+
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::company::settings;
+use super::people::recipients;
+use super::{Conn, audit, budgets};
+use crate::model::admin::AuditEntry;
+use crate::model::delivery::{Attempt, DRY_RUN, Delivery, DeliveryFilter, MAIL, NoticeHealth, URGENT_BELOW};
+use crate::schema::{attempts, dead_letters, deliveries, outbox};
+use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
+
+/// States of a delivery that still needs work.
+pub(crate) const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
+
+pub(crate) async fn lost_attempts(
+    conn: &mut Conn,
+    now: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<AttemptId>> {
+    let ids: Vec<SqlUuid> = deliveries::table
+        .inner_join(attempts::table)
+        .filter(deliveries::state.eq("sending"))
+        .filter(deliveries::next_at.le(SqlTimestamp(now)))
+        .filter(attempts::number.eq(deliveries::attempts))
+        .order(deliveries::next_at)
+        .limit(limit)
+        .select(attempts::id)
+        .load(conn)
+        .await?;
+    Ok(ids.into_iter().map(Into::into).collect())
+}
+
+pub(crate) async fn next_due_at(
+    conn: &mut Conn,
+    now: Timestamp,
+    urgent_only: bool,
+) -> QueryResult<Option<Timestamp>> {
+    let least = if urgent_only { URGENT_BELOW } else { i32::MAX };
+    let ready =
+        || deliveries::table.filter(deliveries::state.eq("ready")).filter(deliveries::priority.lt(least));
+    // Thousands may be due, and any one of them will do.
+    let due: Option<MaybeSqlTimestamp> = ready()
+        .filter(deliveries::next_at.le(SqlTimestamp(now)))
+        .select(deliveries::next_at)
+        .first(conn)
+        .await
+        .optional()?;
+    if let Some(due) = due {
+        return Ok(due.into());
+    }
+    let next: Option<SqlTimestamp> =
+        ready().select(diesel::dsl::min(deliveries::next_at)).first(conn).await?;
+    Ok(next.map(Into::into))
+}
+
+pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Attempt, Delivery)>> {
+    attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::id.eq(SqlUuid::from(id)))
+        .select((Attempt::as_select(), Delivery::as_select()))
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// Ordered by delivery, then by attempt number.
+pub(crate) async fn attempts_of(conn: &mut Conn, ids: &[SqlUuid]) -> QueryResult<Vec<Attempt>> {
+    attempts::table
+        .filter(attempts::delivery_id.eq_any(ids.to_vec()))
+        .order((attempts::delivery_id, attempts::number))
+        .select(Attempt::as_select())
+        .load(conn)
+        .await
+}
+
+/// A later release running alongside may write kinds that this one does not know.
+fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]> {
+    deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str))
+}
+
+/// Newest first; ids sort by time.
+pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -> QueryResult<Vec<Delivery>> {
+    let known = deliveries::table.filter(of_known_kinds());
+    let mut query = known.select(Delivery::as_select()).into_boxed();
+    if let Some(conversation) = filter.conversation_id {
+        query = query.filter(deliveries::conversation_id.eq(SqlUuid::from(conversation)));
+    }
+    if let Some(recipient) = filter.recipient_id {
+        query = query.filter(deliveries::recipient_id.eq(SqlUuid::from(recipient)));
+    }
+    if let Some(kind) = filter.kind {
+        query = query.filter(deliveries::kind.eq(kind.as_str()));
+    }
+    if !filter.states.is_empty() {
+        let states: Vec<&str> = filter.states.iter().map(|state| state.as_str()).collect();
+        query = query.filter(deliveries::state.eq_any(states));
+    }
+    if let Some(before) = filter.before {
+        query = query.filter(deliveries::id.lt(SqlUuid::from(before)));
+    }
+    query.order(deliveries::id.desc()).limit(limit).load(conn).await
+}
+
+/// Oldest first.
+pub(crate) async fn of_conversation(
+    conn: &mut Conn,
+    id: ConversationId,
+    limit: i64,
+) -> QueryResult<Vec<Delivery>> {
+    deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
+        .filter(of_known_kinds())
+        .order(deliveries::id)
+        .limit(limit)
+        .select(Delivery::as_select())
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryResult<Vec<Delivery>> {
+    deliveries::table
+        .filter(deliveries::event_id.eq(SqlUuid::from(id)))
+        .filter(of_known_kinds())
+        .order(deliveries::id)
+        .limit(limit)
+        .select(Delivery::as_select())
+        .load(conn)
+        .await
+}
+
+/// Reasons for which somebody should check whether a text arrived. Otherwise the text is no longer needed.
+const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
+
+pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
+    let is_text = deliveries::provider.ne(MAIL);
+    let due = || {
+        deliveries::table
+            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::due_at.le(SqlTimestamp(now)))
+    };
+    let (oldest_due_at, unsettled): (Option<SqlTimestamp>, i64) = due()
+        .filter(is_text)
+        .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
+        .first(conn)
+        .await?;
+    let oldest_mail =
+        due().filter(deliveries::provider.eq(MAIL)).select(diesel::dsl::min(deliveries::due_at));
+    let oldest_mail_due_at: Option<SqlTimestamp> = oldest_mail.first(conn).await?;
+    let over_cap = deliveries::table
+        .filter(deliveries::state.eq("ready").and(deliveries::reason.eq(DeliveryReason::DailyCap.as_str())))
+        .count()
+        .get_result(conn)
+        .await?;
+    let unknown = deliveries::table
+        .filter(deliveries::state.eq("unknown").and(deliveries::acknowledged_at.is_null()))
+        .filter(deliveries::reason.eq_any(TO_SEE_TO))
+        .count()
+        .get_result(conn)
+        .await?;
+    let dead_letters =
+        dead_letters::table.filter(dead_letters::replayed_at.is_null()).count().get_result(conn).await?;
+    let unpublished = outbox::table.filter(outbox::published_at.is_null()).count().get_result(conn).await?;
+    let circuit = budgets::open_circuit(conn, now).await?;
+    let people = recipients::list(conn).await?;
+    let is_enabled = settings::settings(conn).await?.settings.enabled;
+    let latest = deliveries::table.filter(is_text).order(deliveries::id.desc()).select(deliveries::provider);
+    let provider: Option<String> = latest.first(conn).await.optional()?;
+    let failure_code: Option<Option<i32>> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::ended_at.is_not_null())
+        .filter(is_text)
+        .filter(deliveries::recipient_id.is_not_null())
+        .order(attempts::started_at.desc())
+        .select(attempts::code)
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(NoticeHealth {
+        oldest_mail_due_at: oldest_mail_due_at.map(Into::into),
+        oldest_due_at: oldest_due_at.map(Into::into),
+        unsettled,
+        over_cap,
+        unknown,
+        dead_letters,
+        unpublished,
+        circuit_until: circuit.map(|(until, _)| until),
+        circuit_code: circuit.and_then(|(_, code)| code),
+        failure_code: failure_code.flatten(),
+        unreachable: count(&people, Recipient::is_lost),
+        is_nobody_reachable: is_enabled
+            && count(&people, |person| person.is_texted() && !person.is_lost()) == 0,
+        is_dry_run: provider.as_deref() == Some(DRY_RUN),
+    })
+}
+
+/// Returns false unless the delivery exists and ended as unknown.
+pub(crate) async fn acknowledge(conn: &mut Conn, id: DeliveryId, now: Timestamp) -> QueryResult<bool> {
+    let unknown = deliveries::table.filter(deliveries::id.eq(SqlUuid::from(id)));
+    let unknown = unknown.filter(deliveries::state.eq("unknown"));
+    let acknowledged = deliveries::acknowledged_at.eq(Some(SqlTimestamp(now)));
+    Ok(diesel::update(unknown).set(acknowledged).execute(conn).await? > 0)
+}
+
+fn count(people: &[Recipient], is_meant: impl Fn(&Recipient) -> bool) -> i64 {
+    people.iter().filter(|person| is_meant(person)).fold(0, |count, _| count + 1)
+}
+
+/// States in which the phone is assumed to have rung.
+const RUNG: [&str; 6] = ["sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
+
+pub(crate) async fn rung_by(
+    conn: &mut Conn,
+    id: ConversationId,
+    since: Timestamp,
+) -> QueryResult<Vec<(RecipientId, DeliveryId)>> {
+    let notices: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
+        .filter(deliveries::created_at.ge(SqlTimestamp(since)))
+        .filter(deliveries::state.eq_any(RUNG))
+        .filter(of_known_kinds())
+        .order(deliveries::id)
+        .select(Delivery::as_select())
+        .load(conn)
+        .await?;
+    let mut rung = HashMap::new();
+    for notice in notices {
+        let Some(recipient) = notice.recipient_id else { continue };
+        if notice.kind.is_urgent() {
+            rung.insert(recipient, notice.id);
+        } else if notice.kind == NoticeKind::ChatTaken {
+            rung.remove(&recipient);
+        }
+    }
+    Ok(rung.into_iter().collect())
+}
+
+pub(crate) async fn acknowledge_delivery(
+    conn: &mut Conn,
+    id: DeliveryId,
+    now: Timestamp,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let acknowledged = acknowledge(conn, id, now).await?;
+        if acknowledged {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(acknowledged)
+    })
+    .await
+}

@@ -1,0 +1,249 @@
+//! The chats that a recipient's phone was notified about, which its SMS answers can be meant for.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use deskbell_domain::conversations::sms_answer::{KnownChat, Thread};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::{conversation, list};
+use super::people::recipients;
+use super::{Conn, chat_numbers};
+use crate::model::conversation::Assignee;
+use crate::model::delivery::MAIL;
+use crate::model::sms_answer::TextedCustomer;
+use crate::schema::{attempts, deliveries, link_chats, links, messages};
+use crate::types::{MaybeSqlTimestamp, SqlJson, SqlTimestamp, SqlUuid};
+
+/// A recipient who answered within this time is still in the chat, even if a colleague has it.
+const TALKS: Duration = Duration::from_secs(2 * 3_600);
+/// States of a notice that the phone has not shown.
+const NOT_RUNG: [&str; 3] = ["ready", "failed", "undelivered"];
+/// Maximum texts per phone that are scanned for known chats.
+const TEXTS_MAX: i64 = 200;
+
+/// The chat behind `chat_number` on this phone, or else the chats that its links open, as of `at`.
+pub(crate) async fn of(
+    conn: &mut Conn,
+    phone: RecipientId,
+    chat_number: Option<&str>,
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
+    let told = match chat_number {
+        Some(number) => told_in_thread(conn, phone, number, at).await?,
+        None => told_chats(conn, phone, at, false).await?,
+    };
+    describe(conn, phone, &told, at).await
+}
+
+/// Includes chats whose links were revoked: the phone still shows their names.
+pub(crate) async fn shown_on(
+    conn: &mut Conn,
+    phone: RecipientId,
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
+    let told = told_chats(conn, phone, at, true).await?;
+    describe(conn, phone, &told, at).await
+}
+
+async fn describe(
+    conn: &mut Conn,
+    phone: RecipientId,
+    told: &HashMap<SqlUuid, Told>,
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
+    let answered: Vec<(SqlUuid, MaybeSqlTimestamp)> = messages::table
+        .filter(messages::conversation_id.eq_any(told.keys().copied()))
+        .filter(messages::recipient_id.eq(SqlUuid::from(phone)))
+        .group_by(messages::conversation_id)
+        .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
+        .load(conn)
+        .await?;
+    let answered: HashMap<SqlUuid, MaybeSqlTimestamp> = answered.into_iter().collect();
+    let chats = list::find_all(conn, told.keys().copied().collect()).await?;
+    let mut known = Vec::with_capacity(chats.len());
+    for chat in chats {
+        let key = SqlUuid::from(chat.id);
+        let Some(told) = told.get(&key) else { continue };
+        // A user without a linked recipient may own this very phone.
+        let holder = match chat.assignee() {
+            Some(Assignee::User(user)) => recipients::of_user(conn, user).await?,
+            Some(Assignee::Recipient(recipient)) => Some(recipient),
+            None => None,
+        };
+        let is_own = holder == Some(phone);
+        // After an outage, an earlier SMS may have been stored later than this one arrived.
+        let answered_at: Option<Timestamp> = answered.get(&key).copied().and_then(Into::into);
+        let answered_at = answered_at.min(Some(at));
+        let has_colleague = told.is_taken || holder.is_some_and(|holder| holder != phone);
+        let talks_too = answered_at.is_some_and(|answered_at| at.since(answered_at) < TALKS);
+        known.push(KnownChat {
+            id: chat.id,
+            known_since: told.first_at,
+            told_at: told.last_at,
+            answered_at,
+            waits: chat.waiting_since.is_some(),
+            is_new_emergency: chat.waiting_since.is_some() && chat.urgent_since > answered_at,
+            is_own,
+            is_over: if told.thread == Thread::Own {
+                chat.is_blocked
+            } else {
+                (has_colleague && !talks_too && !is_own) || chat.status == ConversationStatus::Closed
+            },
+            thread: told.thread,
+            name: chat.name,
+        });
+    }
+    Ok(known)
+}
+
+pub(crate) async fn customer(
+    conn: &mut Conn,
+    known: &[KnownChat],
+    id: ConversationId,
+    phone: RecipientId,
+) -> QueryResult<Option<TextedCustomer>> {
+    let Some(conversation) = conversation::find(conn, id).await? else { return Ok(None) };
+    let told_at =
+        known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.told_at);
+    let last_words: Option<(String, SqlTimestamp)> = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .order((messages::created_at.gt(SqlTimestamp(told_at)), messages::seq.desc()))
+        .select((messages::body, messages::created_at))
+        .first(conn)
+        .await
+        .optional()?;
+    let needs_words = match &conversation.name {
+        Some(name) => {
+            known.iter().any(|chat| chat.id != id && chat.is_called(name))
+                || !was_told_name(conn, phone, id, name).await?
+        }
+        None => true,
+    };
+    Ok(Some(TextedCustomer {
+        needs_words,
+        last_words: last_words.map(|(words, at)| (words, at.0)),
+        conversation,
+    }))
+}
+
+/// Most customers give their name only after their first message.
+async fn was_told_name(
+    conn: &mut Conn,
+    phone: RecipientId,
+    id: ConversationId,
+    name: &str,
+) -> QueryResult<bool> {
+    let told: Vec<SqlJson> = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
+        .filter(deliveries::recipient_id.eq(SqlUuid::from(phone)))
+        .filter(deliveries::state.ne_all(NOT_RUNG).and(deliveries::state.ne("suppressed")))
+        .order(deliveries::created_at.desc())
+        .limit(TEXTS_MAX)
+        .select(deliveries::facts)
+        .load(conn)
+        .await?;
+    Ok(told.iter().any(|facts| facts.0["customer_name"] == name))
+}
+
+/// What the texts to a phone said about a chat.
+struct Told {
+    first_at: Timestamp,
+    last_at: Timestamp,
+    /// Whether the last one said that somebody else has it.
+    is_taken: bool,
+    thread: Thread,
+}
+
+/// Empty until the number has sent a text about its chat: the phone may still show the previous customer.
+async fn told_in_thread(
+    conn: &mut Conn,
+    phone: RecipientId,
+    number: &str,
+    at: Timestamp,
+) -> QueryResult<HashMap<SqlUuid, Told>> {
+    let Some(chat) = chat_numbers::chat_of(conn, phone, number).await? else { return Ok(HashMap::new()) };
+    let texts: Vec<SqlTimestamp> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(
+            deliveries::conversation_id
+                .eq(SqlUuid::from(chat))
+                .and(deliveries::recipient_id.eq(SqlUuid::from(phone))),
+        )
+        .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(SqlTimestamp(at))))
+        .filter(attempts::number.eq(deliveries::attempts).and(deliveries::state.ne_all(NOT_RUNG)))
+        .filter(
+            deliveries::state.ne("suppressed").and(deliveries::kind.ne(NoticeKind::AnswerReceipt.as_str())),
+        )
+        .order(attempts::started_at.desc())
+        .limit(TEXTS_MAX)
+        .select(attempts::started_at)
+        .load(conn)
+        .await?;
+    let (Some(last), Some(first)) = (texts.as_slice().first(), texts.last()) else {
+        return Ok(HashMap::new());
+    };
+    Ok(HashMap::from([(
+        chat.into(),
+        Told { first_at: first.0, last_at: last.0, is_taken: false, thread: Thread::Own },
+    )]))
+}
+
+async fn told_chats(
+    conn: &mut Conn,
+    phone: RecipientId,
+    at: Timestamp,
+    with_withdrawn: bool,
+) -> QueryResult<HashMap<SqlUuid, Told>> {
+    let texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String, bool)> = links::table
+        .inner_join(attempts::table.on(attempts::id.eq(links::attempt_id)))
+        .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))
+        .filter(links::recipient_id.eq(SqlUuid::from(phone)))
+        .filter(links::revoked_at.is_null().or(with_withdrawn.into_sql::<diesel::sql_types::Bool>()))
+        .filter(links::expires_at.gt(SqlTimestamp(at)))
+        .filter(attempts::started_at.le(SqlTimestamp(at)))
+        .filter(deliveries::provider.ne(MAIL))
+        .filter(deliveries::state.ne_all(NOT_RUNG))
+        .order(attempts::started_at.desc())
+        .limit(TEXTS_MAX)
+        .select((
+            links::token_hash,
+            links::conversation_id,
+            attempts::started_at,
+            deliveries::kind,
+            attempts::chat_number.is_not_null(),
+        ))
+        .load(conn)
+        .await?;
+    let tokens: Vec<Vec<u8>> = texts.iter().map(|(token, ..)| token.clone()).collect();
+    let others: Vec<(Vec<u8>, SqlUuid)> = link_chats::table
+        .filter(link_chats::token_hash.eq_any(tokens))
+        .select((link_chats::token_hash, link_chats::conversation_id))
+        .load(conn)
+        .await?;
+    let mut told: HashMap<SqlUuid, Told> = HashMap::new();
+    let mut threads: HashMap<SqlUuid, Thread> = HashMap::new();
+    for (token, id, SqlTimestamp(at), kind, is_elsewhere) in texts {
+        let thread = if is_elsewhere { Thread::Elsewhere } else { Thread::Shared };
+        let is_taken = kind == NoticeKind::ChatTaken.as_str();
+        let beside = others.iter().filter(|(other, _)| *other == token).map(|(_, id)| *id);
+        for id in std::iter::once(id).chain(beside) {
+            let known = threads.entry(id).or_insert(thread);
+            if *known != thread {
+                *known = Thread::Both;
+            }
+            // A receipt shows the customer in its thread, but contains none of their messages.
+            if kind != NoticeKind::AnswerReceipt.as_str() {
+                told.entry(id).or_insert(Told { first_at: at, last_at: at, is_taken, thread }).first_at = at;
+            }
+            told.entry(id).and_modify(|told| told.thread = *known);
+        }
+    }
+    Ok(told)
+}

@@ -1,0 +1,101 @@
+//! Makes postponed notices due when their reason is obsolete: a clock that was ahead has been corrected, or the
+//! settings have changed. The next claim decides again.
+
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::company::settings;
+use super::deliveries::UNSETTLED;
+use super::due::lock_deliveries;
+use super::texts::HELD_BACK;
+use super::{Conn, write_deliveries};
+use crate::model::delivery::{Delivery, MAIL};
+use crate::schema::{attempts, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Maximum notices per transaction.
+const LOOK_MAX: i64 = 1_000;
+/// The longest grace period under any settings: a mail waits for its text, "not reached" for a user to call.
+const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
+
+pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let ahead = SqlTimestamp(now.plus(CLOCK_SKEW_MAX));
+        let texted: Vec<SqlUuid> = attempts::table
+            .filter(attempts::started_at.gt(ahead))
+            .limit(LOOK_MAX)
+            .select(attempts::delivery_id)
+            .load(conn)
+            .await?;
+        // A concurrent planner may have missed the change.
+        let changed_at =
+            settings::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
+        let is_outdated = deliveries::updated_at.lt(SqlTimestamp(changed_at.plus(CLOCK_SKEW_MAX)));
+        let waits_for_company = deliveries::reason.is_null().or(deliveries::reason.eq_any(HELD_BACK));
+        let for_desks = [NoticeKind::CustomerUnreached, NoticeKind::HandedOver].map(NoticeKind::as_str);
+        let has_grace = deliveries::provider.eq(MAIL).or(deliveries::kind.eq_any(for_desks));
+        let is_in_grace = has_grace.and(deliveries::due_at.le(SqlTimestamp(now.plus(GRACE_MAX))));
+        let is_to_be_decided_anew = deliveries::state
+            .eq("ready")
+            .and(waits_for_company)
+            .and(is_outdated)
+            .and(diesel::dsl::not(is_in_grace));
+        let put_off: Vec<SqlUuid> = deliveries::table
+            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::next_at.gt(ahead))
+            .filter(deliveries::updated_at.gt(ahead).or(is_to_be_decided_anew))
+            .limit(LOOK_MAX)
+            .select(deliveries::id)
+            .load(conn)
+            .await?;
+        let ids: Vec<SqlUuid> = texted.iter().chain(&put_off).copied().collect();
+        if ids.is_empty() {
+            return Ok(0);
+        }
+        let locked = lock_deliveries(conn, ids.clone()).await?;
+        if !texted.is_empty() || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now)) {
+            date_anew(conn, ids, ahead, now).await?;
+        }
+        let due: Vec<Delivery> = locked
+            .into_iter()
+            .filter(|delivery| put_off.contains(&delivery.id.into()))
+            .filter(|delivery| delivery.next_at.is_some_and(|at| at.is_ahead_of(now)))
+            .map(|put_off| Delivery {
+                due_at: put_off.due_at.min(now),
+                next_at: Some(now),
+                updated_at: now,
+                ..put_off
+            })
+            .collect();
+        write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await?;
+        Ok(due.len())
+    })
+    .await
+}
+
+/// Moves future timestamps to a moment ago.
+async fn date_anew(
+    conn: &mut Conn,
+    ids: Vec<SqlUuid>,
+    ahead: SqlTimestamp,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let a_moment_ago = SqlTimestamp(now.minus(CLOCK_SKEW_MAX));
+    let planned = deliveries::table.filter(deliveries::id.eq_any(ids.clone()));
+    diesel::update(planned.filter(deliveries::created_at.gt(ahead)))
+        .set(deliveries::created_at.eq(a_moment_ago))
+        .execute(conn)
+        .await?;
+    let texted = attempts::table.filter(attempts::delivery_id.eq_any(ids));
+    diesel::update(texted.filter(attempts::started_at.gt(ahead)))
+        .set(attempts::started_at.eq(a_moment_ago))
+        .execute(conn)
+        .await
+        .map(drop)
+}

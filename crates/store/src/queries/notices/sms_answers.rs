@@ -1,0 +1,364 @@
+//! Recipients' answers by SMS.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::sms_answer::{Choice, KnownChat, Meaning, Phone, Question, Said, read};
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::company::settings;
+use super::conversations::{change, conversation, open_windows, waits};
+use super::people::recipients;
+use super::reaching::unseen_answers;
+use super::{Conn, audit, events, known_chats};
+use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
+use crate::model::event::OutboxEvent;
+use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow};
+use crate::schema::{messages, sms_answers, sms_choices};
+use crate::sms_answers::SettleAnswer;
+use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
+
+/// The sender is told only once within this time that pictures are not delivered.
+const PICTURES_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
+
+/// Texts beyond this many within `LATELY` get no reply, so that an auto-responder cannot loop.
+const ANSWERED_MAX: i64 = 20;
+const LATELY: Duration = Duration::from_secs(10 * 60);
+
+pub(crate) async fn new(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
+    sms_answers::table
+        .filter(sms_answers::state.eq("new"))
+        .order((sms_answers::received_at, sms_answers::sid))
+        .limit(limit)
+        .select(sms_answers::sid)
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    diesel::delete(sms_answers::table)
+        .filter(sms_answers::state.ne("new"))
+        .filter(sms_answers::received_at.lt(SqlTimestamp(before)))
+        .execute(conn)
+        .await
+}
+
+pub(crate) async fn settle(
+    conn: &mut Conn,
+    sid: &str,
+    how: &SettleAnswer<'_>,
+) -> QueryResult<Option<(SmsAnswer, Option<OutboxEvent>)>> {
+    in_transaction!(conn, async |conn| {
+        let is_new = || sms_answers::table.find(sid).filter(sms_answers::state.eq("new"));
+        let sender: Option<SqlUuid> =
+            is_new().select(sms_answers::recipient_id).first(conn).await.optional()?;
+        let Some(sender) = sender else { return Ok(None) };
+        // The row lock serializes texts from the same phone.
+        let Some(sender) = recipients::lock(conn, sender.into()).await? else { return Ok(None) };
+        let row = is_new().select(SmsAnswerRow::as_select()).first(conn).await.optional()?;
+        let Some(sms) = row else { return Ok(None) };
+        let lately = sent_lately(conn, &sms).await?;
+        let answer =
+            SmsAnswer { is_last_answered: lately == ANSWERED_MAX, ..act(conn, sender, &sms, how).await? };
+        let (event, entry) = (how.describe)(&answer);
+        let event = event.filter(|_| lately <= ANSWERED_MAX);
+        if let Some(event) = &event {
+            events::insert_outbox(conn, event, how.clock.now(), how.lease_until).await?;
+        }
+        if let Some(entry) = &entry {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(Some((answer, event)))
+    })
+    .await
+}
+
+/// Recent texts from the phone in this thread, including this one.
+async fn sent_lately(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<i64> {
+    let lately = sms_answers::table
+        .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
+        .filter(sms_answers::received_at.gt(SqlTimestamp(sms.received_at.minus(LATELY))))
+        .filter(sms_answers::received_at.le(SqlTimestamp(sms.received_at)));
+    match &sms.chat_number {
+        Some(number) => lately.filter(sms_answers::chat_number.eq(number)).count().get_result(conn).await,
+        None => lately.filter(sms_answers::chat_number.is_null()).count().get_result(conn).await,
+    }
+}
+
+/// Acts on the SMS, using the state as of its arrival, and updates its row.
+async fn act(
+    conn: &mut Conn,
+    sender: Recipient,
+    sms: &SmsAnswerRow,
+    how: &SettleAnswer<'_>,
+) -> QueryResult<SmsAnswer> {
+    let now = sms.received_at;
+    let company = settings::settings(conn).await?.settings.business_name;
+    let known = known_chats::of(conn, sender.id, sms.chat_number.as_deref(), now).await?;
+    let waiting = waiting(conn, sms).await?;
+    let choice = choice(conn, sms, &known, &waiting).await?;
+    let words: Vec<&str> = waiting.iter().map(|waiting| &*waiting.body).collect();
+    let colleagues = colleagues(conn, sender.id).await?;
+    let others = known_chats::shown_on(conn, sender.id, now).await?;
+    let phone = Phone {
+        known: &known,
+        others: &others,
+        choice: choice.as_ref(),
+        waiting: &words,
+        colleagues: &colleagues,
+        now,
+    };
+    let meaning = phone.meaning(if sms.has_picture { Said::Picture } else { read(&sms.body, &company) });
+    let (going, left): (Vec<_>, Vec<_>) =
+        waiting.iter().partition(|waiting| phone.keeps(waiting.received_at, &waiting.body, &meaning));
+    settled(conn, &left).await?;
+    if let Meaning::Wait(words) | Meaning::Ask(Question { words: Some(words), .. }) = meaning {
+        wait(conn, sms, words).await?;
+    } else {
+        settled(conn, &[sms]).await?;
+    }
+    let settled = match meaning {
+        Meaning::Nothing | Meaning::Wait(_) => SettledAnswer::Quiet,
+        Meaning::Refused => SettledAnswer::Refused,
+        // Always report a picture whose text was lost with it.
+        Meaning::Picture if sms.body.trim().is_empty() && is_one_of_several_pictures(conn, sms).await? => {
+            SettledAnswer::Quiet
+        }
+        Meaning::Picture => SettledAnswer::Picture,
+        Meaning::NoChat => {
+            choose(conn, sms, &Choice { offered: Vec::new(), chosen: None, at: now }).await?;
+            SettledAnswer::NoChat
+        }
+        Meaning::Ask(question) => {
+            let asked = Choice { offered: question.offered.clone(), chosen: None, at: now };
+            choose(conn, sms, &asked).await?;
+            let has_words = question.words.is_some() || !going.is_empty();
+            ask(conn, &known, &question, sender.id, has_words).await?
+        }
+        Meaning::For { chat, words, is_confirmed, .. } => {
+            send(conn, &known, chat, (sender.id, &[words]), how, is_confirmed).await?
+        }
+        Meaning::Chosen(id) | Meaning::Take(id) => {
+            let offered = choice.map_or_else(|| vec![id], |choice| choice.offered);
+            choose(conn, sms, &Choice { offered, chosen: Some(id), at: now }).await?;
+            if going.is_empty() {
+                take(conn, &known, id, sender.id, how.clock.now()).await?
+            } else {
+                settled(conn, &going).await?;
+                let words: Vec<&str> = going.iter().map(|waiting| &*waiting.body).collect();
+                send(conn, &known, id, (sender.id, &words), how, true).await?
+            }
+        }
+    };
+    Ok(SmsAnswer {
+        sender,
+        settled,
+        left: left.len(),
+        is_last_answered: false,
+        is_in_thread: sms.chat_number.is_some(),
+    })
+}
+
+async fn colleagues(conn: &mut Conn, sender: RecipientId) -> QueryResult<Vec<String>> {
+    let others = recipients::list(conn).await?.into_iter().filter(|person| person.id != sender);
+    Ok(others.map(|person| person.name).collect())
+}
+
+/// The sender's earlier texts in this thread that are still held for a choice, oldest first.
+async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnswerRow>> {
+    let asked: Vec<SmsAnswerRow> = sms_answers::table
+        .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
+        .filter(sms_answers::state.eq("asked"))
+        .order((sms_answers::received_at, sms_answers::sid))
+        .select(SmsAnswerRow::as_select())
+        .load(conn)
+        .await?;
+    Ok(asked.into_iter().filter(|earlier| earlier.chat_number == sms.chat_number).collect())
+}
+
+/// Holds the text until the sender picks a customer.
+async fn wait(conn: &mut Conn, sms: &SmsAnswerRow, words: &str) -> QueryResult<usize> {
+    diesel::update(sms_answers::table.find(&sms.sid))
+        .set((sms_answers::state.eq("asked"), sms_answers::body.eq(words)))
+        .execute(conn)
+        .await
+}
+
+/// Clears the body: the text is either in the chat now or should not be kept.
+async fn settled(conn: &mut Conn, these: &[&SmsAnswerRow]) -> QueryResult<usize> {
+    diesel::update(sms_answers::table)
+        .filter(sms_answers::sid.eq_any(these.iter().map(|sms| &sms.sid)))
+        .set((sms_answers::state.eq("settled"), sms_answers::body.eq("")))
+        .execute(conn)
+        .await
+}
+
+/// Consecutive pictures get one reply, which also stops an auto-responder that sends them.
+async fn is_one_of_several_pictures(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<bool> {
+    let before = sms_answers::table
+        .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
+        .filter(sms_answers::has_picture.eq(true))
+        .filter(sms_answers::sid.ne(&sms.sid))
+        .filter(sms_answers::received_at.le(SqlTimestamp(sms.received_at)))
+        .filter(sms_answers::received_at.gt(SqlTimestamp(sms.received_at.minus(PICTURES_IN_A_ROW))));
+    diesel::select(diesel::dsl::exists(before)).get_result(conn).await
+}
+
+/// Adds the sender's texts to the chat as answers.
+async fn send(
+    conn: &mut Conn,
+    known: &[KnownChat],
+    id: ConversationId,
+    (sender, words): (RecipientId, &[&str]),
+    how: &SettleAnswer<'_>,
+    is_confirmed: bool,
+) -> QueryResult<SettledAnswer> {
+    let last_answer = last_answer(conn, id).await?;
+    let told_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.told_at);
+    let unknown = match (conversation::find(conn, id).await?, told_at) {
+        (Some(chat), Some(told_at)) => waits::unknown_to_phone(conn, &chat, told_at).await?,
+        _ => None,
+    };
+    let mut messages = Vec::with_capacity(words.len());
+    for words in words {
+        let Ok(body) = MessageBody::parse(words) else { continue };
+        let reply = NewReply {
+            conversation_id: id,
+            id: MessageId::mint(how.clock),
+            client_message_id: ClientMessageId::mint(how.clock),
+            author_id: None,
+            recipient_id: Some(sender),
+            body: body.into_string(),
+            now: how.clock.now(),
+        };
+        messages.extend(conversation::add_reply(conn, &reply).await?);
+    }
+    if let Some(unknown) = &unknown {
+        waits::go_on(conn, unknown, how.clock.now()).await?;
+    }
+
+    let Some(customer) = known_chats::customer(conn, known, id, sender).await? else {
+        return Ok(SettledAnswer::NoChat);
+    };
+    let (chat, now) = (&customer.conversation, how.clock.now());
+    let goes_on = last_answer
+        .as_ref()
+        .is_some_and(|last| last.recipient_id == Some(sender) && now.since(last.created_at) < LATELY);
+    let held_until =
+        if goes_on { None } else { unseen_answers::held_until(conn, chat, now, how.default_country).await? };
+    let before = last_answer.filter(|last| last.recipient_id != Some(sender));
+    Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, held_until })
+}
+
+/// The last answer, unless the customer has written since.
+async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+    let last: Option<Message> = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .order(messages::seq.desc())
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(last.filter(|last| last.author == Author::Agent))
+}
+
+async fn take(
+    conn: &mut Conn,
+    known: &[KnownChat],
+    id: ConversationId,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<SettledAnswer> {
+    let changed = change::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
+    let by = if let Changed::TakenBy(other) = changed { Some(other) } else { None };
+    if by.is_none() {
+        note_read(conn, known, id).await?;
+    }
+    let customer = known_chats::customer(conn, known, id, sender).await?;
+    Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Taken { customer, by }))
+}
+
+/// Taking a chat marks the messages sent to the phone as read, which the customer sees.
+async fn note_read(conn: &mut Conn, known: &[KnownChat], id: ConversationId) -> QueryResult<()> {
+    let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
+    let told: Option<i64> = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::created_at.le(SqlTimestamp(chat.told_at)))
+        .select(diesel::dsl::max(messages::seq))
+        .first(conn)
+        .await?;
+    open_windows::mark_seen(conn, id, Author::Agent, told.unwrap_or_default()).await.map(drop)
+}
+
+async fn ask(
+    conn: &mut Conn,
+    known: &[KnownChat],
+    question: &Question<'_>,
+    sender: RecipientId,
+    has_words: bool,
+) -> QueryResult<SettledAnswer> {
+    let mut offered = Vec::with_capacity(question.shown.len());
+    for number in &question.shown {
+        let id = question.offered[number - 1];
+        offered.extend(
+            known_chats::customer(conn, known, id, sender).await?.map(|customer| (*number, customer)),
+        );
+    }
+    Ok(SettledAnswer::Asked {
+        offered,
+        has_words,
+        wants_number_alone: question.wants_number_alone,
+        is_dropped: question.wants_number_alone && question.words.is_none(),
+    })
+}
+
+/// Only the main number's question is stored. A chat's own number has a one-option question while texts are held.
+async fn choice(
+    conn: &mut Conn,
+    sms: &SmsAnswerRow,
+    known: &[KnownChat],
+    waiting: &[SmsAnswerRow],
+) -> QueryResult<Option<Choice>> {
+    if sms.chat_number.is_some() {
+        let offered = known.iter().map(|chat| chat.id).collect();
+        return Ok(waiting.first().filter(|_| !known.is_empty()).map(|first| Choice {
+            offered,
+            chosen: None,
+            at: first.received_at,
+        }));
+    }
+    let row: Option<(SqlJson, MaybeSqlUuid, SqlTimestamp)> = sms_choices::table
+        .find(SqlUuid::from(sms.recipient_id))
+        .select((sms_choices::offered, sms_choices::chosen, sms_choices::at))
+        .first(conn)
+        .await
+        .optional()?;
+    let Some((offered, chosen, at)) = row else { return Ok(None) };
+    let offered = serde_json::from_value(offered.0)
+        .map_err(|error| diesel::result::Error::DeserializationError(error.into()))?;
+    Ok(Some(Choice { offered, chosen: chosen.into(), at: at.0 }))
+}
+
+async fn choose(conn: &mut Conn, sms: &SmsAnswerRow, choice: &Choice) -> QueryResult<usize> {
+    if sms.chat_number.is_some() {
+        return Ok(0);
+    }
+    let offered = SqlJson(serde_json::to_value(&choice.offered).expect("ids are plain JSON"));
+    let values = (
+        sms_choices::offered.eq(offered),
+        sms_choices::chosen.eq(choice.chosen.map(SqlUuid::from)),
+        sms_choices::at.eq(SqlTimestamp(choice.at)),
+    );
+    diesel::insert_into(sms_choices::table)
+        .values((sms_choices::recipient_id.eq(SqlUuid::from(sms.recipient_id)), values.clone()))
+        .on_conflict(sms_choices::recipient_id)
+        .do_update()
+        .set(values)
+        .execute(conn)
+        .await
+}

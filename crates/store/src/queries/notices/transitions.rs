@@ -1,0 +1,226 @@
+//! All state transitions of deliveries.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number};
+use deskbell_domain::notices::budget::SenderBudget;
+use deskbell_domain::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
+use deskbell_domain::reaching::TRIED_FOR;
+use deskbell_domain::{AttemptId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+use uuid::Uuid;
+
+use super::company::settings;
+use super::{Conn, budgets, write_attempts, write_deliveries};
+use crate::model::delivery::{Attempt, Delivery};
+use crate::notices::{AppliedChange, DeliveryChange};
+use crate::schema::{attempts, deliveries, recipients};
+use crate::types::SqlUuid;
+
+pub(crate) async fn apply(
+    conn: &mut Conn,
+    sender: &str,
+    changes: &[DeliveryChange],
+) -> QueryResult<Vec<Option<AppliedChange>>> {
+    in_transaction!(conn, async |conn| {
+        let ids: Vec<SqlUuid> = changes.iter().map(|change| change.attempt_id.into()).collect();
+        let served = attempts::table.filter(attempts::id.eq_any(ids.clone())).select(attempts::delivery_id);
+        let served = deliveries::table
+            .filter(deliveries::id.eq_any(served))
+            .order(deliveries::id)
+            .select(Delivery::as_select());
+        let known = attempts::table.filter(attempts::id.eq_any(ids)).select(Attempt::as_select());
+        // Lock the deliveries first, so that the read sees concurrent status updates.
+        let (locked, known): (Vec<Delivery>, Vec<Attempt>) =
+            run_all!(conn, locked!(served).load(conn), known.load(conn))?;
+        let mut locked: HashMap<Uuid, Delivery> =
+            locked.into_iter().map(|delivery| (delivery.id.as_uuid(), delivery)).collect();
+        let mut by_id: HashMap<AttemptId, Attempt> =
+            known.into_iter().map(|attempt| (attempt.id, attempt)).collect();
+        let mut consequences = Consequences::default();
+        let (mut ended, mut moved) = (HashSet::new(), HashSet::new());
+        let mut answers = Vec::with_capacity(changes.len());
+        for change in changes {
+            let Some(attempt) = by_id.get_mut(&change.attempt_id) else {
+                answers.push(None);
+                continue;
+            };
+            let Some(delivery) = locked.get_mut(&attempt.delivery_id.as_uuid()) else {
+                answers.push(None);
+                continue;
+            };
+            let transition = (change.decide)(&delivery.progress(), attempt.number == delivery.attempts);
+            let transition = match attempt.chat_number {
+                Some(_) => transition.map(|transition| or_from_main_number(transition, change.now)),
+                None => transition,
+            };
+            end_attempt(attempt, change, transition.is_some());
+            ended.insert(attempt.id);
+            if let Some(transition) = &transition {
+                apply_transition(delivery, transition, change.now);
+                moved.insert(delivery.id);
+                consequences.note(transition, delivery, attempt);
+            }
+            answers.push(Some(AppliedChange {
+                event_id: delivery.event_id,
+                conversation_id: delivery.conversation_id,
+                progress: delivery.progress(),
+                moved: transition.is_some(),
+            }));
+        }
+        let ended: Vec<_> = by_id.values().filter(|attempt| ended.contains(&attempt.id)).collect();
+        let moved: Vec<_> = locked.values().filter(|delivery| moved.contains(&delivery.id)).collect();
+        run_all!(conn, write_attempts(conn, &ended), write_deliveries(conn, &moved))?;
+        consequences.write(conn, sender).await?;
+        Ok(answers)
+    })
+    .await
+}
+
+fn end_attempt(attempt: &mut Attempt, change: &DeliveryChange, moved: bool) {
+    let end = change.end.clone();
+    attempt.ended_at = attempt.ended_at.or_else(|| end.outcome.map(|_| change.now));
+    attempt.outcome = end.outcome.or(attempt.outcome);
+    attempt.sid = end.sid.or(attempt.sid.take());
+    attempt.code = end.code.and_then(|code| i32::try_from(code).ok()).or(attempt.code);
+    if moved || attempt.status.is_none() {
+        attempt.status = end.status.or(attempt.status.take());
+    }
+}
+
+/// In memory only; save with `write_deliveries`. Replaces the previous reason and code.
+pub(crate) fn apply_transition(delivery: &mut Delivery, transition: &Transition, now: Timestamp) {
+    delivery.attempts += i32::from(transition.state == DeliveryState::Sending);
+    delivery.state = transition.state;
+    delivery.reason = transition.reason;
+    delivery.resend = transition.resend.or(delivery.resend);
+    delivery.code = transition.code.and_then(|code| i32::try_from(code).ok());
+    // A mail server cannot be polled for status.
+    delivery.next_at = transition.next_at.filter(|_| !delivery.is_mail() || transition.state.is_unsettled());
+    if delivery.is_to_customer() && transition.state == DeliveryState::Ready {
+        // Cap the backoff, so that it is given up in time for somebody to call.
+        delivery.next_at = delivery.next_at.min(Some(delivery.created_at.plus(TRIED_FOR)));
+    }
+    delivery.due_at = transition.due_at.unwrap_or(delivery.due_at);
+    delivery.updated_at = now;
+}
+
+/// The outcome of the latest text to a recipient.
+#[derive(Clone, Copy)]
+enum Fate {
+    Arrived,
+    /// Texts will not arrive for a while.
+    HeldUp,
+    /// With a reason to disable the number, if the failure implies one.
+    Failed(Option<DisabledReason>),
+}
+
+/// Side effects of a batch of transitions. Written after the deliveries and in a fixed lock order (recipients by
+/// id, then the sender's budget), so that two batches cannot deadlock.
+#[derive(Default)]
+struct Consequences {
+    phones: BTreeMap<(Uuid, String), Fate>,
+    refunds: Vec<(u32, Timestamp)>,
+    circuit: Option<(Timestamp, Option<u32>)>,
+}
+
+impl Consequences {
+    fn note(&mut self, transition: &Transition, delivery: &Delivery, attempt: &Attempt) {
+        // Texts to customers do not count toward the alerts' cap, and their failures must not stop alerts.
+        if delivery.is_to_customer() {
+            return;
+        }
+        if transition.refund {
+            self.refunds.push((u32::try_from(attempt.segments).unwrap_or(0), attempt.started_at));
+        }
+        if let Effect::OpenCircuit(until) = transition.effect {
+            self.circuit = Some((until, transition.code));
+        }
+        let fate = match (transition.state, transition.effect) {
+            (DeliveryState::Delivered, _) => Fate::Arrived,
+            (_, Effect::TextsFail) => Fate::HeldUp,
+            (_, Effect::DisableRecipient(reason)) => Fate::Failed(Some(reason)),
+            (DeliveryState::Failed | DeliveryState::Undelivered, _) => Fate::Failed(None),
+            _ => return,
+        };
+        if let Some(recipient) = delivery.recipient_id.filter(|_| !delivery.is_mail()) {
+            self.phones.insert((recipient.as_uuid(), delivery.phone.clone()), fate);
+        }
+    }
+
+    async fn write(&self, conn: &mut Conn, sender: &str) -> QueryResult<()> {
+        for ((recipient, phone), fate) in &self.phones {
+            note_fate(conn, SqlUuid(*recipient), phone, *fate).await?;
+        }
+        self.settle(conn, sender).await
+    }
+
+    async fn settle(&self, conn: &mut Conn, sender: &str) -> QueryResult<()> {
+        if self.refunds.is_empty() && self.circuit.is_none() {
+            return Ok(());
+        }
+        let mut budget: SenderBudget = budgets::lock(conn, sender).await?;
+        if !self.refunds.is_empty() {
+            let settings = settings::settings(conn).await?.settings;
+            for (segments, reserved_at) in &self.refunds {
+                budget.refund(*segments, settings.day_at(*reserved_at));
+            }
+        }
+        if let Some((until, code)) = self.circuit {
+            budget.circuit_until = budget.circuit_until.max(Some(until));
+            budgets::note_code(conn, sender, code).await?;
+        }
+        budgets::save(conn, sender, &budget).await
+    }
+}
+
+/// A text's final state and reason.
+type Ended = (String, Option<String>);
+
+/// Records whether texts reach a recipient's number, and disables it on permanent failure.
+async fn note_fate(conn: &mut Conn, recipient: SqlUuid, phone: &str, fate: Fate) -> QueryResult<()> {
+    let row = recipients::table.filter(recipients::id.eq(recipient)).filter(recipients::phone.eq(phone));
+    let (texts_fail, disabled) = match fate {
+        Fate::Arrived => (false, None),
+        Fate::HeldUp => (true, None),
+        Fate::Failed(reason) => {
+            let last = last_ends(conn, recipient, phone).await?;
+            let all =
+                |is_such: &dyn Fn(&Ended) -> bool| last.len() == TEXTS_FAIL_AFTER && last.iter().all(is_such);
+            let disabled = reason.filter(|reason| {
+                reason.failures_needed() == 1 || all(&|(_, known)| known.as_deref() == Some(reason.as_str()))
+            });
+            let texts_fail = all(&|(state, _)| matches!(state.as_str(), "undelivered" | "failed"));
+            if !texts_fail && disabled.is_none() {
+                return Ok(());
+            }
+            (texts_fail, disabled)
+        }
+    };
+    diesel::update(row.filter(recipients::texts_fail.ne(texts_fail)))
+        .set(recipients::texts_fail.eq(texts_fail))
+        .execute(conn)
+        .await?;
+    if let Some(reason) = disabled {
+        let disabled = recipients::disabled_reason.eq(Some(reason.as_str()));
+        diesel::update(row).set(disabled).execute(conn).await?;
+    }
+    Ok(())
+}
+
+/// How the last texts to a recipient's number ended, ignoring those never sent.
+async fn last_ends(conn: &mut Conn, recipient: SqlUuid, phone: &str) -> QueryResult<Vec<Ended>> {
+    let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
+    deliveries::table
+        .filter(deliveries::recipient_id.eq(recipient))
+        .filter(deliveries::phone.eq(phone))
+        .filter(deliveries::state.eq_any(["sent", "delivered", "undelivered", "failed"]))
+        .filter(was_sent)
+        .order(deliveries::id.desc())
+        .limit(i64::try_from(TEXTS_FAIL_AFTER).unwrap_or(i64::MAX))
+        .select((deliveries::state, deliveries::reason))
+        .load(conn)
+        .await
+}

@@ -1,0 +1,184 @@
+//! Invitations and password resets.
+
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::{InvitationId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel::result::Error;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, audit, credentials, users};
+use crate::model::admin::AuditEntry;
+use crate::model::invitation::{AcceptInvitation, Accepted, Invitation, Invited};
+use crate::model::user::User;
+use crate::people::DescribeAccepted;
+use crate::schema::invitations as table;
+use crate::schema::invitations::dsl;
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Adds an invitation or a reset, replacing older ones for the same person.
+pub(crate) async fn add(
+    conn: &mut Conn,
+    invitation: &Invitation,
+    token: TokenHash,
+    most: i64,
+    entry: &AuditEntry,
+) -> QueryResult<Invited> {
+    in_transaction!(conn, async |conn| {
+        match invitation.user_id {
+            Some(user) => drop(forget_resets(conn, user).await?),
+            None => {
+                if users::by_email(conn, &invitation.email).await?.is_some() {
+                    return Ok(Invited::EmailTaken);
+                }
+                let older = table::table
+                    .filter(dsl::email.eq(&invitation.email))
+                    .filter(dsl::user_id.is_null())
+                    .filter(dsl::used_at.is_null());
+                diesel::delete(older).execute(conn).await?;
+                let open = table::table.filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
+                if open.count().get_result::<i64>(conn).await? >= most {
+                    return Ok(Invited::TooMany);
+                }
+            }
+        }
+        insert(conn, invitation, token).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(Invited::Done)
+    })
+    .await
+}
+
+async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> QueryResult<usize> {
+    diesel::insert_into(table::table)
+        .values((
+            dsl::id.eq(SqlUuid::from(invitation.id)),
+            dsl::token_hash.eq(token.as_bytes().as_slice()),
+            dsl::user_id.eq(invitation.user_id.map(SqlUuid::from)),
+            dsl::email.eq(&invitation.email),
+            dsl::name.eq(&invitation.name),
+            dsl::role.eq(invitation.role.as_str()),
+            dsl::created_at.eq(SqlTimestamp(invitation.created_at)),
+            dsl::expires_at.eq(SqlTimestamp(invitation.expires_at)),
+            dsl::created_by.eq(invitation.created_by.map(SqlUuid::from)),
+        ))
+        .execute(conn)
+        .await
+}
+
+/// Unused invitations, including expired ones, newest first.
+pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Invitation>> {
+    table::table
+        .filter(dsl::user_id.is_null())
+        .filter(dsl::used_at.is_null())
+        .order(dsl::id.desc())
+        .limit(limit)
+        .select(Invitation::as_select())
+        .load(conn)
+        .await
+}
+
+/// Returns false if there is no unused invitation with this id.
+pub(crate) async fn withdraw(conn: &mut Conn, id: InvitationId, entry: &AuditEntry) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let unused = table::table
+            .filter(dsl::id.eq(SqlUuid::from(id)))
+            .filter(dsl::user_id.is_null())
+            .filter(dsl::used_at.is_null());
+        let withdrawn = diesel::delete(unused).execute(conn).await? > 0;
+        if withdrawn {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(withdrawn)
+    })
+    .await
+}
+
+pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Invitation>> {
+    table::table
+        .filter(dsl::token_hash.eq(token.as_bytes().as_slice()))
+        .select(Invitation::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// Uses up an invitation or a reset. Of concurrent callers, one wins.
+pub(crate) async fn accept(
+    conn: &mut Conn,
+    accept: &AcceptInvitation<'_>,
+    describe: &DescribeAccepted<'_>,
+) -> QueryResult<Accepted> {
+    let accepted = in_transaction!(conn, async |conn| {
+        let good = table::table
+            .filter(dsl::token_hash.eq(accept.token.as_bytes().as_slice()))
+            .filter(dsl::used_at.is_null())
+            .filter(dsl::expires_at.gt(SqlTimestamp(accept.now)));
+        let used: Option<Invitation> = diesel::update(good)
+            .set(dsl::used_at.eq(Some(SqlTimestamp(accept.now))))
+            .returning(Invitation::as_returning())
+            .get_result(conn)
+            .await
+            .optional()?;
+        let Some(invitation) = used else { return Ok(Accepted::Gone) };
+        let user = match invitation.user_id {
+            Some(id) => reset(conn, id, accept.password_hash).await?,
+            None => join(conn, &invitation, accept).await?,
+        };
+        if let Accepted::Done(user) = &user {
+            audit::write_audit(conn, &describe(&invitation, user)).await?;
+        }
+        match user {
+            Accepted::EmailTaken => Err(Error::RollbackTransaction),
+            other => Ok(other),
+        }
+    })
+    .await;
+    match accepted {
+        Err(Error::RollbackTransaction) => Ok(Accepted::EmailTaken),
+        other => other,
+    }
+}
+
+async fn join(
+    conn: &mut Conn,
+    invitation: &Invitation,
+    accept: &AcceptInvitation<'_>,
+) -> QueryResult<Accepted> {
+    let user = User {
+        id: accept.new_id,
+        email: invitation.email.clone(),
+        name: accept.name.unwrap_or(&invitation.name).to_owned(),
+        role: invitation.role,
+        password_hash: accept.password_hash.to_owned(),
+        created_at: accept.now,
+        disabled_at: None,
+    };
+    let added = users::insert(conn, &user).await?;
+    Ok(if added { Accepted::Done(Box::new(user)) } else { Accepted::EmailTaken })
+}
+
+/// Sets the password, ends the user's sessions and removes their TOTP, recovery codes and passkeys.
+async fn reset(conn: &mut Conn, id: UserId, password_hash: &str) -> QueryResult<Accepted> {
+    let user = users::lock_user(conn, id).await?.filter(|user| user.disabled_at.is_none());
+    let Some(user) = user else { return Ok(Accepted::Gone) };
+    users::set_password(conn, id, password_hash).await?;
+    credentials::forget_all(conn, id).await?;
+    Ok(Accepted::Done(Box::new(User { password_hash: password_hash.to_owned(), ..user })))
+}
+
+/// Deletes a user's unused resets.
+pub(crate) async fn forget_resets(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
+    let unused = table::table.filter(dsl::user_id.eq(SqlUuid::from(id))).filter(dsl::used_at.is_null());
+    diesel::delete(unused).execute(conn).await
+}
+
+/// Deletes the unused invitations and resets that a user created.
+pub(crate) async fn forget_made_by(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
+    let unused = table::table.filter(dsl::created_by.eq(SqlUuid::from(id))).filter(dsl::used_at.is_null());
+    diesel::delete(unused).execute(conn).await
+}
+
+pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    diesel::delete(table::table.filter(dsl::expires_at.lt(SqlTimestamp(before)))).execute(conn).await
+}

@@ -1,0 +1,310 @@
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use deskbell_domain::people::recipient::{DisabledReason, Recipient};
+use deskbell_domain::{RecipientId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel::result::{DatabaseErrorKind, Error};
+use diesel_async::RunQueryDsl;
+
+use super::company::settings;
+use super::conversations::change;
+use super::events::insert_deliveries;
+use super::{Conn, PipelinedConn, audit, links};
+use crate::audited::{EditRecipient, RecipientEditOutcome};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::Assignee;
+use crate::model::delivery::Delivery;
+use crate::model::recipient::RecipientRow;
+use crate::notices::PlanUnreachable;
+use crate::schema::recipients::dsl;
+use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+
+pub(crate) async fn list(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Recipient>> {
+    let rows: Vec<RecipientRow> = dsl::recipients
+        .order((dsl::role.desc(), dsl::position, dsl::id))
+        .select(RecipientRow::as_select())
+        .load(conn)
+        .await?;
+    rows.into_iter().map(read).collect()
+}
+
+fn read(row: RecipientRow) -> QueryResult<Recipient> {
+    row.try_into().map_err(|error: deskbell_domain::phone::PhoneError| {
+        diesel::result::Error::DeserializationError(error.into())
+    })
+}
+
+pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<Recipient>> {
+    let row: Option<RecipientRow> = diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id))))
+        .set(dsl::position.eq(dsl::position))
+        .returning(RecipientRow::as_returning())
+        .get_result(conn)
+        .await
+        .optional()?;
+    row.map(read).transpose()
+}
+
+/// The verified recipient with this number.
+pub(crate) async fn texted_at(conn: &mut Conn, phone: &str) -> QueryResult<Option<RecipientId>> {
+    let found: Option<SqlUuid> = dsl::recipients
+        .filter(dsl::phone.eq(phone))
+        .filter(dsl::verified_at.is_not_null())
+        .select(dsl::id)
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(found.map(RecipientId::from))
+}
+
+/// The recipient linked to this user.
+pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Option<RecipientId>> {
+    let found: Option<SqlUuid> = dsl::recipients
+        .filter(dsl::user_id.eq(SqlUuid::from(user)))
+        .select(dsl::id)
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(found.map(RecipientId::from))
+}
+
+/// A user has at most one recipient, so any other is unlinked.
+async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()> {
+    let Some(user) = recipient.user_id else { return Ok(()) };
+    let others = dsl::recipients
+        .filter(dsl::user_id.eq(SqlUuid::from(user)))
+        .filter(dsl::id.ne(SqlUuid::from(recipient.id)));
+    diesel::update(others).set(dsl::user_id.eq(None::<SqlUuid>)).execute(conn).await.map(drop)
+}
+
+/// Returns false if the number is taken.
+pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResult<bool> {
+    leave_user_to(conn, recipient).await?;
+    let added = diesel::insert_into(dsl::recipients)
+        .values((
+            dsl::id.eq(SqlUuid::from(recipient.id)),
+            dsl::name.eq(&recipient.name),
+            dsl::user_id.eq(recipient.user_id.map(SqlUuid::from)),
+            dsl::phone.eq(recipient.phone.as_e164()),
+            dsl::email.eq(&recipient.email),
+            dsl::email_when.eq(recipient.email_when.as_str()),
+            dsl::role.eq(recipient.role.as_str()),
+            dsl::types.eq(document(&recipient.types)),
+            dsl::quiet_hours.eq(document(&recipient.quiet_hours)),
+            dsl::position.eq(recipient.position),
+            dsl::verified_at.eq(recipient.verified_at.map(SqlTimestamp)),
+            dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
+            dsl::texts_fail.eq(recipient.texts_fail),
+            dsl::created_at.eq(SqlTimestamp(recipient.created_at)),
+        ))
+        .on_conflict(dsl::phone)
+        .do_nothing()
+        .execute(conn)
+        .await?;
+    Ok(added > 0)
+}
+
+/// Returns false if there is no such recipient. Unchanged JSON columns are not rewritten: they may hold more
+/// than this release can read.
+pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Recipient) -> QueryResult<bool> {
+    let types = (before.types != recipient.types).then(|| dsl::types.eq(document(&recipient.types)));
+    let quiet_hours = (before.quiet_hours != recipient.quiet_hours)
+        .then(|| dsl::quiet_hours.eq(document(&recipient.quiet_hours)));
+    if before.user_id != recipient.user_id {
+        leave_user_to(conn, recipient).await?;
+    }
+    let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(recipient.id))))
+        .set((
+            dsl::name.eq(&recipient.name),
+            dsl::user_id.eq(recipient.user_id.map(SqlUuid::from)),
+            dsl::phone.eq(recipient.phone.as_e164()),
+            dsl::email.eq(&recipient.email),
+            dsl::email_when.eq(recipient.email_when.as_str()),
+            dsl::role.eq(recipient.role.as_str()),
+            types,
+            quiet_hours,
+            dsl::position.eq(recipient.position),
+            dsl::verified_at.eq(recipient.verified_at.map(SqlTimestamp)),
+            dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
+            dsl::texts_fail.eq(recipient.texts_fail),
+        ))
+        .execute(conn)
+        .await?;
+    Ok(changed > 0)
+}
+
+pub(crate) async fn delete(conn: &mut Conn, id: RecipientId) -> QueryResult<bool> {
+    Ok(diesel::delete(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id)))).execute(conn).await? > 0)
+}
+
+pub(crate) async fn set_position(conn: &mut Conn, id: RecipientId, position: i32) -> QueryResult<usize> {
+    diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id))))
+        .set(dsl::position.eq(position))
+        .execute(conn)
+        .await
+}
+
+/// The longest delay before an SMS is seen. A stored STOP or START further ahead came from a wrong clock.
+pub(crate) const HEARD_OF_WITHIN: Duration = Duration::from_secs(25 * 3_600);
+
+/// Applies a STOP or START sent at `at`, unless a later one is known. Returns false if nothing changed. Opting in
+/// clears `OptedOut` and `texts_fail`, but no other reason.
+pub(crate) async fn set_opted_out(
+    conn: &mut Conn,
+    phone: &str,
+    opted_out: bool,
+    at: Timestamp,
+) -> QueryResult<bool> {
+    const OPTED_OUT: &str = DisabledReason::OptedOut.as_str();
+    let row = dsl::recipients.filter(dsl::phone.eq(phone));
+    let too_late = SqlTimestamp(at.plus(HEARD_OF_WITHIN));
+    let is_latest =
+        dsl::opted_at.is_null().or(dsl::opted_at.le(SqlTimestamp(at))).or(dsl::opted_at.gt(too_late));
+    let latest = diesel::update(row.filter(is_latest)).set(dsl::opted_at.eq(Some(SqlTimestamp(at))));
+    if latest.execute(conn).await? == 0 {
+        return Ok(false);
+    }
+    let changed = if opted_out {
+        diesel::update(row).set(dsl::disabled_reason.eq(Some(OPTED_OUT))).execute(conn).await?
+    } else {
+        let row = row.filter(dsl::disabled_reason.eq(OPTED_OUT));
+        let reachable = (dsl::disabled_reason.eq(None::<&str>), dsl::texts_fail.eq(false));
+        diesel::update(row).set(reachable).execute(conn).await?
+    };
+    Ok(changed > 0)
+}
+
+/// Plans notices about newly unreachable recipients, once each time. Returns the number of deliveries.
+pub(crate) async fn tell_of_unreachable(
+    conn: &mut Conn,
+    now: Timestamp,
+    plan: &PlanUnreachable<'_>,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let is_lost = dsl::disabled_reason.is_not_null().or(dsl::texts_fail);
+        let changed: Vec<RecipientRow> =
+            diesel::update(dsl::recipients.filter(dsl::unreachable_told.ne(is_lost)))
+                .set(dsl::unreachable_told.eq(is_lost))
+                .returning(RecipientRow::as_returning())
+                .get_results(conn)
+                .await?;
+        let changed: Vec<Recipient> = changed.into_iter().map(read).collect::<QueryResult<_>>()?;
+        let lost: Vec<&Recipient> = changed
+            .iter()
+            .filter(|recipient| recipient.is_lost() && recipient.verified_at.is_some())
+            .collect();
+        if lost.is_empty() {
+            return Ok(0);
+        }
+        let settings = settings::settings(conn).await?.settings;
+        let people = list(conn).await?;
+        let planned = lost.iter().flat_map(|lost| plan(lost, &settings, &people));
+        let planned: Vec<_> = planned.map(|notice| Delivery::planned(notice, now)).collect();
+        insert_deliveries(conn, &planned).await?;
+        Ok(planned.len())
+    })
+    .await
+}
+
+fn document(value: &impl serde::Serialize) -> SqlJson {
+    SqlJson(serde_json::to_value(value).expect("names and times of day are plain JSON"))
+}
+
+pub(crate) async fn add_recipient(
+    conn: &mut Conn,
+    recipient: &Recipient,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let was_told = settings::is_anybody_told(conn).await?;
+        let added = insert(conn, recipient).await?;
+        if added {
+            settings::tell_of_all_who_wait(conn, was_told, entry.at).await?;
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(added)
+    })
+    .await
+}
+
+pub(crate) async fn edit_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    edit: &EditRecipient<'_>,
+    now: Timestamp,
+) -> QueryResult<RecipientEditOutcome> {
+    let edited = in_transaction!(conn, async |conn| edit_locked_recipient(conn, id, edit, now).await).await;
+    match edited {
+        Err(Error::DatabaseError(DatabaseErrorKind::UniqueViolation, _)) => {
+            Ok(RecipientEditOutcome::NumberTaken)
+        }
+        other => other,
+    }
+}
+
+/// Runs in the caller's transaction.
+pub(crate) async fn edit_locked_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    edit: &EditRecipient<'_>,
+    now: Timestamp,
+) -> QueryResult<RecipientEditOutcome> {
+    let Some(mut recipient) = lock(conn, id).await? else {
+        return Ok(RecipientEditOutcome::NotFound);
+    };
+    let (before, was_told) = (recipient.clone(), settings::is_anybody_told(conn).await?);
+    let entry = edit(&mut recipient);
+    update(conn, &before, &recipient).await?;
+    settings::note_change(conn, now).await?;
+    settings::tell_of_all_who_wait(conn, was_told, now).await?;
+    let is_doubted = before.verified_at.is_some() && recipient.verified_at.is_none();
+    if recipient.phone != before.phone || is_doubted {
+        links::revoke_of_recipient(conn, id, now).await?;
+        change::release_all(conn, Assignee::Recipient(id), now).await?;
+    } else if before.email.is_some() && recipient.email != before.email {
+        links::revoke_of_recipient(conn, id, now).await?;
+    }
+    audit::write_audit(conn, &entry).await?;
+    Ok(RecipientEditOutcome::Done(Box::new(recipient)))
+}
+
+pub(crate) async fn order_recipients(
+    conn: &mut Conn,
+    ids: &[RecipientId],
+    entry: &AuditEntry,
+) -> QueryResult<Option<Vec<Recipient>>> {
+    in_transaction!(conn, async |conn| {
+        let known: BTreeSet<RecipientId> =
+            list(conn).await?.into_iter().map(|recipient| recipient.id).collect();
+        if ids.len() != known.len() || ids.iter().copied().collect::<BTreeSet<_>>() != known {
+            return Ok(None);
+        }
+        // Lock rows in id order, whatever the requested order.
+        for id in known {
+            let place =
+                ids.iter().position(|wanted| *wanted == id).and_then(|place| i32::try_from(place).ok());
+            set_position(conn, id, place.unwrap_or(i32::MAX)).await?;
+        }
+        audit::write_audit(conn, entry).await?;
+        list(conn).await.map(Some)
+    })
+    .await
+}
+
+pub(crate) async fn remove_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        if !delete(conn, id).await? {
+            return Ok(false);
+        }
+        links::revoke_of_recipient(conn, id, entry.at).await?;
+        change::release_all(conn, Assignee::Recipient(id), entry.at).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(true)
+    })
+    .await
+}

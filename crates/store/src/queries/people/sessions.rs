@@ -1,0 +1,157 @@
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::{Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel::result::Error;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, audit, invitations};
+use crate::model::admin::AuditEntry;
+use crate::model::person::OpenSession;
+use crate::model::user::{Session, User};
+use crate::schema::{sessions, users};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+pub(crate) async fn end_sessions(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
+    diesel::delete(sessions::table.filter(sessions::user_id.eq(SqlUuid::from(id)))).execute(conn).await
+}
+
+pub(crate) async fn end_sessions_audited(
+    conn: &mut Conn,
+    id: UserId,
+    entry: &AuditEntry,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let ended = end_sessions(conn, id).await?;
+        invitations::forget_resets(conn, id).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(ended)
+    })
+    .await
+}
+
+pub(crate) async fn begin_session(
+    conn: &mut Conn,
+    token: TokenHash,
+    session: &Session,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        insert_session(conn, token, session).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
+}
+
+pub(crate) async fn end_session_of(
+    conn: &mut Conn,
+    id: UserId,
+    token: TokenHash,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let session = sessions::table
+            .filter(sessions::token_hash.eq(token.as_bytes().as_slice()))
+            .filter(sessions::user_id.eq(SqlUuid::from(id)));
+        let ended = diesel::delete(session).execute(conn).await? > 0;
+        if ended {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(ended)
+    })
+    .await
+}
+
+/// Newest first.
+pub(crate) async fn sessions_of(
+    conn: &mut Conn,
+    id: UserId,
+    now: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<OpenSession>> {
+    let rows: Vec<(Vec<u8>, SqlTimestamp, SqlTimestamp)> = sessions::table
+        .filter(sessions::user_id.eq(SqlUuid::from(id)))
+        .filter(sessions::expires_at.gt(SqlTimestamp(now)))
+        .order(sessions::created_at.desc())
+        .limit(limit)
+        .select((sessions::token_hash, sessions::created_at, sessions::expires_at))
+        .load(conn)
+        .await?;
+    let read = |(token, created_at, expires_at): (Vec<u8>, SqlTimestamp, SqlTimestamp)| {
+        let bytes = <[u8; 32]>::try_from(token.as_slice());
+        let token = bytes.map_err(|error| Error::DeserializationError(error.into()))?;
+        let token = TokenHash::from_bytes(token);
+        Ok(OpenSession { token, created_at: created_at.0, expires_at: expires_at.0 })
+    };
+    rows.into_iter().map(read).collect()
+}
+
+pub(crate) async fn insert_session(conn: &mut Conn, token: TokenHash, session: &Session) -> QueryResult<()> {
+    diesel::insert_into(sessions::table)
+        .values((
+            sessions::token_hash.eq(token.as_bytes().as_slice()),
+            sessions::user_id.eq(Some(SqlUuid::from(session.user_id))),
+            sessions::created_at.eq(SqlTimestamp(session.created_at)),
+            sessions::expires_at.eq(SqlTimestamp(session.expires_at)),
+        ))
+        .execute(conn)
+        .await?;
+    Ok(())
+}
+
+/// `None` if the session has expired or its user is disabled.
+pub(crate) async fn session(
+    conn: &mut Conn,
+    token: TokenHash,
+    now: Timestamp,
+) -> QueryResult<Option<(Session, User)>> {
+    type Times = (SqlTimestamp, SqlTimestamp, Option<SqlTimestamp>);
+    let times = (sessions::created_at, sessions::expires_at, sessions::confirmed_at);
+    let found: Option<(User, Times)> = sessions::table
+        .inner_join(users::table)
+        .filter(sessions::token_hash.eq(token.as_bytes().as_slice()))
+        .filter(sessions::expires_at.gt(SqlTimestamp(now)))
+        .filter(users::disabled_at.is_null())
+        .select((User::as_select(), times))
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(found.map(|(user, (created_at, expires_at, confirmed_at))| {
+        let session = Session {
+            user_id: user.id,
+            created_at: created_at.0,
+            expires_at: expires_at.0,
+            confirmed_at: confirmed_at.map(Into::into),
+        };
+        (session, user)
+    }))
+}
+
+pub(crate) async fn delete_session(conn: &mut Conn, token: TokenHash) -> QueryResult<usize> {
+    diesel::delete(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
+        .execute(conn)
+        .await
+}
+
+pub(crate) async fn forget_sessions(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    diesel::delete(sessions::table.filter(sessions::expires_at.lt(SqlTimestamp(before)))).execute(conn).await
+}
+
+/// Records that the session's user has re-authenticated.
+pub(crate) async fn confirm_session(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<usize> {
+    diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
+        .set(sessions::confirmed_at.eq(Some(SqlTimestamp(now))))
+        .execute(conn)
+        .await
+}
+
+pub(crate) async fn extend_session(
+    conn: &mut Conn,
+    token: TokenHash,
+    until: Timestamp,
+) -> QueryResult<usize> {
+    diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
+        .set(sessions::expires_at.eq(SqlTimestamp(until)))
+        .execute(conn)
+        .await
+}

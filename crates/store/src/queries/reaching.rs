@@ -1,0 +1,12 @@
+//! Answers that follow a customer by text or mail, and what customers send back.
+
+use super::*;
+
+pub(crate) mod checks;
+pub(crate) mod customer_texts;
+pub(crate) mod reach;
+pub(crate) mod receipts;
+pub(crate) mod silenced;
+pub(crate) mod unreached;
+pub(crate) mod unseen_answers;
+pub(crate) mod visitor_keys;

@@ -1,0 +1,194 @@
+//! How a customer can be reached by text or mail.
+
+use deskbell_domain::conversations::Via;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::Destination;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::company::settings;
+use super::notices::budgets;
+use super::people::recipients;
+use super::{Conn, events, silenced};
+use crate::model::conversation::Conversation;
+use crate::model::delivery::{CUSTOMER_ROLE, Delivery, MAIL, NewDelivery};
+use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
+use crate::schema::{conversations, customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, SqlUuid> {
+    customer_reach::table.find(SqlUuid::from(id))
+}
+
+/// Creates the row if it is missing. Answers up to `told_seq` predate it and are never sent.
+pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId, told_seq: i64) -> QueryResult<()> {
+    let new = (customer_reach::conversation_id.eq(SqlUuid::from(id)), customer_reach::told_seq.eq(told_seq));
+    diesel::insert_into(customer_reach::table)
+        .values(new)
+        .on_conflict_do_nothing()
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+/// Takes the conversation's row lock.
+pub(crate) async fn lock(
+    conn: &mut Conn,
+    id: ConversationId,
+) -> QueryResult<Option<(Conversation, ReachRow)>> {
+    let chat = conversations::table.find(SqlUuid::from(id)).select(Conversation::as_select());
+    let chat: Option<Conversation> = locked!(chat).get_result(conn).await.optional()?;
+    let Some(chat) = chat else { return Ok(None) };
+    ensure(conn, id, chat.last_seq).await?;
+    Ok(Some((chat, row(id).select(ReachRow::as_select()).first(conn).await?)))
+}
+
+pub(crate) async fn look_at(
+    conn: &mut Conn,
+    id: ConversationId,
+    at: Option<Timestamp>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let when = (
+        customer_reach::look_at.eq(at.map(SqlTimestamp)),
+        customer_reach::looked_at.eq(Some(SqlTimestamp(now))),
+    );
+    diesel::update(row(id)).set(when).execute(conn).await.map(drop)
+}
+
+/// Routes future texts from the number to this chat.
+pub(crate) async fn bind(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let texted = (customer_reach::phone.eq(phone), customer_reach::texted_at.eq(Some(SqlTimestamp(now))));
+    diesel::update(row(id)).set(texted).execute(conn).await.map(drop)
+}
+
+/// Records proof that the customer has this phone.
+pub(crate) async fn confirm(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let confirmed = customer_reach::confirmed_at.eq(Some(SqlTimestamp(now)));
+    diesel::update(row(id).filter(customer_reach::phone.eq(phone)))
+        .set(confirmed)
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+pub(crate) async fn setup(conn: &mut Conn, default_country: Country) -> QueryResult<TextingSetup> {
+    let (stored, sender, mail, recipients) = run_all!(
+        conn,
+        settings::settings(conn),
+        budgets::announced(conn),
+        budgets::announced(conn),
+        recipients::list(conn)
+    )?;
+    Ok(TextingSetup { settings: stored.settings, default_country, sender, mail, recipients })
+}
+
+/// Where to send answers, given the number and address as typed, or why they cannot be sent.
+pub(crate) async fn destination(
+    conn: &mut Conn,
+    setup: &TextingSetup,
+    phone: Option<&str>,
+    email: Option<&str>,
+) -> QueryResult<Result<Destination, DeliveryReason>> {
+    let silenced = silenced::among(conn, setup.rules().addresses(phone, email)).await?;
+    Ok(setup.rules().destination(phone, email, &silenced))
+}
+
+/// Inserts a delivery to a chat's customer. One without a destination is stored with its reason, so that it is
+/// logged and followed up like a failed text.
+pub(crate) async fn deliver(
+    conn: &mut Conn,
+    chat: &Conversation,
+    (kind, facts): (NoticeKind, NoticeFacts),
+    to: Result<Destination, DeliveryReason>,
+    setup: &TextingSetup,
+    clock: &dyn Clock,
+) -> QueryResult<SqlUuid> {
+    let (now, mut provider) = (clock.now(), setup.provider());
+    match &to {
+        Ok(Destination { via: Via::Text, address }) => bind(conn, chat.id, address, now).await?,
+        Ok(Destination { via: Via::Mail, address }) => {
+            diesel::update(row(chat.id)).set(customer_reach::email.eq(address)).execute(conn).await?;
+            provider = MAIL;
+        }
+        Err(_) => {}
+    }
+    let planned = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id: EventId::mint(clock),
+        conversation_id: Some(chat.id),
+        recipient: None,
+        provider,
+        kind,
+        facts: NoticeFacts { business_name: setup.settings.business_name.clone(), ..facts },
+        suppressed: to.as_ref().err().copied(),
+        due_at: now,
+    };
+    let delivery = Delivery {
+        recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),
+        recipient_role: CUSTOMER_ROLE.to_owned(),
+        phone: to.map(|to| to.address).unwrap_or_default(),
+        ..Delivery::planned(planned, now)
+    };
+    events::insert_deliveries(conn, [&delivery]).await?;
+    Ok(delivery.id.into())
+}
+
+/// Results are in the order of `chats`.
+pub(crate) async fn of(
+    conn: &mut Conn,
+    chats: &[Conversation],
+    default_country: Country,
+) -> QueryResult<Vec<Reach>> {
+    let setup = setup(conn, default_country).await?;
+    let rules = setup.rules();
+    let addresses =
+        chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
+    let silenced = silenced::among(conn, addresses).await?;
+    let ids: Vec<SqlUuid> = chats.iter().map(|chat| chat.id.into()).collect();
+    let rows = customer_reach::table.filter(customer_reach::conversation_id.eq_any(ids));
+    let rows: Vec<ReachRow> = rows.select(ReachRow::as_select()).load(conn).await?;
+    let ids: Vec<SqlUuid> = rows.iter().filter_map(|row| row.delivery_id).map(SqlUuid::from).collect();
+    let texts: Vec<Delivery> =
+        deliveries::table.filter(deliveries::id.eq_any(ids)).select(Delivery::as_select()).load(conn).await?;
+
+    let reach = chats.iter().map(|chat| Reach {
+        way: rules.destination(chat.phone.as_deref(), chat.email.as_deref(), &silenced).map(|to| to.via),
+        progress: rows
+            .iter()
+            .find(|row| row.conversation_id == chat.id)
+            .and_then(|row| progress(chat, row, &texts)),
+    });
+    Ok(reach.collect())
+}
+
+fn progress(chat: &Conversation, row: &ReachRow, texts: &[Delivery]) -> Option<ReachProgress> {
+    if chat.is_unreached() {
+        return row.unreached_reason.map(ReachProgress::Unreached);
+    }
+    if let Some(at) = row.look_at {
+        return (chat.seen_by_visitor < chat.last_seq && !chat.is_blocked)
+            .then_some(ReachProgress::Waiting(at));
+    }
+    let text = texts.iter().find(|text| Some(text.id) == row.delivery_id)?;
+    let via = if text.is_mail() { Via::Mail } else { Via::Text };
+    (chat.seen_by_visitor < text.answer_seq()).then_some(ReachProgress::Sent(
+        via,
+        text.state,
+        text.updated_at,
+    ))
+}

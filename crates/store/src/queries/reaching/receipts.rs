@@ -1,0 +1,69 @@
+//! The automatic receipt for a customer who started a chat by text and is waiting.
+
+use std::time::Duration;
+
+use deskbell_domain::Clock;
+use deskbell_domain::company::opening_hours::is_open;
+use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::notices::wording;
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::TRIED_FOR;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::company::site;
+use super::conversations::conversation;
+use super::{Conn, reach};
+use crate::model::conversation::Conversation;
+use crate::model::reach::ReachRow;
+use crate::schema::{customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// No receipt is sent within this time of any other text, so that two auto-responders cannot loop.
+const PAUSE: Duration = Duration::from_secs(86_400);
+
+/// Called with the chat locked, after a text has arrived in it.
+pub(crate) async fn plan(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &ReachRow,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    diesel::update(reach::row(chat.id)).set(customer_reach::has_new_text.eq(false)).execute(conn).await?;
+    let now = clock.now();
+    let waits = chat.needs_answer_since().is_some()
+        && row.look_at.is_none()
+        && now.since(chat.last_message_at) < TRIED_FOR;
+    let began_by_text = conversation::messages(conn, chat.id, 0, 1)
+        .await?
+        .messages
+        .iter()
+        .any(|first| first.by_text.is_some());
+    let lately = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(chat.id)))
+        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+        .filter(deliveries::created_at.gt(SqlTimestamp(now.minus(PAUSE))));
+    if !waits || !began_by_text || diesel::select(diesel::dsl::exists(lately)).get_result(conn).await? {
+        return Ok(());
+    }
+
+    let setup = reach::setup(conn, default_country).await?;
+    if !setup.settings.acknowledge_texts || !setup.rules().is_on() {
+        return Ok(());
+    }
+    let to = reach::destination(conn, &setup, row.phone.as_deref(), None).await?;
+    let is_closed = !is_open(setup.settings.opening_hours.as_ref(), now);
+    let emergency_phone = site::section(conn).await?.0.emergency_phone.filter(|_| is_closed);
+    let facts = NoticeFacts {
+        preview: wording::receipt(
+            &setup.settings.business_name,
+            chat.locale.as_deref().unwrap_or("en"),
+            emergency_phone.as_deref(),
+        ),
+        answer: Some(AnswerFacts { is_confirmed: true, answers_a_text: true, ..AnswerFacts::default() }),
+        ..NoticeFacts::default()
+    };
+    reach::deliver(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock).await.map(drop)
+}

@@ -1,0 +1,177 @@
+//! Answers that did not reach their customers. A failed text falls back to mail; after that the chat needs an
+//! answer again and somebody is told to call.
+
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::thanks::needs_no_answer;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::{Texting, Unreached};
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
+use diesel::QueryResult;
+use diesel::dsl::sql;
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::conversation;
+use super::{Conn, events, reach, silenced};
+use crate::model::conversation::Conversation;
+use crate::model::delivery::{Delivery, NewDelivery};
+use crate::model::reach::Silence;
+use crate::schema::{conversations, customer_reach, deliveries};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Must match the condition of the partial index `deliveries_missed_customer`.
+const HAS_MISSED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
+    AND acknowledged_at IS NULL";
+
+pub(crate) async fn missed(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Delivery>> {
+    let missed = deliveries::table.filter(sql::<Bool>(HAS_MISSED)).order(deliveries::id);
+    missed.limit(limit).select(Delivery::as_select()).load(conn).await
+}
+
+pub(crate) async fn follow_up(
+    conn: &mut Conn,
+    text: &Delivery,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let locked = match text.conversation_id {
+            Some(id) => reach::lock(conn, id).await?,
+            None => None,
+        };
+        let missed = deliveries::table.find(SqlUuid::from(text.id)).filter(sql::<Bool>(HAS_MISSED));
+        let acknowledged = deliveries::acknowledged_at.eq(Some(SqlTimestamp(clock.now())));
+        let is_first = diesel::update(missed).set(acknowledged).execute(conn).await? > 0;
+        let Some((chat, _)) = locked.filter(|_| is_first) else { return Ok(()) };
+
+        let (seq, reason) = (text.answer_seq(), text.reason.unwrap_or(DeliveryReason::CarrierRefused));
+        if reason == DeliveryReason::OptedOut {
+            silenced::set(conn, &text.phone, Some(Silence::Stopped), text.created_at).await?;
+        }
+        let is_worth_reopening =
+            (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.0.preview);
+        let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
+        // The person in the chat window may not be the one who texted.
+        let is_owed_a_text =
+            chat.last_seq == seq && text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
+        let is_seen = chat.seen_by_visitor >= seq && !is_owed_a_text;
+        if is_over || chat.is_blocked || is_seen || chat.is_unreached() {
+            return Ok(());
+        }
+        if mail_instead(conn, &chat, text, clock, default_country).await? {
+            return Ok(());
+        }
+        // The mark only counts while it is above `seen_by_visitor`.
+        let unreached_seq = seq.max(chat.seen_by_visitor + 1);
+        mark(conn, &chat, unreached_seq, reason).await?;
+        let chat = Conversation { unreached_seq, ..chat };
+        tell(conn, &chat, seq, clock, default_country).await
+    })
+    .await
+}
+
+/// Returns whether a mail replaces the text. For a delivery without a number, planning already ruled mail out.
+async fn mail_instead(
+    conn: &mut Conn,
+    chat: &Conversation,
+    text: &Delivery,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<bool> {
+    if text.is_mail() || text.phone.is_empty() {
+        return Ok(false);
+    }
+    let setup = reach::setup(conn, default_country).await?;
+    let to @ Ok(_) = reach::destination(conn, &setup, None, chat.email.as_deref()).await? else {
+        return Ok(false);
+    };
+    let mail = reach::deliver(conn, chat, (text.kind, text.facts.0.clone()), to, &setup, clock).await?;
+    let unless_overtaken = reach::row(chat.id).filter(customer_reach::delivery_id.eq(SqlUuid::from(text.id)));
+    diesel::update(unless_overtaken).set(customer_reach::delivery_id.eq(mail)).execute(conn).await?;
+    Ok(true)
+}
+
+/// Marks a locked chat as needing an answer. Unless the caller calls [`tell`], admin-api will.
+pub(crate) async fn mark(
+    conn: &mut Conn,
+    chat: &Conversation,
+    seq: i64,
+    reason: DeliveryReason,
+) -> QueryResult<()> {
+    if chat.is_blocked {
+        return Ok(());
+    }
+    let reopened = (chat.status == ConversationStatus::Closed).then_some((
+        conversations::status.eq(ConversationStatus::Open.as_str()),
+        conversations::closed_at.eq(None::<SqlTimestamp>),
+        conversations::waiting_since.eq(None::<SqlTimestamp>),
+    ));
+    let row = conversations::table.find(SqlUuid::from(chat.id));
+    diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
+    let reason = customer_reach::unreached_reason.eq(reason.as_str());
+    // If the chat is already unreached, notify again only when it gets its first number.
+    let is_untold =
+        (!chat.is_unreached() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
+    diesel::update(reach::row(chat.id)).set((reason, is_untold)).execute(conn).await.map(drop)
+}
+
+/// Marks the missed answers as handled, so that they are not sent again. The chat must be locked.
+pub(crate) async fn seen_to(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
+    let cleared = customer_reach::unreached_reason.eq(None::<&str>);
+    diesel::update(reach::row(id)).set(cleared).execute(conn).await.map(drop)
+}
+
+/// Plans the notices. They are dropped if somebody has handled the chat by the time they are due.
+pub(crate) async fn tell(
+    conn: &mut Conn,
+    chat: &Conversation,
+    seq: i64,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    diesel::update(reach::row(chat.id)).set(customer_reach::is_untold.eq(false)).execute(conn).await?;
+
+    let Some(answer) = conversation::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
+        return Ok(());
+    };
+    let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
+    let setup = reach::setup(conn, default_country).await?;
+    let (now, event_id) = (clock.now(), EventId::mint(clock));
+    let unreached = Unreached {
+        seq: chat.unreached_seq,
+        answered_at: answer.created_at,
+        by_phone: answer.recipient_id,
+        is_urgent: chat.is_urgent(now),
+        name: chat.name.as_deref(),
+        first_words: first.as_ref().map_or("", |first| &first.body),
+        phone: chat.phone.as_deref(),
+        has_email: chat.email.is_some(),
+    };
+    let notice = |facts: &NoticeFacts, person: &Recipient, due_at| NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id,
+        conversation_id: Some(chat.id),
+        recipient: Some(person.into()),
+        provider: setup.provider(),
+        kind: NoticeKind::CustomerUnreached,
+        facts: facts.clone(),
+        suppressed: None,
+        due_at,
+    };
+    let (facts, told) = unreached.notices(&setup.rules(), now);
+    let mut notices: Vec<_> =
+        told.into_iter().map(|(person, due_at)| notice(&facts, person, due_at)).collect();
+    if setup.mail.is_some() {
+        let recipients: &[_] = &setup.recipients.iter().map(Recipient::for_mail).collect::<Vec<_>>();
+        let (facts, told) = unreached.notices(&Texting { recipients, ..setup.rules() }, now);
+        notices.extend(
+            told.into_iter().filter_map(|(person, due_at)| notice(&facts, person, due_at).into_mail(person)),
+        );
+    }
+    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
+    events::insert_deliveries(conn, &notices).await
+}

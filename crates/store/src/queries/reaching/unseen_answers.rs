@@ -1,0 +1,221 @@
+//! Combines unseen answers into one delivery. `told_seq` advances in the same transaction, so none is sent twice.
+
+use deskbell_domain::conversations::{Author, VISIT_HOLDS, Via};
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::notices::wording;
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::{Destination, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts};
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{Clock, ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::presence;
+use super::{Conn, audit, reach, receipts, unreached};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::{Conversation, Message};
+use crate::model::delivery::Delivery;
+use crate::model::reach::{ReachRow, TextingSetup};
+use crate::schema::{customer_reach, deliveries, messages};
+use crate::types::{SqlTimestamp, SqlUuid};
+
+/// Limits on answers and characters per mail; a text is cut much sooner. The link leads to the full chat.
+const ANSWERS_MAX: i64 = 300;
+const KEPT_CHARS: usize = 20_000;
+
+pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
+    let of_a_wrong_clock = customer_reach::looked_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
+    let ids: Vec<SqlUuid> = customer_reach::table
+        .filter(
+            customer_reach::look_at
+                .is_not_null()
+                .or(customer_reach::is_untold)
+                .or(customer_reach::has_new_text),
+        )
+        .filter(
+            customer_reach::look_at
+                .le(SqlTimestamp(now))
+                .or(of_a_wrong_clock)
+                .or(customer_reach::is_untold)
+                .or(customer_reach::has_new_text),
+        )
+        .order(customer_reach::look_at)
+        .limit(limit)
+        .select(customer_reach::conversation_id)
+        .load(conn)
+        .await?;
+    Ok(ids.into_iter().map(Into::into).collect())
+}
+
+pub(crate) async fn look(
+    conn: &mut Conn,
+    id: ConversationId,
+    clock: &dyn Clock,
+    default_country: Country,
+    send_now: Option<&AuditEntry>,
+) -> QueryResult<Option<Timestamp>> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(None) };
+        let now = clock.now();
+        if row.is_untold {
+            unreached::tell(conn, &chat, row.told_seq, clock, default_country).await?;
+        }
+        if row.has_new_text {
+            receipts::plan(conn, &chat, &row, clock, default_country).await?;
+        }
+        let (whereabouts, asked_seq, asked_at) = whereabouts(conn, id, now).await?;
+        let answers_a_text = whereabouts == Whereabouts::Texting;
+        let seen = if answers_a_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
+        let answers = answers_after(conn, id, row.told_seq.max(seen)).await?;
+        let mut again_at = None;
+        if let ([first, ..], [.., last], false) = (&answers[..], &answers[..], chat.is_blocked) {
+            let setup = reach::setup(conn, default_country).await?;
+            let is_stale = send_now.is_none() && row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
+
+            let to = reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?;
+            let to = to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
+
+            let unseen = UnseenAnswers {
+                first_at: first.created_at,
+                last_at: last.created_at,
+                whereabouts,
+                asked_at,
+                is_urgent: chat.is_urgent(now),
+                can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
+            };
+            match send_now {
+                Some(entry) => audit::write_audit(conn, entry).await?,
+                None => again_at = unseen.wait_until(&setup.settings, now),
+            }
+            if again_at.is_none() {
+                let facts = AnswerFacts {
+                    seq: last.seq,
+                    locale: chat.locale.clone(),
+                    is_confirmed: false,
+                    is_first: row.delivery_id.is_none() || row.phone.is_none(),
+                    answers_a_text,
+                };
+                let words = words(missed(conn, &row, seen, now).await?, &answers);
+                plan(conn, &chat, &words, facts, to, &setup, clock).await?;
+            }
+        }
+        reach::look_at(conn, id, again_at, now).await?;
+        Ok(again_at)
+    })
+    .await
+}
+
+/// The morning until which the text for an answer written now would be held.
+pub(crate) async fn held_until(
+    conn: &mut Conn,
+    chat: &Conversation,
+    now: Timestamp,
+    default_country: Country,
+) -> QueryResult<Option<Timestamp>> {
+    let setup = reach::setup(conn, default_country).await?;
+    let to = reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?;
+    let (whereabouts, _, asked_at) = whereabouts(conn, chat.id, now).await?;
+    let answer = UnseenAnswers {
+        first_at: now,
+        last_at: now,
+        whereabouts,
+        asked_at,
+        is_urgent: chat.is_urgent(now),
+        can_be_texted: to.is_ok_and(|to| to.via == Via::Text),
+    };
+    Ok(answer.held_until(&setup.settings, now))
+}
+
+async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {
+    messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::seq.gt(seq))
+        .filter(messages::author.eq(Author::Agent.as_str()))
+        .order(messages::seq)
+        .limit(ANSWERS_MAX)
+        .select(Message::as_select())
+        .load(conn)
+        .await
+}
+
+/// The latest text or mail, if it recently failed and nobody has handled that.
+async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> QueryResult<Option<Delivery>> {
+    if row.unreached_reason.is_none() {
+        return Ok(None);
+    }
+    let latest: Option<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq(SqlUuid::from(row.conversation_id)))
+        .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
+        .order((deliveries::created_at.desc(), deliveries::id.desc()))
+        .select(Delivery::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+    // Until it is acknowledged, a mail may still replace it.
+    Ok(latest.filter(|text| {
+        text.has_reached_nobody()
+            && text.acknowledged_at.is_some()
+            && text.reason != Some(DeliveryReason::TooOld)
+            && text.answer_seq() > seen
+            && now.since(text.created_at) < TEXT_VALIDITY
+    }))
+}
+
+/// Prepends the missed answer if it fits: "Did you get that?" is useless on its own.
+fn words(missed: Option<Delivery>, answers: &[Message]) -> String {
+    let new: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
+    let missed = missed.map(|text| text.facts.0.preview).filter(|words| !new.contains(&words.as_str()));
+    let new = new.join("\n");
+    missed.map(|words| format!("{words}\n{new}")).filter(|all| wording::fits_a_text(all)).unwrap_or(new)
+}
+
+/// Also returns the sequence number and time of the customer's last message.
+async fn whereabouts(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<(Whereabouts, i64, Timestamp)> {
+    let (via, seq, asked_at): (Option<String>, i64, SqlTimestamp) = messages::table
+        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .order(messages::seq.desc())
+        .select((messages::via, messages::seq, messages::created_at))
+        .first(conn)
+        .await?;
+    let online_until = presence::online_until(conn, vec![id.into()]).await?;
+    let whereabouts = match (via, online_until.get(&id)) {
+        (Some(_), _) => Whereabouts::Texting,
+        (None, Some(until)) if until.within(VISIT_HOLDS + CLOCK_SKEW_MAX, now) > now => {
+            Whereabouts::OnWebsite
+        }
+        (None, _) => Whereabouts::Left,
+    };
+    Ok((whereabouts, seq, asked_at.0))
+}
+
+async fn plan(
+    conn: &mut Conn,
+    chat: &Conversation,
+    words: &str,
+    facts: AnswerFacts,
+    to: Result<Destination, DeliveryReason>,
+    setup: &TextingSetup,
+    clock: &dyn Clock,
+) -> QueryResult<()> {
+    let phone = to.as_ref().map_or("", |to| &to.address);
+    let confirmed = customer_reach::table
+        .filter(customer_reach::phone.eq(phone))
+        .filter(customer_reach::confirmed_at.is_not_null());
+    let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
+    let seq = facts.seq;
+    let facts = NoticeFacts {
+        preview: words.chars().take(KEPT_CHARS).collect(),
+        answer: Some(AnswerFacts { is_confirmed, ..facts }),
+        ..NoticeFacts::default()
+    };
+    let delivery = reach::deliver(conn, chat, (NoticeKind::CustomerAnswer, facts), to, setup, clock).await?;
+    let told = (customer_reach::told_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
+    diesel::update(reach::row(chat.id)).set(told).execute(conn).await.map(drop)
+}
