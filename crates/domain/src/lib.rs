@@ -16,6 +16,8 @@ pub mod phone;
 pub mod reaching;
 pub mod settings;
 pub mod sms;
+#[cfg(feature = "diesel")]
+pub mod sql;
 pub mod text;
 pub mod time;
 

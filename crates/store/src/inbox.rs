@@ -12,7 +12,6 @@ use crate::model::admin::{AuditEntry, VersionedReplies};
 use crate::model::conversation::{Contact, Conversation, ConversationCounts, ConversationFilter, Preview};
 use crate::model::note::{Note, NoteOutcome};
 use crate::model::user::Colleague;
-use crate::types::SqlUuid;
 
 impl Store {
     /// Message search covers the 2,000 latest conversations. On PostgreSQL it also covers older ones, matching
@@ -31,7 +30,7 @@ impl Store {
 
     /// Unordered; unknown ids are skipped.
     pub async fn conversations_of(&self, ids: &[ConversationId]) -> StoreResult<Vec<Conversation>> {
-        let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
+        let keys = ids.to_vec();
         read!(self, |conn, queries| queries::conversations::list::find_all(conn, keys))
     }
 
@@ -53,7 +52,7 @@ impl Store {
     }
 
     pub async fn previews(&self, ids: &[ConversationId]) -> StoreResult<HashMap<ConversationId, Preview>> {
-        let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
+        let keys = ids.to_vec();
         read!(self, |conn, queries| queries::conversations::list::previews(conn, keys))
             .map(HashMap::from_iter)
     }

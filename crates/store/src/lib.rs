@@ -31,8 +31,8 @@ mod retention;
 mod schema;
 mod site;
 pub mod sms_answers;
+mod sql;
 mod sqlite;
-mod types;
 pub mod waits;
 
 pub use audited::{DescribeLinkOpened, EditRecipient, RecipientEditOutcome, SettingsChange};

@@ -9,7 +9,6 @@ use deskbell_domain::{ConversationId, Timestamp};
 use crate::backend::{Store, change, read};
 use crate::error::StoreResult;
 use crate::model::live::{FirstAnswer, LiveView};
-use crate::types::SqlUuid;
 
 /// Maximum conversations per query; longer lists are chunked.
 const VIEWS_MAX: usize = 5_000;
@@ -24,7 +23,7 @@ impl Store {
     pub async fn live_views(&self, ids: &[ConversationId]) -> StoreResult<Vec<LiveView>> {
         let mut views = Vec::with_capacity(ids.len());
         for part in ids.chunks(VIEWS_MAX) {
-            let keys: Vec<SqlUuid> = part.iter().copied().map(SqlUuid::from).collect();
+            let keys = part.to_vec();
             views.extend(read!(self, |conn, queries| queries::conversations::open_windows::views(
                 conn, keys
             ))?);
@@ -38,7 +37,7 @@ impl Store {
         until: Timestamp,
     ) -> StoreResult<()> {
         for part in ids.chunks(VIEWS_MAX) {
-            let keys: Vec<SqlUuid> = part.iter().copied().map(SqlUuid::from).collect();
+            let keys = part.to_vec();
             change!(self, |conn, queries| queries::conversations::presence::set_online_until(
                 conn, keys, until
             ))?;
@@ -54,7 +53,7 @@ impl Store {
         noted_until: Timestamp,
     ) -> StoreResult<()> {
         for part in ids.chunks(VIEWS_MAX) {
-            let keys: Vec<SqlUuid> = part.iter().copied().map(SqlUuid::from).collect();
+            let keys = part.to_vec();
             change!(self, |conn, queries| queries::conversations::presence::note_left(
                 conn,
                 keys,
@@ -70,7 +69,7 @@ impl Store {
         &self,
         ids: &[ConversationId],
     ) -> StoreResult<HashMap<ConversationId, Timestamp>> {
-        let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
+        let keys = ids.to_vec();
         read!(self, |conn, queries| queries::conversations::presence::online_until(conn, keys))
     }
 

@@ -2,7 +2,7 @@
 
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{AuditId, ConversationId, EventId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{AuditId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp, UserId};
 
 use crate::backend::{Store, change, read};
 use crate::error::StoreResult;
@@ -10,7 +10,6 @@ use crate::model::admin::{AuditEntry, VersionedSettings};
 use crate::model::delivery::{Attempt, Delivery, DeliveryFilter};
 use crate::model::link::{Link, OpenedChat};
 use crate::model::user::{Session, User};
-use crate::types::SqlUuid;
 
 impl Store {
     pub async fn settings(&self) -> StoreResult<VersionedSettings> {
@@ -112,7 +111,7 @@ impl Store {
     }
 
     pub async fn attempts_of(&self, deliveries: &[Delivery]) -> StoreResult<Vec<Attempt>> {
-        let ids: Vec<SqlUuid> = deliveries.iter().map(|delivery| delivery.id.into()).collect();
+        let ids: Vec<DeliveryId> = deliveries.iter().map(|delivery| delivery.id).collect();
         read!(self, |conn, queries| queries::notices::deliveries::attempts_of(conn, &ids))
     }
 

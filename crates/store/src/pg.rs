@@ -2,23 +2,25 @@
 
 mod connect;
 mod ingest;
-mod insert;
-mod settle;
+mod statement;
 
 pub(crate) use ingest::{
     STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
-pub(crate) use insert::InsertRows;
-pub(crate) use settle::{mark_published, write_attempts, write_deliveries};
+pub(crate) use statement::Statement;
 
 use std::time::Duration;
 
+use deskbell_domain::{EventId, Timestamp};
+use diesel::sql_types::Array;
+use diesel::{IntoSql as _, QueryResult};
 use diesel_async::pooled_connection::deadpool::Pool;
 use diesel_async::{AsyncMigrationHarness, AsyncPgConnection, RunQueryDsl as _, SimpleAsyncConnection as _};
 use diesel_migrations::{EmbeddedMigrations, MigrationHarness as _, embed_migrations};
 
 use crate::backend::StoreOptions;
 use crate::error::{StoreError, StoreResult};
+use crate::sql::{Id, Instant};
 
 pub(crate) type Conn = AsyncPgConnection;
 pub(crate) type Db = diesel::pg::Pg;
@@ -58,12 +60,19 @@ macro_rules! locked_if_free {
 
 /// Inserts rows, ignoring conflicts. Returns the keys of the inserted rows.
 macro_rules! insert_rows {
-    ($conn:expr, $table:path, $rows:expr, $key:path) => {
-        diesel_async::RunQueryDsl::get_results::<$crate::types::SqlUuid>(
-            $crate::pg::InsertRows::new($rows, <$key as diesel::Column>::NAME),
-            $conn,
-        )
-        .await
+    ($conn:expr, $table:path, $rows:expr, $key:path as $id:ty) => {{
+        let statement =
+            $crate::pg::Statement::default().insert(&$rows).sql(" ON CONFLICT DO NOTHING RETURNING ");
+        diesel_async::RunQueryDsl::load::<$id>(statement.sql(<$key as diesel::Column>::NAME), $conn).await
+    }};
+}
+
+/// Updates rows by their ids.
+macro_rules! update_rows {
+    ($conn:expr, $table:path, $rows:expr) => {
+        diesel_async::RunQueryDsl::execute($crate::pg::Statement::default().update(&$rows), $conn)
+            .await
+            .map(drop)
     };
 }
 
@@ -161,4 +170,19 @@ where
         .iter()
         .map(|migration| migration.name().version().to_string())
         .collect()
+}
+
+/// Commits asynchronously. If a database crash loses the mark, the event is published again and its consumers
+/// deduplicate it.
+pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {
+    Statement::default()
+        .sql("WITH lazily AS MATERIALIZED (SELECT set_config('synchronous_commit', 'off', true)) ")
+        .sql("UPDATE outbox SET published_at = ")
+        .bind(Box::new(now.into_sql::<Instant>()))
+        .sql(" FROM lazily WHERE id = ANY (")
+        .bind(Box::new(ids.into_sql::<Array<Id>>()))
+        .sql(")")
+        .execute(conn)
+        .await
+        .map(drop)
 }

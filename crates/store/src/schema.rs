@@ -7,7 +7,7 @@ pub use accounts::*;
 pub use reach::*;
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
     conversations (id) {
         id -> Id,
         start_client_message_id -> Id,
@@ -43,7 +43,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     messages (conversation_id, seq) {
         conversation_id -> Id,
         seq -> BigInt,
@@ -59,7 +59,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Id, Instant};
+    use crate::sql::{Id, Instant};
     visitor_presence (conversation_id) {
         conversation_id -> Id,
         online_until -> Instant,
@@ -67,7 +67,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     outbox (id) {
         id -> Id,
         name -> Text,
@@ -79,7 +79,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     inbox (consumer, event_id) {
         consumer -> Text,
         event_id -> Id,
@@ -88,7 +88,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     dead_letters (id) {
         id -> Id,
         received_at -> Instant,
@@ -101,7 +101,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     settings (section) {
         section -> Text,
         value -> Json,
@@ -111,7 +111,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
     recipients (id) {
         id -> Id,
         name -> Text,
@@ -133,7 +133,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     deliveries (id) {
         id -> Id,
         event_id -> Id,
@@ -161,7 +161,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     attempts (id) {
         id -> Id,
         delivery_id -> Id,
@@ -180,7 +180,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     links (token_hash) {
         token_hash -> Binary,
         attempt_id -> Id,
@@ -193,7 +193,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     sender_budgets (sender) {
         sender -> Text,
         next_free_at -> Instant,
@@ -207,7 +207,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Binary, Id};
+    use crate::sql::{Binary, Id};
     link_chats (token_hash, conversation_id) {
         token_hash -> Binary,
         conversation_id -> Id,
@@ -215,7 +215,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Binary, Id, Instant};
+    use crate::sql::{Binary, Id, Instant};
     opened_chats (browser_hash, conversation_id) {
         browser_hash -> Binary,
         conversation_id -> Id,
@@ -225,7 +225,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     audit (id) {
         id -> Id,
         at -> Instant,
@@ -238,7 +238,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     notes (id) {
         id -> Id,
         conversation_id -> Id,
@@ -250,7 +250,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
     installations (origin) {
         origin -> Text,
         allowed -> Bool,
@@ -260,7 +260,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Instant, Text};
+    use crate::sql::{Instant, Text};
     inbound_sms (sid) {
         sid -> Text,
         received_at -> Instant,
@@ -268,7 +268,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Bool, Id, Instant, Nullable, Text};
+    use crate::sql::{Bool, Id, Instant, Nullable, Text};
     sms_answers (sid) {
         sid -> Text,
         recipient_id -> Id,
@@ -281,7 +281,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Id, Instant, Nullable, Text};
+    use crate::sql::{Id, Instant, Nullable, Text};
     chat_numbers (recipient_id, number) {
         recipient_id -> Id,
         number -> Text,
@@ -291,7 +291,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Id, Instant, Json, Nullable};
+    use crate::sql::{Id, Instant, Json, Nullable};
     sms_choices (recipient_id) {
         recipient_id -> Id,
         offered -> Json,
@@ -301,7 +301,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Binary, Instant};
+    use crate::sql::{Binary, Instant};
     daily_secrets (ends_at) {
         ends_at -> Instant,
         secret -> Binary,
@@ -309,7 +309,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Id, Instant};
+    use crate::sql::{BigInt, Id, Instant};
     emergencies (message_id, network) {
         message_id -> Id,
         network -> BigInt,
@@ -318,7 +318,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Instant, Text};
+    use crate::sql::{Instant, Text};
     heartbeats (service) {
         service -> Text,
         beat_at -> Instant,

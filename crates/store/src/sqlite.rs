@@ -2,14 +2,12 @@
 
 mod connection;
 mod ingest;
-mod settle;
 
 use connection::StatementThread;
 pub(crate) use connection::{Conn, PooledConnection, transaction};
 pub(crate) use ingest::{
     STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
-pub(crate) use settle::{mark_published, write_attempts, write_deliveries};
 
 use std::fs::OpenOptions;
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
@@ -18,8 +16,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use deskbell_domain::{EventId, Timestamp};
 use diesel::connection::SimpleConnection as _;
-use diesel::{Connection as _, ConnectionError, SqliteConnection};
+use diesel::{Connection as _, ConnectionError, ExpressionMethods as _, QueryResult, SqliteConnection};
 use diesel_async::pooled_connection::deadpool::Pool;
 use diesel_async::pooled_connection::{AsyncDieselConnectionManager, ManagerConfig, RecyclingMethod};
 use diesel_async::{AsyncConnection as _, SimpleAsyncConnection as _};
@@ -29,6 +28,7 @@ use tokio::time::sleep;
 use crate::backend::StoreOptions;
 use crate::error::{StoreError, StoreResult};
 use crate::pg::known_versions;
+use crate::schema::outbox;
 
 #[derive(Clone)]
 pub(crate) struct SqlitePools {
@@ -71,14 +71,24 @@ macro_rules! locked_if_free {
 /// Inserts rows, ignoring conflicts, and returns the inserted keys. Row by row: diesel-async has no multi-row
 /// insert for SQLite, and without a network there is little to gain.
 macro_rules! insert_rows {
-    ($conn:expr, $table:path, $rows:expr, $key:path) => {{
+    ($conn:expr, $table:path, $rows:expr, $key:path as $id:ty) => {{
         let mut inserted = Vec::new();
         for row in $rows {
             let statement = diesel::insert_into($table).values(row).on_conflict_do_nothing().returning($key);
-            let key = diesel_async::RunQueryDsl::get_result::<$crate::types::SqlUuid>(statement, $conn);
+            let key = diesel_async::RunQueryDsl::get_result::<$id>(statement, $conn);
             inserted.extend(diesel::OptionalExtension::optional(key.await)?);
         }
         diesel::QueryResult::Ok(inserted)
+    }};
+}
+
+/// Updates rows by their ids.
+macro_rules! update_rows {
+    ($conn:expr, $table:path, $rows:expr) => {{
+        for row in $rows {
+            diesel_async::RunQueryDsl::execute(diesel::update($table.find(row.id)).set(row), $conn).await?;
+        }
+        Ok(())
     }};
 }
 
@@ -242,4 +252,9 @@ pub(crate) async fn versions(pools: &SqlitePools) -> StoreResult<(Vec<String>, V
     let applied = queries::health::applied_migrations(&mut lease).await;
     lease.give_back();
     Ok((applied?, known_versions::<diesel::sqlite::Sqlite>(&MIGRATIONS)))
+}
+
+pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {
+    let mark = diesel::update(outbox::table).filter(outbox::id.eq_any(ids)).set(outbox::published_at.eq(now));
+    diesel_async::RunQueryDsl::execute(mark, conn).await.map(drop)
 }

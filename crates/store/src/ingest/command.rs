@@ -12,7 +12,6 @@ use crate::error::StoreError;
 use crate::model::conversation::Message;
 use crate::model::event::OutboxEvent;
 use crate::schema::conversations;
-use crate::types::{MaybeSqlTimestamp, SqlEnum, SqlTimestamp, SqlUuid};
 
 /// Encodes an event once its message's sequence number is known.
 pub type EncodeEvent = Arc<dyn Fn(i64) -> Vec<u8> + Send + Sync>;
@@ -123,22 +122,15 @@ pub(crate) type Outcome = Result<Ingested, IngestError>;
 #[derive(Clone, Copy, Debug, Queryable, Selectable)]
 #[diesel(table_name = conversations)]
 pub(crate) struct ConversationState {
-    #[diesel(deserialize_as = SqlUuid)]
     pub(crate) id: ConversationId,
     #[diesel(deserialize_as = Vec<u8>)]
     pub(crate) token_hash: TokenHash,
-    #[diesel(deserialize_as = SqlEnum)]
     pub(crate) status: ConversationStatus,
     pub(crate) last_seq: i64,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) waiting_since: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) urgent_since: Option<Timestamp>,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub(crate) last_message_at: Timestamp,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) unassigned_due_at: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) added_due_at: Option<Timestamp>,
     pub(crate) is_blocked: bool,
 }

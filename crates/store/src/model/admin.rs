@@ -5,7 +5,7 @@ use diesel::prelude::*;
 use serde_json::Value;
 
 use crate::schema::audit;
-use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct VersionedSettings {
@@ -24,11 +24,8 @@ pub struct VersionedReplies {
 #[derive(Clone, Debug, PartialEq, Queryable, Selectable)]
 #[diesel(table_name = audit)]
 pub struct AuditEntry {
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: AuditId,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub at: Timestamp,
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub actor_id: Option<UserId>,
     /// The actor's display name.
     pub actor: String,
@@ -52,11 +49,5 @@ impl AuditEntry {
             target: String::new(),
             detail: Value::Null,
         }
-    }
-}
-
-impl From<SqlJson> for Value {
-    fn from(doc: SqlJson) -> Self {
-        doc.0
     }
 }

@@ -4,14 +4,11 @@ use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Recip
 use diesel::prelude::*;
 
 use crate::schema::{conversations, messages};
-use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = conversations)]
 pub struct Conversation {
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: ConversationId,
-    #[diesel(deserialize_as = SqlEnum)]
     pub status: ConversationStatus,
     pub name: Option<String>,
     pub email: Option<String>,
@@ -20,25 +17,17 @@ pub struct Conversation {
     pub page_url: Option<String>,
     /// BCP 47 tag.
     pub locale: Option<String>,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
     pub last_seq: i64,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub last_message_at: Timestamp,
     /// Start of the wait. Closing keeps this and `urgent_since`, so that reopening restores them.
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub waiting_since: Option<Timestamp>,
     /// When it last rang as urgent.
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub urgent_since: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub assignee_id: Option<UserId>,
     /// The recipient who took it by link. Counts only while it is open and no user has it.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub taker_id: Option<RecipientId>,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub first_reply_at: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub closed_at: Option<Timestamp>,
     /// Reminders sent during this wait.
     pub unassigned_repeat: i32,
@@ -50,10 +39,8 @@ pub struct Conversation {
     /// A blocked conversation stays closed and notifies nobody, whatever the customer writes.
     pub is_blocked: bool,
     /// Set until the new assignee takes it up; unique to each hand-over.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub hand_over_id: Option<EventId>,
     /// Set as long as `hand_over_id` is.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub handed_over_by: Option<UserId>,
 }
 
@@ -130,27 +117,20 @@ pub struct ConversationCounts {
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = messages)]
 pub struct Message {
-    #[diesel(deserialize_as = SqlUuid)]
     pub conversation_id: ConversationId,
     /// Position in the conversation, from 1, without gaps.
     pub seq: i64,
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: MessageId,
-    #[diesel(deserialize_as = SqlEnum)]
     pub author: Author,
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub author_id: Option<UserId>,
     /// Idempotency key, chosen by the sender.
-    #[diesel(deserialize_as = SqlUuid)]
     pub client_message_id: ClientMessageId,
     pub body: String,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
     /// Set if a recipient wrote it through a link.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub recipient_id: Option<RecipientId>,
     /// Set if the customer sent it by SMS.
-    #[diesel(column_name = via, deserialize_as = MaybeSqlEnum)]
+    #[diesel(column_name = via)]
     pub by_text: Option<TextPrivacy>,
 }
 

@@ -5,14 +5,13 @@ use diesel::prelude::*;
 use serde_json::Value;
 
 use crate::schema::{passkeys, totp};
-use crate::types::{MaybeSqlTimestamp, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 #[derive(Clone, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = totp)]
 pub struct Totp {
     pub secret: Vec<u8>,
     /// `None` until the user has entered a valid code; login asks for codes only after that.
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub confirmed_at: Option<Timestamp>,
     /// The time step of the last accepted code.
     pub last_step: i64,
@@ -27,18 +26,14 @@ impl std::fmt::Debug for Totp {
 #[derive(Clone, Debug, PartialEq, Queryable, Selectable)]
 #[diesel(table_name = passkeys)]
 pub struct Passkey {
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: PasskeyId,
-    #[diesel(deserialize_as = SqlUuid)]
     pub user_id: UserId,
     pub credential_id: Vec<u8>,
     /// Public key and counters, as serialized by the WebAuthn library.
     #[diesel(deserialize_as = SqlJson)]
     pub credential: Value,
     pub name: String,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub last_used_at: Option<Timestamp>,
 }
 

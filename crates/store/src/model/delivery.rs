@@ -5,7 +5,7 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 use diesel::prelude::*;
 
 use crate::schema::{attempts, deliveries};
-use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 /// Priorities below this are urgent.
 pub(crate) const URGENT_BELOW: i32 = 2;
@@ -16,15 +16,11 @@ pub(crate) const CUSTOMER_ROLE: &str = "customer";
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = deliveries)]
 pub struct Delivery {
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: DeliveryId,
-    #[diesel(deserialize_as = SqlUuid)]
     pub event_id: EventId,
     /// `None` for a test.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub conversation_id: Option<ConversationId>,
     /// `None` if there was no recipient.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub recipient_id: Option<RecipientId>,
     /// As it was when the delivery was planned.
     pub recipient_name: String,
@@ -34,34 +30,23 @@ pub struct Delivery {
     pub phone: String,
     /// `twilio`, `dry_run` or `mail`.
     pub provider: String,
-    #[diesel(deserialize_as = SqlEnum)]
     pub kind: NoticeKind,
-    #[diesel(deserialize_as = SqlJson)]
-    pub facts: DeliveryFacts,
-    #[diesel(deserialize_as = SqlEnum)]
+    pub facts: NoticeFacts,
     pub state: DeliveryState,
     /// Why it is in this state; `None` if all is well.
-    #[diesel(deserialize_as = MaybeSqlEnum)]
     pub reason: Option<DeliveryReason>,
     /// The provider's error code, if any.
     pub code: Option<i32>,
-    #[diesel(deserialize_as = MaybeSqlEnum)]
     pub resend: Option<Resend>,
     pub attempts: i32,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub due_at: Timestamp,
     /// When it is next processed.
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub next_at: Option<Timestamp>,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub updated_at: Timestamp,
     /// The delivery whose bundle included this notice.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub told_with: Option<DeliveryId>,
     /// When somebody followed up on a delivery that may not have arrived.
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub acknowledged_at: Option<Timestamp>,
 }
 
@@ -81,7 +66,7 @@ impl Delivery {
             phone,
             provider: planned.provider.to_owned(),
             kind: planned.kind,
-            facts: DeliveryFacts(planned.facts),
+            facts: planned.facts,
             state: if planned.suppressed.is_some() {
                 DeliveryState::Suppressed
             } else {
@@ -131,7 +116,7 @@ impl Delivery {
 
     /// Sequence number of the last answer that it carries or refers to; 0 for other kinds.
     pub(crate) fn answer_seq(&self) -> i64 {
-        self.facts.0.answer.as_ref().map_or(0, |answer| answer.seq)
+        self.facts.answer.as_ref().map_or(0, |answer| answer.seq)
     }
 
     pub fn progress(&self) -> Progress {
@@ -142,17 +127,6 @@ impl Delivery {
             due_at: self.due_at,
             is_urgent: self.kind.is_urgent(),
         }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DeliveryFacts(pub NoticeFacts);
-
-impl TryFrom<SqlJson> for DeliveryFacts {
-    type Error = serde_json::Error;
-
-    fn try_from(doc: SqlJson) -> Result<Self, Self::Error> {
-        serde_json::from_value(doc.0).map(Self)
     }
 }
 
@@ -202,9 +176,7 @@ impl From<&Recipient> for DeliveryRecipient {
 #[diesel(table_name = attempts)]
 pub struct Attempt {
     /// Part of the callback URL.
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: AttemptId,
-    #[diesel(deserialize_as = SqlUuid)]
     pub delivery_id: DeliveryId,
     /// Counts from 1.
     pub number: i32,
@@ -214,12 +186,9 @@ pub struct Attempt {
     pub reference: String,
     pub segments: i32,
     /// Set just before the request starts.
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub started_at: Timestamp,
     /// When the request ended, if known.
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub ended_at: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlEnum)]
     pub outcome: Option<AttemptOutcome>,
     pub sid: Option<String>,
     /// The provider's latest status.

@@ -7,28 +7,20 @@ use diesel::prelude::*;
 
 use super::user::User;
 use crate::schema::invitations;
-use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = invitations)]
 pub struct Invitation {
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: InvitationId,
     /// Set for a password reset; `None` for a new user.
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub user_id: Option<UserId>,
     /// Lower case.
     pub email: String,
     pub name: String,
-    #[diesel(deserialize_as = SqlEnum)]
     pub role: UserRole,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub expires_at: Timestamp,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub used_at: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub created_by: Option<UserId>,
 }
 

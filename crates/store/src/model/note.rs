@@ -2,23 +2,17 @@ use deskbell_domain::{ClientNoteId, ConversationId, NoteId, Timestamp, UserId};
 use diesel::prelude::*;
 
 use crate::schema::notes;
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// An internal note. Customers never see it.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = notes)]
 pub struct Note {
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: NoteId,
-    #[diesel(deserialize_as = SqlUuid)]
     pub conversation_id: ConversationId,
     /// Idempotency key, chosen by the client.
-    #[diesel(deserialize_as = SqlUuid)]
     pub client_note_id: ClientNoteId,
-    #[diesel(deserialize_as = SqlUuid)]
     pub author_id: UserId,
     pub body: String,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub created_at: Timestamp,
 }
 

@@ -13,27 +13,21 @@ use diesel::prelude::*;
 use super::conversation::Conversation;
 use super::delivery::{DRY_RUN, TWILIO};
 use crate::schema::{customer_reach, customer_texts};
-use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlTimestamp, SqlUuid};
 
 /// The columns are explained in their migration.
 #[derive(Clone, Debug, Queryable, Selectable)]
 #[diesel(table_name = customer_reach)]
 pub(crate) struct ReachRow {
-    #[diesel(deserialize_as = SqlUuid)]
     pub(crate) conversation_id: ConversationId,
     pub(crate) told_seq: i64,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) look_at: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     pub(crate) delivery_id: Option<DeliveryId>,
-    #[diesel(deserialize_as = MaybeSqlEnum)]
     pub(crate) unreached_reason: Option<DeliveryReason>,
 
     pub(crate) is_untold: bool,
     pub(crate) has_new_text: bool,
     pub(crate) phone: Option<String>,
     pub(crate) email: Option<String>,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     pub(crate) texted_at: Option<Timestamp>,
     pub(crate) corrections: i32,
 }
@@ -126,14 +120,12 @@ pub enum ContactChanged {
 #[diesel(table_name = customer_texts)]
 pub struct InboundText {
     /// Idempotency key for adding it to its chat.
-    #[diesel(deserialize_as = SqlUuid)]
     pub id: ClientMessageId,
     /// E.164.
     pub phone: String,
     /// Already valid as a message body.
     pub body: String,
     /// When the provider received it.
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub received_at: Timestamp,
 }
 

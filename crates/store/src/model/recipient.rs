@@ -10,32 +10,26 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::schema::recipients;
-use crate::types::{MaybeSqlEnum, MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 #[derive(Clone, Debug, Queryable, Selectable)]
 #[diesel(table_name = recipients)]
 pub(crate) struct RecipientRow {
-    #[diesel(deserialize_as = SqlUuid)]
     id: RecipientId,
     name: String,
-    #[diesel(deserialize_as = MaybeSqlUuid)]
     user_id: Option<UserId>,
     phone: String,
     email: Option<String>,
     email_when: String,
-    #[diesel(deserialize_as = SqlEnum)]
     role: RecipientRole,
     #[diesel(deserialize_as = SqlJson)]
     types: Stored<Types>,
     #[diesel(deserialize_as = SqlJson)]
     quiet_hours: Stored<QuietHours>,
     position: i32,
-    #[diesel(deserialize_as = MaybeSqlTimestamp)]
     verified_at: Option<Timestamp>,
-    #[diesel(deserialize_as = MaybeSqlEnum)]
     disabled_reason: Option<DisabledReason>,
     texts_fail: bool,
-    #[diesel(deserialize_as = SqlTimestamp)]
     created_at: Timestamp,
 }
 

@@ -5,7 +5,6 @@ use diesel::prelude::*;
 use super::event::OutboxEvent;
 use crate::model::admin::AuditEntry;
 use crate::schema::installations;
-use crate::types::SqlTimestamp;
 
 /// Site settings plus the business name, which is stored in the notification settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,10 +35,8 @@ pub struct Installation {
     pub origin: String,
     /// Whether it was allowed to use the chat when last seen.
     pub allowed: bool,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub first_seen_at: Timestamp,
     /// Accurate to the minute.
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub last_seen_at: Timestamp,
 }
 

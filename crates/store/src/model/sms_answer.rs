@@ -6,7 +6,6 @@ use diesel::prelude::*;
 
 use super::conversation::{Assignee, Conversation, Message};
 use crate::schema::sms_answers;
-use crate::types::{SqlTimestamp, SqlUuid};
 
 #[derive(Clone, Debug)]
 pub struct InboundSms<'a> {
@@ -27,11 +26,9 @@ pub struct InboundSms<'a> {
 #[diesel(table_name = sms_answers)]
 pub(crate) struct SmsAnswerRow {
     pub(crate) sid: String,
-    #[diesel(deserialize_as = SqlUuid)]
     pub(crate) recipient_id: RecipientId,
     pub(crate) body: String,
     pub(crate) has_picture: bool,
-    #[diesel(deserialize_as = SqlTimestamp)]
     pub(crate) received_at: Timestamp,
     pub(crate) chat_number: Option<String>,
 }

@@ -1,24 +1,23 @@
-//! Writes a batch of messages with one statement per kind of command.
-//!
-//! Rows are sent as one array per column and expanded by `unnest`. The SQL text is thus independent of the row
-//! count, and PostgreSQL parses and plans it once per connection.
-
-mod statement;
+//! Writes a batch of messages with one statement for new conversations and one for further messages.
 
 use std::collections::HashSet;
 
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
+use diesel::expression::ValidGrouping;
+use diesel::pg::Pg;
 use diesel::prelude::*;
+use diesel::query_builder::{AstPass, QueryFragment, QueryId};
+use diesel::sql_types::Array;
 use diesel_async::RunQueryDsl;
 
-use self::statement::{InsertAppends, InsertStarts, Version};
-use super::Conn;
+use super::{Conn, Statement};
 use crate::ingest::{Append, AppendPlan, Committed, ConversationState, StartConversation, decide_appends};
 use crate::model::conversation::Message;
 use crate::model::event::OutboxEvent;
+use crate::model::rows::{ConversationInsert, ConversationUpdate, MessageInsert, OutboxInsert};
 use crate::schema::{conversations, messages};
-use crate::types::SqlUuid;
+use crate::sql::{Id, Nullable, Text};
 
 /// Conversation, message and event are written by one statement, so no explicit transaction is needed.
 pub(crate) const STARTS_ARE_ONE_STATEMENT: bool = true;
@@ -30,9 +29,27 @@ pub(crate) async fn insert_starts(
     lease_until: Timestamp,
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
     let events: Vec<OutboxEvent> = starts.iter().map(|start| start.event.clone().into_event(1)).collect();
-    let statement = InsertStarts::new(starts, &events, lease_until);
-    let fresh: Vec<SqlUuid> = statement.get_results(conn).await?;
-    let fresh: HashSet<ConversationId> = fresh.into_iter().map(Into::into).collect();
+    let firsts: Vec<_> = starts.iter().map(|start| start.first_message()).collect();
+    let conversations: Vec<_> = starts.iter().map(|start| ConversationInsert::new(start)).collect();
+    let messages: Vec<_> = firsts.iter().map(MessageInsert::new).collect();
+    let outbox =
+        events.iter().zip(starts).map(|(event, start)| OutboxInsert::new(event, start.now, lease_until));
+    let outbox: Vec<_> = outbox.collect();
+    let (ids, event_ids): (Vec<_>, Vec<_>) =
+        starts.iter().map(|start| (start.conversation_id, start.event.event_id)).unzip();
+    let statement = Statement::default()
+        .sql("WITH fresh AS (")
+        .insert(&conversations)
+        .sql(" ON CONFLICT (start_client_message_id) DO NOTHING RETURNING id), message AS (")
+        .insert(&messages)
+        .sql(" WHERE conversation_id IN (SELECT id FROM fresh)), event AS (")
+        .insert(&outbox)
+        .sql(" WHERE id IN (SELECT event_id FROM unnest(")
+        .bind(Box::new(ids.into_sql::<Array<Id>>()))
+        .sql(", ")
+        .bind(Box::new(event_ids.into_sql::<Array<Id>>()))
+        .sql(") AS pair (id, event_id) JOIN fresh USING (id))) SELECT id FROM fresh");
+    let fresh: HashSet<ConversationId> = statement.load(conn).await?.into_iter().collect();
     let events = starts
         .iter()
         .zip(events)
@@ -45,7 +62,7 @@ pub(crate) async fn insert_starts(
 /// Locks conversations in id order, so that two batches cannot deadlock. Unless `waits`, skips locked rows.
 pub(crate) async fn lock_conversations(
     conn: &mut &Conn,
-    ids: &[SqlUuid],
+    ids: &[ConversationId],
     waits: bool,
 ) -> QueryResult<Vec<ConversationState>> {
     let wanted = conversations::table
@@ -61,7 +78,33 @@ pub(crate) async fn write_appends(
     plan: &AppendPlan,
     lease_until: Timestamp,
 ) -> QueryResult<()> {
-    InsertAppends::new(plan, None, lease_until).execute(conn).await.map(drop)
+    write_version(conn, plan, None, lease_until).await.map(drop)
+}
+
+/// Either the conversations are locked, or there is a single one with a `version`. If that is stale, nothing is
+/// written. Returns the number of messages written.
+async fn write_version(
+    conn: &mut Conn,
+    plan: &AppendPlan,
+    version: Option<&str>,
+    lease_until: Timestamp,
+) -> QueryResult<usize> {
+    let conversations: Vec<_> = plan.conversations.iter().map(ConversationUpdate::new).collect();
+    let messages: Vec<_> = plan.messages.iter().map(MessageInsert::new).collect();
+    let outbox: Vec<_> =
+        plan.events.iter().map(|event| OutboxInsert::new(event, plan.created_at, lease_until)).collect();
+    Statement::default()
+        .sql("WITH moved AS (")
+        .update(&conversations)
+        .sql(" AND stored.xmin::text = coalesce(")
+        .bind(Box::new(version.into_sql::<Nullable<Text>>()))
+        .sql(", stored.xmin::text) RETURNING stored.id), event AS (")
+        .insert(&outbox)
+        .sql(" WHERE EXISTS (SELECT FROM moved)) ")
+        .insert(&messages)
+        .sql(" WHERE conversation_id IN (SELECT id FROM moved)")
+        .execute(conn)
+        .await
 }
 
 /// Appends a message with optimistic locking: two round trips instead of four. Returns `None` and writes
@@ -76,10 +119,10 @@ pub(crate) async fn append_optimistically(
 ) -> QueryResult<Option<Committed>> {
     let repeated = messages::conversation_id
         .eq(conversations::id)
-        .and(messages::client_message_id.eq(SqlUuid::from(append.command.client_message_id)));
+        .and(messages::client_message_id.eq(append.command.client_message_id));
     let found: Option<(ConversationState, String, Option<Message>)> = conversations::table
         .left_join(messages::table.on(repeated))
-        .filter(conversations::id.eq(SqlUuid::from(append.command.conversation_id)))
+        .filter(conversations::id.eq(append.command.conversation_id))
         .select((ConversationState::as_select(), Version, Option::<Message>::as_select()))
         .first(conn)
         .await
@@ -89,10 +132,26 @@ pub(crate) async fn append_optimistically(
         None => Default::default(),
     };
     let plan = decide_appends(vec![append.clone()], known, existing.into_iter().collect());
-    if !plan.messages.is_empty()
-        && InsertAppends::new(&plan, Some(&version), lease_until).execute(conn).await? == 0
-    {
+    if !plan.messages.is_empty() && write_version(conn, &plan, Some(&version), lease_until).await? == 0 {
         return Ok(None);
     }
     Ok(Some(Committed { outcomes: plan.outcomes, events: plan.events }))
+}
+
+/// A conversation row's `xmin`. An SQL literal would keep the query out of the statement cache.
+#[derive(Clone, Copy, Debug, QueryId, ValidGrouping)]
+struct Version;
+
+impl Expression for Version {
+    type SqlType = Text;
+}
+
+impl<Source> SelectableExpression<Source> for Version {}
+impl<Source> AppearsOnTable<Source> for Version {}
+
+impl QueryFragment<Pg> for Version {
+    fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {
+        out.push_sql("conversations.xmin::text");
+        Ok(())
+    }
 }

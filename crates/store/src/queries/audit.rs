@@ -8,14 +8,14 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use crate::model::admin::AuditEntry;
 use crate::schema::audit;
-use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 pub(crate) async fn write_audit(conn: &mut Conn, entry: &AuditEntry) -> QueryResult<()> {
     diesel::insert_into(audit::table)
         .values((
-            audit::id.eq(SqlUuid::from(entry.id)),
-            audit::at.eq(SqlTimestamp(entry.at)),
-            audit::actor_id.eq(entry.actor_id.map(SqlUuid::from)),
+            audit::id.eq(entry.id),
+            audit::at.eq(entry.at),
+            audit::actor_id.eq(entry.actor_id),
             audit::actor.eq(&entry.actor),
             audit::action.eq(&entry.action),
             audit::target.eq(&entry.target),
@@ -33,7 +33,7 @@ pub(crate) async fn audit_log(
 ) -> QueryResult<Vec<AuditEntry>> {
     let mut query = audit::table.select(AuditEntry::as_select()).into_boxed();
     if let Some(before) = before {
-        query = query.filter(audit::id.lt(SqlUuid::from(before)));
+        query = query.filter(audit::id.lt(before));
     }
     query.order(audit::id.desc()).limit(limit).load(conn).await
 }

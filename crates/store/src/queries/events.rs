@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{DeadLetterId, EventId, Timestamp};
+use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::not;
 use diesel::prelude::*;
@@ -18,10 +18,9 @@ use super::{Conn, PipelinedConn, audit};
 use crate::model::admin::AuditEntry;
 use crate::model::delivery::Delivery;
 use crate::model::event::{DeadLetter, OutboxEvent};
-use crate::model::insert::{DeliveryInsert, InboxInsert};
+use crate::model::rows::{DeliveryInsert, InboxInsert, OutboxInsert};
 use crate::notices::{PlanEvent, RecordedEvent};
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
-use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
 /// Records events for `consumer` and inserts their deliveries in one transaction. Skips those already recorded.
 pub(crate) async fn record(
@@ -52,16 +51,14 @@ pub(crate) async fn insert_inbox(
     events: &[EventId],
     now: Timestamp,
 ) -> QueryResult<Vec<EventId>> {
-    let mut keys: Vec<SqlUuid> = events.iter().copied().map(SqlUuid::from).collect();
-    keys.sort_unstable_by_key(|key| key.0);
+    let mut keys = events.to_vec();
+    keys.sort_unstable();
     keys.dedup();
-    let rows: Vec<_> = keys
-        .into_iter()
-        .map(|event_id| InboxInsert { consumer, event_id, received_at: SqlTimestamp(now) })
-        .collect();
-    let fresh: Vec<SqlUuid> = insert_rows!(conn, inbox::table, rows, inbox::event_id)?;
-    let mut fresh: HashSet<SqlUuid> = fresh.into_iter().collect();
-    Ok(events.iter().copied().filter(|event| fresh.remove(&SqlUuid::from(*event))).collect())
+    let rows: Vec<_> =
+        keys.into_iter().map(|event_id| InboxInsert { consumer, event_id, received_at: now }).collect();
+    let fresh: Vec<EventId> = insert_rows!(conn, inbox::table, rows, inbox::event_id as EventId)?;
+    let mut fresh: HashSet<EventId> = fresh.into_iter().collect();
+    Ok(events.iter().copied().filter(|event| fresh.remove(&*event)).collect())
 }
 
 pub(crate) async fn insert_deliveries<'a>(
@@ -70,7 +67,7 @@ pub(crate) async fn insert_deliveries<'a>(
 ) -> QueryResult<()> {
     let rows: Vec<_> = planned.into_iter().map(DeliveryInsert::new).collect();
     if !rows.is_empty() {
-        insert_rows!(conn, deliveries::table, rows, deliveries::id)?;
+        insert_rows!(conn, deliveries::table, rows, deliveries::id as DeliveryId)?;
     }
     Ok(())
 }
@@ -83,9 +80,9 @@ pub(crate) async fn add_dead_letter(
     in_transaction!(conn, async |conn| {
         diesel::insert_into(dead_letters::table)
             .values((
-                dead_letters::id.eq(SqlUuid::from(message.id)),
-                dead_letters::received_at.eq(SqlTimestamp(message.received_at)),
-                dead_letters::event_id.eq(message.event_id.map(SqlUuid::from)),
+                dead_letters::id.eq(message.id),
+                dead_letters::received_at.eq(message.received_at),
+                dead_letters::event_id.eq(message.event_id),
                 dead_letters::name.eq(&message.name),
                 dead_letters::reason.eq(&message.reason),
                 dead_letters::payload.eq(&message.payload),
@@ -118,23 +115,23 @@ pub(crate) async fn requeue(
     event: &OutboxEvent,
     now: Timestamp,
 ) -> QueryResult<bool> {
-    let marked = diesel::update(dead_letters::table.filter(dead_letters::id.eq(SqlUuid::from(message.id))))
+    let marked = diesel::update(dead_letters::table.filter(dead_letters::id.eq(message.id)))
         .filter(dead_letters::replayed_at.is_null())
-        .set(dead_letters::replayed_at.eq(Some(SqlTimestamp(now))))
+        .set(dead_letters::replayed_at.eq(Some(now)))
         .execute(conn)
         .await?;
     if marked == 0 {
         return Ok(false);
     }
-    diesel::delete(inbox::table.filter(inbox::event_id.eq(SqlUuid::from(event.id)))).execute(conn).await?;
-    diesel::delete(outbox::table.filter(outbox::id.eq(SqlUuid::from(event.id)))).execute(conn).await?;
+    diesel::delete(inbox::table.filter(inbox::event_id.eq(event.id))).execute(conn).await?;
+    diesel::delete(outbox::table.filter(outbox::id.eq(event.id))).execute(conn).await?;
     insert_outbox(conn, event, now, now).await?;
     Ok(true)
 }
 
 /// Deletes a dead letter unless it was replayed.
 pub(crate) async fn delete_dead_letter(conn: &mut Conn, id: DeadLetterId) -> QueryResult<bool> {
-    let letter = dead_letters::table.filter(dead_letters::id.eq(SqlUuid::from(id)));
+    let letter = dead_letters::table.filter(dead_letters::id.eq(id));
     Ok(diesel::delete(letter.filter(dead_letters::replayed_at.is_null())).execute(conn).await? > 0)
 }
 
@@ -146,13 +143,7 @@ pub(crate) async fn insert_outbox(
     lease_until: Timestamp,
 ) -> QueryResult<()> {
     diesel::insert_into(outbox::table)
-        .values((
-            outbox::id.eq(SqlUuid::from(event.id)),
-            outbox::name.eq(&event.name),
-            outbox::payload.eq(&event.payload),
-            outbox::created_at.eq(SqlTimestamp(created_at)),
-            outbox::lease_until.eq(SqlTimestamp(lease_until)),
-        ))
+        .values(OutboxInsert::new(event, created_at, lease_until))
         .execute(conn)
         .await?;
     Ok(())
@@ -175,11 +166,11 @@ pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> 
     in_transaction!(conn, async |conn| {
         let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
         diesel::update(outbox::table.filter(not(diesel::dsl::exists(recorded))))
-            .set((outbox::published_at.eq(None::<SqlTimestamp>), outbox::lease_until.eq(SqlTimestamp(now))))
+            .set((outbox::published_at.eq(None::<Timestamp>), outbox::lease_until.eq(now)))
             .execute(conn)
             .await?;
         diesel::update(deliveries::table.filter(deliveries::state.eq("sending")))
-            .set(deliveries::next_at.eq(Some(SqlTimestamp(now))))
+            .set(deliveries::next_at.eq(Some(now)))
             .execute(conn)
             .await?;
         Ok(())
@@ -188,9 +179,9 @@ pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> 
 }
 
 pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Timestamp) -> QueryResult<usize> {
-    let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
+    let keys = ids.to_vec();
     diesel::update(outbox::table.filter(outbox::id.eq_any(keys)))
-        .set(outbox::lease_until.eq(SqlTimestamp(lease_until)))
+        .set(outbox::lease_until.eq(lease_until))
         .execute(conn)
         .await
 }
@@ -204,22 +195,21 @@ pub(crate) async fn republish_unrecorded(
     now: Timestamp,
 ) -> QueryResult<usize> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
-    let is_ahead = outbox::published_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
-    let candidates: Vec<(SqlUuid, SqlTimestamp, MaybeSqlTimestamp)> = outbox::table
-        .filter(outbox::published_at.lt(SqlTimestamp(now.minus(patience))).or(is_ahead))
+    let is_ahead = outbox::published_at.gt(now.plus(CLOCK_SKEW_MAX));
+    let candidates: Vec<(EventId, Timestamp, Option<Timestamp>)> = outbox::table
+        .filter(outbox::published_at.lt(now.minus(patience)).or(is_ahead))
         .filter(not(diesel::dsl::exists(recorded)))
         .order(outbox::published_at)
         .limit(REPUBLISH_MAX)
         .select((outbox::id, outbox::created_at, outbox::published_at))
         .load(conn)
         .await?;
-    let due: Vec<SqlUuid> = candidates
+    let due: Vec<EventId> = candidates
         .into_iter()
         .filter(|(_, created_at, published_at)| {
-            let published_at: Option<Timestamp> = (*published_at).into();
-            published_at.is_some_and(|at| {
-                at.is_ahead_of(now) || now.since(at) >= at.since(created_at.0).max(patience)
-            })
+            let published_at: Option<Timestamp> = *published_at;
+            published_at
+                .is_some_and(|at| at.is_ahead_of(now) || now.since(at) >= at.since(*created_at).max(patience))
         })
         .map(|(id, ..)| id)
         .collect();
@@ -227,7 +217,7 @@ pub(crate) async fn republish_unrecorded(
         return Ok(0);
     }
     diesel::update(outbox::table.filter(outbox::id.eq_any(due)))
-        .set((outbox::published_at.eq(None::<SqlTimestamp>), outbox::lease_until.eq(SqlTimestamp(now))))
+        .set((outbox::published_at.eq(None::<Timestamp>), outbox::lease_until.eq(now)))
         .execute(conn)
         .await
 }
@@ -235,36 +225,35 @@ pub(crate) async fn republish_unrecorded(
 /// Creation time of the oldest unrecorded event, if that is before `before`.
 pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> QueryResult<Option<Timestamp>> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
-    let oldest: Option<SqlTimestamp> = outbox::table
-        .filter(outbox::created_at.lt(SqlTimestamp(before)))
+    outbox::table
+        .filter(outbox::created_at.lt(before))
         .filter(not(diesel::dsl::exists(recorded)))
         .select(diesel::dsl::min(outbox::created_at))
         .first(conn)
-        .await?;
-    Ok(oldest.map(Into::into))
+        .await
 }
 
 /// Deletes a batch of published events that were recorded.
 pub(crate) async fn forget_recorded(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
-    let is_done = outbox::published_at.lt(SqlTimestamp(before)).and(diesel::dsl::exists(recorded));
-    forget_some!(conn, outbox::id as SqlUuid, is_done)
+    let is_done = outbox::published_at.lt(before).and(diesel::dsl::exists(recorded));
+    forget_some!(conn, outbox::id as EventId, is_done)
 }
 
 /// Deletes a batch of inbox rows whose events can no longer be redelivered.
 pub(crate) async fn forget_inbox(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let pending = outbox::table.filter(outbox::id.eq(inbox::event_id)).select(outbox::id);
-    let is_over = inbox::received_at.lt(SqlTimestamp(before)).and(not(diesel::dsl::exists(pending)));
-    forget_some!(conn, inbox::event_id as SqlUuid, is_over)
+    let is_over = inbox::received_at.lt(before).and(not(diesel::dsl::exists(pending)));
+    forget_some!(conn, inbox::event_id as EventId, is_over)
 }
 
 pub(crate) async fn name_of(conn: &mut Conn, id: EventId) -> QueryResult<Option<String>> {
-    outbox::table.filter(outbox::id.eq(SqlUuid::from(id))).select(outbox::name).first(conn).await.optional()
+    outbox::table.filter(outbox::id.eq(id)).select(outbox::name).first(conn).await.optional()
 }
 
 pub(crate) async fn dead_letter(conn: &mut Conn, id: DeadLetterId) -> QueryResult<Option<DeadLetter>> {
     dead_letters::table
-        .filter(dead_letters::id.eq(SqlUuid::from(id)))
+        .filter(dead_letters::id.eq(id))
         .select(DeadLetter::as_select())
         .first(conn)
         .await

@@ -7,11 +7,10 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, NEED_ROOM_SQL, NOW_SQL};
 use crate::schema::heartbeats;
 use crate::schema::heartbeats::dsl;
-use crate::types::SqlTimestamp;
-use crate::types::sql::Instant;
+use crate::sql::Instant;
 
 pub(crate) async fn beat(conn: &mut Conn, service: &str, now: Timestamp) -> QueryResult<()> {
-    let beat_at = dsl::beat_at.eq(SqlTimestamp(now));
+    let beat_at = dsl::beat_at.eq(now);
     in_transaction!(conn, async |conn| {
         for statement in NEED_ROOM_SQL {
             diesel::sql_query(*statement).execute(conn).await?;
@@ -29,14 +28,11 @@ pub(crate) async fn beat(conn: &mut Conn, service: &str, now: Timestamp) -> Quer
 }
 
 pub(crate) async fn time(conn: &mut Conn) -> QueryResult<Timestamp> {
-    let now: SqlTimestamp = diesel::select(sql::<Instant>(NOW_SQL)).get_result(conn).await?;
-    Ok(now.0)
+    diesel::select(sql::<Instant>(NOW_SQL)).get_result(conn).await
 }
 
 pub(crate) async fn list(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
-    let beats: Vec<(String, SqlTimestamp)> =
-        heartbeats::table.order(dsl::service).select((dsl::service, dsl::beat_at)).load(conn).await?;
-    Ok(beats.into_iter().map(|(service, at)| (service, at.0)).collect())
+    heartbeats::table.order(dsl::service).select((dsl::service, dsl::beat_at)).load(conn).await
 }
 
 pub(crate) async fn ping(conn: &mut Conn) -> QueryResult<()> {

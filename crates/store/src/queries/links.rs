@@ -12,7 +12,6 @@ use crate::audited::DescribeLinkOpened;
 use crate::model::admin::AuditEntry;
 use crate::model::link::{Link, LinkUse, OpenedChat};
 use crate::schema::{link_chats, links, opened_chats};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {
     links::table
@@ -25,13 +24,12 @@ pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Optio
 
 /// The other chats that a bundle's link opens.
 pub(crate) async fn other_chats(conn: &mut Conn, token: TokenHash) -> QueryResult<Vec<ConversationId>> {
-    let ids: Vec<SqlUuid> = link_chats::table
+    link_chats::table
         .filter(link_chats::token_hash.eq(token.as_bytes().as_slice()))
         .order(link_chats::conversation_id)
         .select(link_chats::conversation_id)
         .load(conn)
-        .await?;
-    Ok(ids.into_iter().map(ConversationId::from).collect())
+        .await
 }
 
 /// Of concurrent callers, one wins.
@@ -40,9 +38,9 @@ pub(crate) async fn spend(conn: &mut Conn, token: TokenHash, now: Timestamp) -> 
         .filter(links::token_hash.eq(token.as_bytes().as_slice()))
         .filter(links::spent_at.is_null())
         .filter(links::revoked_at.is_null())
-        .filter(links::expires_at.gt(SqlTimestamp(now)));
+        .filter(links::expires_at.gt(now));
     let spent: Option<Link> = diesel::update(good)
-        .set(links::spent_at.eq(Some(SqlTimestamp(now))))
+        .set(links::spent_at.eq(Some(now)))
         .returning(Link::as_returning())
         .get_result(conn)
         .await
@@ -62,12 +60,12 @@ const OPENED_MAX: i64 = 100;
 
 /// Opens the link's chat for a browser. Never shortens an existing expiry.
 pub(crate) async fn keep_open(conn: &mut Conn, browser: TokenHash, link: &Link) -> QueryResult<usize> {
-    let until = SqlTimestamp(link.expires_at);
-    let recipient = SqlUuid::from(link.recipient_id);
+    let until = link.expires_at;
+    let recipient = link.recipient_id;
     diesel::insert_into(opened_chats::table)
         .values((
             opened_chats::browser_hash.eq(browser.as_bytes().as_slice()),
-            opened_chats::conversation_id.eq(SqlUuid::from(link.conversation_id)),
+            opened_chats::conversation_id.eq(link.conversation_id),
             opened_chats::recipient_id.eq(recipient),
             opened_chats::expires_at.eq(until),
         ))
@@ -92,8 +90,8 @@ pub(crate) async fn opened_one(
     now: Timestamp,
 ) -> QueryResult<Option<OpenedChat>> {
     opened_chats::table
-        .find((browser.as_bytes().as_slice(), SqlUuid::from(id)))
-        .filter(opened_chats::expires_at.gt(SqlTimestamp(now)))
+        .find((browser.as_bytes().as_slice(), id))
+        .filter(opened_chats::expires_at.gt(now))
         .select(OpenedChat::as_select())
         .first(conn)
         .await
@@ -110,9 +108,9 @@ pub(crate) async fn count_opened(
 ) -> QueryResult<i64> {
     opened_chats::table
         .filter(opened_chats::browser_hash.eq(browser.as_bytes().as_slice()))
-        .filter(opened_chats::recipient_id.eq(SqlUuid::from(recipient)))
-        .filter(opened_chats::conversation_id.eq_any(chats.iter().copied().map(SqlUuid::from)))
-        .filter(opened_chats::expires_at.gt(SqlTimestamp(now)))
+        .filter(opened_chats::recipient_id.eq(recipient))
+        .filter(opened_chats::conversation_id.eq_any(chats.iter().copied()))
+        .filter(opened_chats::expires_at.gt(now))
         .count()
         .get_result(conn)
         .await
@@ -126,7 +124,7 @@ pub(crate) async fn opened(
 ) -> QueryResult<Vec<OpenedChat>> {
     opened_chats::table
         .filter(opened_chats::browser_hash.eq(browser.as_bytes().as_slice()))
-        .filter(opened_chats::expires_at.gt(SqlTimestamp(now)))
+        .filter(opened_chats::expires_at.gt(now))
         .order(opened_chats::expires_at.desc())
         .limit(OPENED_MAX)
         .select(OpenedChat::as_select())
@@ -137,12 +135,10 @@ pub(crate) async fn opened(
 /// Revokes all links to a conversation. Other chats' bundle links stay valid but no longer open this one.
 pub(crate) async fn revoke(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     chat_numbers::revoke(conn, id).await?;
-    diesel::delete(link_chats::table.filter(link_chats::conversation_id.eq(SqlUuid::from(id))))
-        .execute(conn)
-        .await?;
-    diesel::update(links::table.filter(links::conversation_id.eq(SqlUuid::from(id))))
+    diesel::delete(link_chats::table.filter(link_chats::conversation_id.eq(id))).execute(conn).await?;
+    diesel::update(links::table.filter(links::conversation_id.eq(id)))
         .filter(links::revoked_at.is_null())
-        .set(links::revoked_at.eq(Some(SqlTimestamp(now))))
+        .set(links::revoked_at.eq(Some(now)))
         .execute(conn)
         .await
 }
@@ -154,12 +150,10 @@ pub(crate) async fn revoke_of_recipient(
     now: Timestamp,
 ) -> QueryResult<usize> {
     chat_numbers::revoke_of_recipient(conn, id).await?;
-    diesel::delete(opened_chats::table.filter(opened_chats::recipient_id.eq(SqlUuid::from(id))))
-        .execute(conn)
-        .await?;
-    diesel::update(links::table.filter(links::recipient_id.eq(SqlUuid::from(id))))
+    diesel::delete(opened_chats::table.filter(opened_chats::recipient_id.eq(id))).execute(conn).await?;
+    diesel::update(links::table.filter(links::recipient_id.eq(id)))
         .filter(links::revoked_at.is_null())
-        .set(links::revoked_at.eq(Some(SqlTimestamp(now))))
+        .set(links::revoked_at.eq(Some(now)))
         .execute(conn)
         .await
 }
@@ -167,17 +161,15 @@ pub(crate) async fn revoke_of_recipient(
 /// Revokes a conversation's links and closes the chats opened with them. Returns how many were still valid.
 pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     let good: i64 = links::table
-        .filter(links::conversation_id.eq(SqlUuid::from(id)))
+        .filter(links::conversation_id.eq(id))
         .filter(links::revoked_at.is_null())
-        .filter(links::expires_at.gt(SqlTimestamp(now)))
+        .filter(links::expires_at.gt(now))
         .count()
         .get_result(conn)
         .await?;
     revoke(conn, id, now).await?;
     // After revoking: a concurrent open has either finished by now or finds its link revoked.
-    diesel::delete(opened_chats::table.filter(opened_chats::conversation_id.eq(SqlUuid::from(id))))
-        .execute(conn)
-        .await?;
+    diesel::delete(opened_chats::table.filter(opened_chats::conversation_id.eq(id))).execute(conn).await?;
     Ok(usize::try_from(good).unwrap_or(0))
 }
 

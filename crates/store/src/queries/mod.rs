@@ -9,7 +9,7 @@ pub(crate) use super::mark_published;
 use super::{
     Conn, Db, MATCHES_SQL, NEED_ROOM_SQL, NOW_SQL, PAYLOAD_CONTAINS_SQL, QUARTER_HOUR_OF_ATTEMPT,
     STARTS_ARE_ONE_STATEMENT, WORD_INDEX_SQL, append_optimistically, containing, insert_starts,
-    lock_conversations, write_appends, write_attempts, write_deliveries,
+    lock_conversations, write_appends,
 };
 
 /// A connection that may have several queries in flight; see `run_all!`.

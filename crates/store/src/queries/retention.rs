@@ -1,4 +1,4 @@
-use deskbell_domain::Timestamp;
+use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -8,7 +8,6 @@ use crate::schema::{
     audit, conversations, dead_letters, deliveries, link_chats, links, opened_chats, visitor_keys,
     visitor_presence,
 };
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Deletes up to `limit` conversations with no message since `before`, and their dependent rows.
 pub(crate) async fn forget_conversations(
@@ -17,19 +16,20 @@ pub(crate) async fn forget_conversations(
     limit: i64,
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
-        let old: Vec<SqlUuid> = conversations::table
-            .filter(conversations::last_message_at.lt(SqlTimestamp(before)))
+        let old: Vec<ConversationId> = conversations::table
+            .filter(conversations::last_message_at.lt(before))
             .order(conversations::last_message_at)
             .limit(limit)
             .select(conversations::id)
             .load(conn)
             .await?;
         // Check again: a message may have arrived since.
-        let old: Vec<SqlUuid> = diesel::delete(conversations::table.filter(conversations::id.eq_any(old)))
-            .filter(conversations::last_message_at.lt(SqlTimestamp(before)))
-            .returning(conversations::id)
-            .get_results(conn)
-            .await?;
+        let old: Vec<ConversationId> =
+            diesel::delete(conversations::table.filter(conversations::id.eq_any(old)))
+                .filter(conversations::last_message_at.lt(before))
+                .returning(conversations::id)
+                .get_results(conn)
+                .await?;
         let forgotten = old.len();
         forget_what_belongs_to(conn, old).await?;
         Ok(forgotten)
@@ -38,7 +38,7 @@ pub(crate) async fn forget_conversations(
 }
 
 /// Messages and notes are not listed here: they are deleted by cascade.
-pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<()> {
+pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
     let told = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
     diesel::delete(told).execute(conn).await?;
     let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));
@@ -56,30 +56,26 @@ pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<SqlUuid>) -
 
 pub(crate) async fn forget_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let is_settled = deliveries::state.ne_all(["ready", "sending", "ambiguous"]);
-    forget_some!(
-        conn,
-        deliveries::id as SqlUuid,
-        deliveries::created_at.lt(SqlTimestamp(before)).and(is_settled)
-    )
+    forget_some!(conn, deliveries::id as DeliveryId, deliveries::created_at.lt(before).and(is_settled))
 }
 
 pub(crate) async fn forget_audit(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, audit::id as SqlUuid, audit::at.lt(SqlTimestamp(before)))
+    forget_some!(conn, audit::id as AuditId, audit::at.lt(before))
 }
 
 /// Deletes a batch of expired links, and expired opened chats.
 pub(crate) async fn forget_links(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let opened = opened_chats::table.filter(opened_chats::expires_at.lt(SqlTimestamp(before)));
+    let opened = opened_chats::table.filter(opened_chats::expires_at.lt(before));
     diesel::delete(opened).execute(conn).await?;
-    let of_customers = visitor_keys::table.filter(visitor_keys::link_expires_at.lt(SqlTimestamp(before)));
+    let of_customers = visitor_keys::table.filter(visitor_keys::link_expires_at.lt(before));
     diesel::delete(of_customers).execute(conn).await?;
-    forget_some!(conn, links::token_hash as Vec<u8>, links::expires_at.lt(SqlTimestamp(before)))
+    forget_some!(conn, links::token_hash as Vec<u8>, links::expires_at.lt(before))
 }
 
 pub(crate) async fn forget_replayed(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, dead_letters::id as SqlUuid, dead_letters::replayed_at.lt(SqlTimestamp(before)))
+    forget_some!(conn, dead_letters::id as DeadLetterId, dead_letters::replayed_at.lt(before))
 }
 
 pub(crate) async fn forget_dead_letters(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, dead_letters::id as SqlUuid, dead_letters::received_at.lt(SqlTimestamp(before)))
+    forget_some!(conn, dead_letters::id as DeadLetterId, dead_letters::received_at.lt(before))
 }

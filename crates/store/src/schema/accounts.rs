@@ -1,5 +1,5 @@
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     users (id) {
         id -> Id,
         email -> Text,
@@ -14,7 +14,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     sessions (token_hash) {
         token_hash -> Binary,
         user_id -> Nullable<Id>,
@@ -27,7 +27,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     setup_codes (code_hash) {
         code_hash -> Binary,
         created_at -> Instant,
@@ -35,7 +35,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     invitations (id) {
         id -> Id,
         token_hash -> Binary,
@@ -51,7 +51,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     totp (user_id) {
         user_id -> Id,
         secret -> Binary,
@@ -62,7 +62,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     recovery_codes (user_id, code_hash) {
         user_id -> Id,
         code_hash -> Binary,
@@ -70,7 +70,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     passkeys (id) {
         id -> Id,
         user_id -> Id,
@@ -83,7 +83,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
     passkey_challenges (id) {
         id -> Id,
         user_id -> Nullable<Id>,

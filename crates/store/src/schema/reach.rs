@@ -1,7 +1,7 @@
 //! Tables for reaching customers by text or mail.
 
 diesel::table! {
-    use crate::types::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};
+    use crate::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};
 
     customer_reach (conversation_id) {
         conversation_id -> Id,
@@ -25,7 +25,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Binary, Id, Instant, Nullable, Text};
+    use crate::sql::{Binary, Id, Instant, Nullable, Text};
 
     visitor_keys (token_hash) {
         token_hash -> Binary,
@@ -37,7 +37,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Id, Instant, Text};
+    use crate::sql::{Id, Instant, Text};
 
     customer_texts (id) {
         id -> Id,
@@ -48,7 +48,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Instant, Nullable, Text};
+    use crate::sql::{Instant, Nullable, Text};
 
     silenced (address) {
         address -> Text,
@@ -58,7 +58,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::types::sql::{Instant, Text};
+    use crate::sql::{Instant, Text};
 
     blocked_numbers (phone) {
         phone -> Text,

@@ -105,7 +105,7 @@ async fn a_delivery_is_stored_as_it_was_planned(db: Db) {
     );
     assert_eq!((stored.recipient_id, stored.recipient_name.as_str()), (Some(owner.id), "Person 1"));
     assert_eq!((stored.recipient_role.as_str(), stored.phone.as_str()), ("owner", "+14155550001"));
-    assert_eq!((stored.provider.as_str(), stored.kind, stored.facts.0), ("twilio", NEW_CHAT, row.facts));
+    assert_eq!((stored.provider.as_str(), stored.kind, stored.facts), ("twilio", NEW_CHAT, row.facts));
     assert_eq!((stored.state, stored.reason, stored.code), (DeliveryState::Ready, None, None));
     assert_eq!((stored.resend, stored.attempts), (None, 0));
     assert_eq!((stored.due_at, stored.next_at), (db.in_s(90), Some(db.in_s(90))));

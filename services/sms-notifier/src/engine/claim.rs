@@ -90,7 +90,7 @@ impl Engine {
             _ => ("?test=", ""),
         };
         let link = format!("{}/{path}{secret}{anchor}", self.options.admin_url);
-        let facts = &delivery.facts.0;
+        let facts = &delivery.facts;
         let waiting_s = facts.waiting_s_after(self.clock().now().since(delivery.created_at));
         let about_one = ComposeInput {
             business_name: &facts.business_name,

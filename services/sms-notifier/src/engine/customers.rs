@@ -30,7 +30,7 @@ impl Engine {
     }
 
     pub(super) fn prepare_for_customer(&self, delivery: &Delivery, token: &LinkToken) -> NewAttempt {
-        let facts = &delivery.facts.0;
+        let facts = &delivery.facts;
         if delivery.kind == NoticeKind::CustomerReceipt {
             // A receipt has no link. A number gets one a day, so its text identifies it in the provider's list.
             let attempt = self.attempt(

@@ -34,7 +34,7 @@ impl Provider for Smtp {
         let (id, thread) =
             (text.delivery.id.to_string(), text.delivery.conversation_id.map(|id| id.to_string()));
         let (subject, body) = MailText::parts(text.body);
-        let sender_name = &text.delivery.facts.0.business_name;
+        let sender_name = &text.delivery.facts.business_name;
         let mail = Mail { id: &id, thread: thread.as_deref(), sender_name, to: text.to, subject, body };
         let Err(error) = self.0.send(&mail).await else {
             return Sent {

@@ -128,7 +128,7 @@ fn each_answer_follows_once(messages: &[Message], deliveries: &[Delivery]) -> Re
         return Err(format!("{receipts} receipts are more than the customer has sent texts"));
     }
     for answer in messages.iter().filter(|message| message.author == Author::Agent) {
-        let its = || texts().filter(|text| text.facts.0.preview.lines().any(|line| line == answer.body));
+        let its = || texts().filter(|text| text.facts.preview.lines().any(|line| line == answer.body));
         let (planned, live) =
             (its().count(), its().filter(|text| !text.is_mail() && !text.has_reached_nobody()).count());
         if planned == 0 || live > 1 {

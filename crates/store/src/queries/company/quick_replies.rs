@@ -9,7 +9,7 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, audit};
 use crate::model::admin::{AuditEntry, VersionedReplies};
 use crate::schema::settings as table;
-use crate::types::{SqlJson, SqlTimestamp};
+use crate::sql::SqlJson;
 
 const QUICK_REPLIES: &str = "quick_replies";
 
@@ -38,7 +38,7 @@ pub(crate) async fn change(
             .set((
                 table::value.eq(document),
                 table::version.eq(version.saturating_add(1)),
-                table::updated_at.eq(SqlTimestamp(entry.at)),
+                table::updated_at.eq(entry.at),
             ))
             .execute(conn)
             .await?;

@@ -15,7 +15,7 @@ use crate::audited::SettingsChange;
 use crate::model::admin::VersionedSettings;
 use crate::model::document::{read_settings, update_settings};
 use crate::schema::settings as table;
-use crate::types::{SqlJson, SqlTimestamp};
+use crate::sql::SqlJson;
 
 const NOTIFICATIONS: &str = "notifications";
 
@@ -36,14 +36,13 @@ pub(crate) async fn settings(conn: &mut impl PipelinedConn) -> QueryResult<Versi
 /// When the settings or a recipient last changed; `None` if never.
 pub(crate) async fn changed_at(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS)).select(table::updated_at);
-    let changed_at: Option<SqlTimestamp> = stored.first(conn).await.optional()?;
-    Ok(changed_at.map(Into::into))
+    stored.first(conn).await.optional()
 }
 
 /// Bumps `changed_at` for a change outside the settings.
 pub(crate) async fn note_change(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS));
-    diesel::update(stored).set(table::updated_at.eq(SqlTimestamp(now))).execute(conn).await
+    diesel::update(stored).set(table::updated_at.eq(now)).execute(conn).await
 }
 
 /// Returns the new version, or `None` if `version` is stale.
@@ -64,7 +63,7 @@ pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
     version: i64,
     now: Timestamp,
 ) -> QueryResult<Option<i64>> {
-    let (new_version, updated_at) = (version.saturating_add(1), SqlTimestamp(now));
+    let (new_version, updated_at) = (version.saturating_add(1), now);
     let of_version = table::table.filter(table::section.eq(section)).filter(table::version.eq(version));
     let stored: Option<SqlJson> = of_version.select(table::value).first(conn).await.optional()?;
     let written = match stored {

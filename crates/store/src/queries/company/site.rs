@@ -20,7 +20,7 @@ use crate::model::delivery::MAIL;
 use crate::model::document::read_settings;
 use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
 use crate::schema::{attempts, deliveries, installations, settings as table};
-use crate::types::{SqlJson, SqlTimestamp};
+use crate::sql::SqlJson;
 
 const SITE: &str = "site";
 /// Every time zone's UTC offset is a multiple of this.
@@ -89,7 +89,7 @@ async fn rename(conn: &mut Conn, change: &SiteChange<'_>, known: VersionedSettin
 /// Over the limit, websites that may not use the chat are evicted first.
 pub(crate) async fn note_installation(conn: &mut Conn, seen: &WidgetLoad) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        let now = SqlTimestamp(seen.at);
+        let now = seen.at;
         diesel::insert_into(installations::table)
             .values((
                 installations::origin.eq(seen.origin.as_str()),
@@ -145,7 +145,7 @@ pub(crate) async fn segments_by_day(
         .inner_join(deliveries::table)
         .filter(deliveries::provider.ne(MAIL))
         .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
-        .filter(attempts::started_at.ge(SqlTimestamp(from)))
+        .filter(attempts::started_at.ge(from))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .group_by(sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT))
         .select((sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT), sum(attempts::segments)))

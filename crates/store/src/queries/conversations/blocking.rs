@@ -10,14 +10,12 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, audit, change};
 use crate::model::admin::AuditEntry;
 use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 const LISTED_MAX: i64 = 5_000;
 
 pub(crate) async fn numbers(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
     let latest_first = blocked_numbers::table.order(blocked_numbers::blocked_at.desc());
-    let numbers: Vec<(String, SqlTimestamp)> = latest_first.limit(LISTED_MAX).load(conn).await?;
-    Ok(numbers.into_iter().map(|(phone, at)| (phone, at.0)).collect())
+    latest_first.limit(LISTED_MAX).load(conn).await
 }
 
 pub(crate) async fn is_blocked(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
@@ -71,7 +69,7 @@ pub(crate) async fn unblock_number(
 }
 
 async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<usize> {
-    let row = (blocked_numbers::phone.eq(phone), blocked_numbers::blocked_at.eq(SqlTimestamp(now)));
+    let row = (blocked_numbers::phone.eq(phone), blocked_numbers::blocked_at.eq(now));
     diesel::insert_into(blocked_numbers::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
 
@@ -86,24 +84,23 @@ async fn remove(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>
 
 /// Returns whether the flag changed.
 async fn flag(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryResult<bool> {
-    let chat = conversations::table.find(SqlUuid::from(id)).filter(conversations::is_blocked.ne(is_blocked));
+    let chat = conversations::table.find(id).filter(conversations::is_blocked.ne(is_blocked));
     Ok(diesel::update(chat).set(conversations::is_blocked.eq(is_blocked)).execute(conn).await? > 0)
 }
 
 async fn texter(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
-    let phone = begun_by_their_number().filter(customer_reach::conversation_id.eq(SqlUuid::from(id)));
+    let phone = begun_by_their_number().filter(customer_reach::conversation_id.eq(id));
     Ok(phone.select(customer_reach::phone).first(conn).await.optional()?.flatten())
 }
 
 /// In id order, the lock order for conversations.
 async fn chats_of(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
-    let ids: Vec<SqlUuid> = begun_by_their_number()
+    begun_by_their_number()
         .filter(customer_reach::phone.eq(phone))
         .order(customer_reach::conversation_id)
         .select(customer_reach::conversation_id)
         .load(conn)
-        .await?;
-    Ok(ids.into_iter().map(Into::into).collect())
+        .await
 }
 
 #[diesel::dsl::auto_type(no_type_alias)]

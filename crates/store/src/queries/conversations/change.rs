@@ -1,7 +1,7 @@
 //! Claiming, assigning, closing and reopening conversations.
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{ConversationId, EventId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{Eq, Filter};
 use diesel::prelude::*;
@@ -15,7 +15,6 @@ use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Assignee, Changed, ConversationChange};
 use crate::schema::conversations as table;
 use crate::schema::conversations::dsl;
-use crate::types::{MaybeSqlTimestamp, MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
 
 pub(crate) async fn change(
     conn: &mut Conn,
@@ -105,24 +104,19 @@ impl LockedConversation {
 
 async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<LockedConversation>> {
     // A no-op update takes the row lock on both databases.
-    let held: Option<(SqlEnum, MaybeSqlUuid, MaybeSqlUuid, MaybeSqlTimestamp, i64)> = diesel::update(row(id))
-        .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
-        .returning((dsl::status, dsl::assignee_id, dsl::taker_id, dsl::waiting_since, dsl::last_seq))
-        .get_result(conn)
-        .await
-        .optional()?;
+    let held: Option<(ConversationStatus, Option<UserId>, Option<RecipientId>, Option<Timestamp>, i64)> =
+        diesel::update(row(id))
+            .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
+            .returning((dsl::status, dsl::assignee_id, dsl::taker_id, dsl::waiting_since, dsl::last_seq))
+            .get_result(conn)
+            .await
+            .optional()?;
     let Some((status, assignee, taker, waiting_since, last_seq)) = held else { return Ok(None) };
-    Ok(Some(LockedConversation {
-        last_seq,
-        status: status.read()?,
-        assignee: assignee.into(),
-        taker: taker.into(),
-        is_answer_due: Option::<Timestamp>::from(waiting_since).is_some(),
-    }))
+    Ok(Some(LockedConversation { last_seq, status, assignee, taker, is_answer_due: waiting_since.is_some() }))
 }
 
-fn row(id: ConversationId) -> Filter<table::table, Eq<dsl::id, SqlUuid>> {
-    table::table.filter(dsl::id.eq(SqlUuid::from(id)))
+fn row(id: ConversationId) -> Filter<table::table, Eq<dsl::id, ConversationId>> {
+    table::table.filter(dsl::id.eq(id))
 }
 
 /// Whether the conversation is assigned to `person` and not closed. Locks it.
@@ -133,14 +127,14 @@ pub(crate) async fn is_with(conn: &mut Conn, id: ConversationId, person: Assigne
     is_same_person(conn, assignee, person).await
 }
 
-fn no_hand_over() -> (Eq<dsl::hand_over_id, Option<SqlUuid>>, Eq<dsl::handed_over_by, Option<SqlUuid>>) {
+fn no_hand_over() -> (Eq<dsl::hand_over_id, Option<EventId>>, Eq<dsl::handed_over_by, Option<UserId>>) {
     (dsl::hand_over_id.eq(None), dsl::handed_over_by.eq(None))
 }
 
-fn ids_of(assignee: Assignee) -> (Option<SqlUuid>, Option<SqlUuid>) {
+fn ids_of(assignee: Assignee) -> (Option<UserId>, Option<RecipientId>) {
     match assignee {
-        Assignee::User(id) => (Some(id.into()), None),
-        Assignee::Recipient(id) => (None, Some(id.into())),
+        Assignee::User(id) => (Some(id), None),
+        Assignee::Recipient(id) => (None, Some(id)),
     }
 }
 
@@ -163,7 +157,7 @@ async fn claim_by_link(
     held: &LockedConversation,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    diesel::update(row(id)).set(dsl::taker_id.eq(Some(SqlUuid::from(recipient)))).execute(conn).await?;
+    diesel::update(row(id)).set(dsl::taker_id.eq(Some(recipient))).execute(conn).await?;
     postpone_reminder(conn, id, held, now).await
 }
 
@@ -196,9 +190,9 @@ async fn postpone_reminder(
     diesel::update(row(id))
         .set((
             dsl::status.eq("open"),
-            dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
+            dsl::unassigned_due_at.eq(remind_at),
             dsl::unassigned_repeat.eq(0),
-            dsl::closed_at.eq(None::<SqlTimestamp>),
+            dsl::closed_at.eq(None::<Timestamp>),
             no_hand_over(),
         ))
         .execute(conn)
@@ -225,7 +219,7 @@ async fn release(
     now: Timestamp,
 ) -> QueryResult<usize> {
     diesel::update(row(id))
-        .set((dsl::assignee_id.eq(None::<SqlUuid>), dsl::taker_id.eq(None::<SqlUuid>), no_hand_over()))
+        .set((dsl::assignee_id.eq(None::<UserId>), dsl::taker_id.eq(None::<RecipientId>), no_hand_over()))
         .execute(conn)
         .await?;
     if held.status != ConversationStatus::Open || !held.is_answer_due {
@@ -239,8 +233,8 @@ async fn wait(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResul
     diesel::update(row(id))
         .set((
             dsl::status.eq("waiting"),
-            dsl::closed_at.eq(None::<SqlTimestamp>),
-            dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
+            dsl::closed_at.eq(None::<Timestamp>),
+            dsl::unassigned_due_at.eq(remind_at),
             dsl::unassigned_repeat.eq(0),
         ))
         .execute(conn)
@@ -256,9 +250,9 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation
     diesel::update(row(id))
         .set((
             dsl::status.eq("open"),
-            dsl::waiting_since.eq(None::<SqlTimestamp>),
-            dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
-            dsl::added_due_at.eq(None::<SqlTimestamp>),
+            dsl::waiting_since.eq(None::<Timestamp>),
+            dsl::unassigned_due_at.eq(None::<Timestamp>),
+            dsl::added_due_at.eq(None::<Timestamp>),
             dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
         ))
@@ -271,11 +265,11 @@ pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
     let closed = diesel::update(row(id))
         .set((
             dsl::status.eq("closed"),
-            dsl::unassigned_due_at.eq(None::<SqlTimestamp>),
-            dsl::added_due_at.eq(None::<SqlTimestamp>),
+            dsl::unassigned_due_at.eq(None::<Timestamp>),
+            dsl::added_due_at.eq(None::<Timestamp>),
             dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
-            dsl::closed_at.eq(Some(SqlTimestamp(now))),
+            dsl::closed_at.eq(Some(now)),
             no_hand_over(),
         ))
         .execute(conn)
@@ -300,8 +294,8 @@ async fn reopen(
     diesel::update(row(id))
         .set((
             dsl::status.eq("open"),
-            dsl::closed_at.eq(None::<SqlTimestamp>),
-            dsl::unassigned_due_at.eq(remind_at.map(SqlTimestamp)),
+            dsl::closed_at.eq(None::<Timestamp>),
+            dsl::unassigned_due_at.eq(remind_at),
         ))
         .execute(conn)
         .await
@@ -311,7 +305,7 @@ async fn reopen(
 pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
     let (user, phone) = ids_of(holder);
     // Id order, the same lock order as ingest.
-    let kept: Vec<SqlUuid> = table::table
+    let kept: Vec<ConversationId> = table::table
         .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))
         .filter(dsl::status.eq_any(["waiting", "open"]))
         .order(dsl::id)
@@ -319,7 +313,7 @@ pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestam
         .load(conn)
         .await?;
     for id in kept {
-        change(conn, id.into(), ConversationChange::Release, now).await?;
+        change(conn, id, ConversationChange::Release, now).await?;
     }
     Ok(())
 }

@@ -1,11 +1,11 @@
 //! Changes to a customer's name, number and mail address after the chat began.
 
-use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::body::mailable;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::dialled;
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -16,7 +16,6 @@ use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
 use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow};
 use crate::schema::{conversations, customer_reach, messages};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Stops a customer from having each answer sent to a different stranger.
 const CORRECTIONS_MAX: i32 = 3;
@@ -38,7 +37,7 @@ pub(crate) async fn change_by_visitor(
             (
                 customer_reach::consent_phone.eq(phone),
                 customer_reach::consent_sentence.eq(sentence),
-                customer_reach::consent_at.eq(Some(SqlTimestamp(author.now))),
+                customer_reach::consent_at.eq(Some(author.now)),
             )
         });
         diesel::update(reach::row(id))
@@ -66,9 +65,7 @@ pub(crate) async fn change_by_company(
 
 /// A person who has texted is owed the answer, and may not be the one in the chat window.
 async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
-    let texts = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
-        .filter(messages::via.is_not_null());
+    let texts = messages::table.filter(messages::conversation_id.eq(id)).filter(messages::via.is_not_null());
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }
 
@@ -118,13 +115,13 @@ pub(crate) async fn write(
         visitor_keys::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
         let unbound = (
             customer_reach::phone.eq(None::<&str>),
-            customer_reach::confirmed_at.eq(None::<SqlTimestamp>),
-            customer_reach::delivery_id.eq(None::<SqlUuid>),
+            customer_reach::confirmed_at.eq(None::<Timestamp>),
+            customer_reach::delivery_id.eq(None::<DeliveryId>),
         );
         diesel::update(reach::row(chat.id)).set(unbound).execute(conn).await?;
     }
     let ContactChange { name, phone, email, .. } = change.clone();
-    diesel::update(conversations::table.find(SqlUuid::from(chat.id)))
+    diesel::update(conversations::table.find(chat.id))
         .set((
             name.map(|name| conversations::name.eq(name)),
             phone.map(|phone| conversations::phone.eq(phone)),

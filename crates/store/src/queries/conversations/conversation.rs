@@ -10,12 +10,11 @@ use super::reaching::{reach, visitor_keys};
 use super::{Conn, blocking, change};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
 use crate::schema::{conversations, messages};
-use crate::types::sql::Instant;
-use crate::types::{SqlTimestamp, SqlUuid};
+use crate::sql::Instant;
 
 pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
     conversations::table
-        .filter(conversations::id.eq(SqlUuid::from(id)))
+        .filter(conversations::id.eq(id))
         .select(Conversation::as_select())
         .first(conn)
         .await
@@ -30,7 +29,7 @@ pub(crate) async fn token_fits(conn: &mut Conn, id: ConversationId, token: Token
 /// The hash of the conversation's original token.
 pub(crate) async fn token_hash(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<TokenHash>> {
     let stored: Option<Vec<u8>> = conversations::table
-        .filter(conversations::id.eq(SqlUuid::from(id)))
+        .filter(conversations::id.eq(id))
         .select(conversations::token_hash)
         .first(conn)
         .await
@@ -45,7 +44,7 @@ pub(crate) async fn messages(
     limit: u16,
 ) -> QueryResult<MessagePage> {
     let mut messages: Vec<Message> = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(after_seq))
         .order(messages::seq)
         .limit(i64::from(limit) + 1)
@@ -60,12 +59,9 @@ pub(crate) async fn messages(
 /// Allocates the next sequence number and takes the same row lock as ingest.
 async fn next_seq(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<Option<i64>> {
     // Server clocks may differ. The inbox is sorted by this time, so it must never go back.
-    let latest = case_when(
-        conversations::last_message_at.lt(SqlTimestamp(now)),
-        SqlTimestamp(now).into_sql::<Instant>(),
-    )
-    .otherwise(conversations::last_message_at);
-    diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(id))))
+    let latest = case_when(conversations::last_message_at.lt(now), now.into_sql::<Instant>())
+        .otherwise(conversations::last_message_at);
+    diesel::update(conversations::table.filter(conversations::id.eq(id)))
         .set((
             conversations::last_seq.eq(conversations::last_seq + 1),
             conversations::last_message_at.eq(latest),
@@ -82,8 +78,8 @@ pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Repl
             return Err(ReplyAbort::Known(Replied::NotFound));
         };
         let known: Option<Message> = messages::table
-            .filter(messages::conversation_id.eq(SqlUuid::from(reply.conversation_id)))
-            .filter(messages::client_message_id.eq(SqlUuid::from(reply.client_message_id)))
+            .filter(messages::conversation_id.eq(reply.conversation_id))
+            .filter(messages::client_message_id.eq(reply.client_message_id))
             .select(Message::as_select())
             .first(conn)
             .await
@@ -138,15 +134,15 @@ impl From<diesel::result::Error> for ReplyAbort {
 async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     diesel::insert_into(messages::table)
         .values((
-            messages::conversation_id.eq(SqlUuid::from(reply.conversation_id)),
+            messages::conversation_id.eq(reply.conversation_id),
             messages::seq.eq(seq),
-            messages::id.eq(SqlUuid::from(reply.id)),
+            messages::id.eq(reply.id),
             messages::author.eq("agent"),
-            messages::author_id.eq(reply.author_id.map(SqlUuid::from)),
-            messages::client_message_id.eq(SqlUuid::from(reply.client_message_id)),
+            messages::author_id.eq(reply.author_id),
+            messages::client_message_id.eq(reply.client_message_id),
             messages::body.eq(&reply.body),
-            messages::created_at.eq(SqlTimestamp(reply.now)),
-            messages::recipient_id.eq(reply.recipient_id.map(SqlUuid::from)),
+            messages::created_at.eq(reply.now),
+            messages::recipient_id.eq(reply.recipient_id),
         ))
         .returning(Message::as_returning())
         .get_result(conn)
@@ -155,23 +151,23 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
 
 /// Answering also marks all earlier messages as seen.
 async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
-    let row = conversations::table.filter(conversations::id.eq(SqlUuid::from(reply.conversation_id)));
+    let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
     diesel::update(row)
         .set((
             conversations::status.eq("open"),
-            conversations::waiting_since.eq(None::<SqlTimestamp>),
-            conversations::unassigned_due_at.eq(None::<SqlTimestamp>),
+            conversations::waiting_since.eq(None::<Timestamp>),
+            conversations::unassigned_due_at.eq(None::<Timestamp>),
             conversations::unassigned_repeat.eq(0),
-            conversations::added_due_at.eq(None::<SqlTimestamp>),
-            conversations::closed_at.eq(None::<SqlTimestamp>),
+            conversations::added_due_at.eq(None::<Timestamp>),
+            conversations::closed_at.eq(None::<Timestamp>),
             conversations::seen_by_agent.eq(seq),
             conversations::unreached_seq.eq(0),
         ))
         .execute(conn)
         .await?;
-    let row = conversations::table.filter(conversations::id.eq(SqlUuid::from(reply.conversation_id)));
+    let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
     diesel::update(row.filter(conversations::first_reply_at.is_null()))
-        .set(conversations::first_reply_at.eq(Some(SqlTimestamp(reply.now))))
+        .set(conversations::first_reply_at.eq(Some(reply.now)))
         .execute(conn)
         .await
 }

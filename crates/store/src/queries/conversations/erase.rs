@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::sms_answer::label;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::{ConversationId, DeliveryId, EventId, Timestamp};
+use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -18,8 +18,8 @@ use crate::model::admin::AuditEntry;
 use crate::model::delivery::Delivery;
 use crate::notices::NOTIFIER;
 use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
-use crate::types::sql::substr;
-use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
+use crate::sql::substr;
 
 /// Shorter numbers would match many payloads by chance.
 const PHONE_MIN_DIGITS: usize = 7;
@@ -46,7 +46,7 @@ pub(crate) async fn erase(
     entry: &AuditEntry,
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
-        let keys: Vec<SqlUuid> = ids.iter().copied().map(SqlUuid::from).collect();
+        let keys = ids.to_vec();
         let labels = labels(conn, keys.clone()).await?;
         let contacts: Vec<Contact> =
             diesel::delete(conversations::table.filter(conversations::id.eq_any(keys.clone())))
@@ -63,7 +63,7 @@ pub(crate) async fn erase(
         erase_dead_letters(conn, names, contacts).await?;
         // Locking also waits for concurrent sends, so the steps below see everything.
         let of_chats = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
-        let of_chats: Vec<SqlUuid> = of_chats.select(deliveries::id).load(conn).await?;
+        let of_chats: Vec<DeliveryId> = of_chats.select(deliveries::id).load(conn).await?;
         let texts = lock_deliveries(conn, of_chats).await?;
         erase_questions(conn, keys.clone(), labels).await?;
         erase_words(conn, keys.clone()).await?;
@@ -77,7 +77,7 @@ pub(crate) async fn erase(
 }
 
 /// The labels (name or excerpt) for these customers in questions that ask a recipient whom an answer is for.
-async fn labels(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<Vec<String>> {
+async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Vec<String>> {
     let said: Vec<(Option<String>, String)> = messages::table
         .inner_join(conversations::table)
         .filter(messages::conversation_id.eq_any(keys))
@@ -101,9 +101,8 @@ async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestam
         about = about.or_filter(payload_contains!(id));
     }
     let is_question = outbox::name.eq(NoticeKind::AnswerReceipt.as_str());
-    let erased: Vec<SqlUuid> =
+    let erased: Vec<EventId> =
         about.filter(diesel::dsl::not(is_question)).returning(outbox::id).get_results(conn).await?;
-    let erased: Vec<EventId> = erased.into_iter().map(Into::into).collect();
     events::insert_inbox(conn, NOTIFIER, &erased, now).await?;
     Ok(())
 }
@@ -122,10 +121,10 @@ async fn erase_dead_letters(
     for trace in &traces {
         suspects = suspects.or_filter(payload_contains!(trace.clone()));
     }
-    let suspects: Vec<(SqlUuid, Vec<u8>)> = suspects.load(conn).await?;
+    let suspects: Vec<(DeadLetterId, Vec<u8>)> = suspects.load(conn).await?;
     let of_them =
         suspects.into_iter().filter(|(_, payload)| traces.iter().any(|trace| names(payload, trace)));
-    let of_them: Vec<SqlUuid> = of_them.map(|(id, _)| id).collect();
+    let of_them: Vec<DeadLetterId> = of_them.map(|(id, _)| id).collect();
     diesel::delete(dead_letters::table.filter(dead_letters::id.eq_any(of_them))).execute(conn).await?;
     Ok(())
 }
@@ -138,15 +137,15 @@ fn names(payload: &[u8], text: &str) -> bool {
 
 /// Deletes questions that offer one of these customers. Unsent ones stay, since answers to other customers may
 /// depend on them.
-async fn erase_questions(conn: &mut Conn, keys: Vec<SqlUuid>, labels: Vec<String>) -> QueryResult<()> {
+async fn erase_questions(conn: &mut Conn, keys: Vec<ConversationId>, labels: Vec<String>) -> QueryResult<()> {
     let is_question = deliveries::kind.eq(NoticeKind::AnswerReceipt.as_str());
     diesel::update(deliveries::table.filter(is_question))
         .filter(deliveries::conversation_id.eq_any(keys))
         .filter(deliveries::state.eq_any(UNSETTLED))
-        .set(deliveries::conversation_id.eq(None::<SqlUuid>))
+        .set(deliveries::conversation_id.eq(None::<ConversationId>))
         .execute(conn)
         .await?;
-    let asked: Vec<(SqlUuid, SqlJson)> = deliveries::table
+    let asked: Vec<(DeliveryId, SqlJson)> = deliveries::table
         .filter(is_question)
         .filter(deliveries::state.ne_all(UNSETTLED))
         .select((deliveries::id, deliveries::facts))
@@ -156,31 +155,31 @@ async fn erase_questions(conn: &mut Conn, keys: Vec<SqlUuid>, labels: Vec<String
         let question = facts.0["preview"].as_str().unwrap_or_default();
         labels.iter().any(|label| offers(question, label))
     };
-    let asked: Vec<SqlUuid> =
+    let asked: Vec<DeliveryId> =
         asked.into_iter().filter(|(_, facts)| offers_them(facts)).map(|(id, _)| id).collect();
     diesel::delete(deliveries::table.filter(deliveries::id.eq_any(asked))).execute(conn).await?;
     Ok(())
 }
 
 /// Blanks the body of every text that mentioned these chats, bundles included.
-async fn erase_words(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
+async fn erase_words(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
     let shared: Vec<Vec<u8>> = link_chats::table
         .filter(link_chats::conversation_id.eq_any(keys.clone()))
         .select(link_chats::token_hash)
         .load(conn)
         .await?;
-    let linked: Vec<SqlUuid> = links::table
+    let linked: Vec<DeliveryId> = links::table
         .filter(links::conversation_id.eq_any(keys.clone()).or(links::token_hash.eq_any(shared)))
         .select(links::attempt_id)
         .load(conn)
         .await?;
     // Links are deleted long before texts, so also follow `told_with`.
-    let carriers: Vec<Option<SqlUuid>> = deliveries::table
+    let carriers: Vec<Option<DeliveryId>> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(keys.clone()))
         .select(deliveries::told_with)
         .load(conn)
         .await?;
-    let carriers: Vec<SqlUuid> = carriers.into_iter().flatten().collect();
+    let carriers: Vec<DeliveryId> = carriers.into_iter().flatten().collect();
     let own = deliveries::table.filter(deliveries::conversation_id.eq_any(keys)).select(deliveries::id);
     let told = attempts::id.eq_any(linked).or(attempts::delivery_id.eq_any(carriers));
     diesel::update(attempts::table.filter(told.or(attempts::delivery_id.eq_any(own))))
@@ -191,10 +190,14 @@ async fn erase_words(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
 }
 
 /// Moves each bundle that also covers other customers to one of them, so that its status and retries survive.
-async fn hand_over_texts(conn: &mut Conn, texts: Vec<Delivery>, keys: Vec<SqlUuid>) -> QueryResult<()> {
+async fn hand_over_texts(
+    conn: &mut Conn,
+    texts: Vec<Delivery>,
+    keys: Vec<ConversationId>,
+) -> QueryResult<()> {
     for text in texts {
-        let companions: Vec<SqlUuid> = deliveries::table
-            .filter(deliveries::told_with.eq(SqlUuid::from(text.id)))
+        let companions: Vec<DeliveryId> = deliveries::table
+            .filter(deliveries::told_with.eq(text.id))
             .filter(deliveries::conversation_id.ne_all(keys.clone()))
             .select(deliveries::id)
             .load(conn)
@@ -219,12 +222,12 @@ async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> Query
         deliveries::created_at,
         deliveries::due_at,
     );
-    type About = (SqlUuid, Option<SqlUuid>, String, i32, SqlJson, SqlTimestamp, SqlTimestamp);
-    let heir = deliveries::table.find(SqlUuid::from(heir));
+    type About = (EventId, Option<ConversationId>, String, i32, SqlJson, Timestamp, Timestamp);
+    let heir = deliveries::table.find(heir);
     let (event_id, conversation_id, kind, priority, facts, created_at, due_at): About =
         heir.select(about).first(conn).await?;
     diesel::delete(heir).execute(conn).await?;
-    diesel::update(deliveries::table.find(SqlUuid::from(text)))
+    diesel::update(deliveries::table.find(text))
         .set((
             deliveries::event_id.eq(event_id),
             deliveries::conversation_id.eq(conversation_id),
@@ -240,8 +243,8 @@ async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> Query
 }
 
 /// Keeps links working for the other chats that they open.
-async fn hand_over_links(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()> {
-    let others: Vec<(Vec<u8>, SqlUuid)> = link_chats::table
+async fn hand_over_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
+    let others: Vec<(Vec<u8>, ConversationId)> = link_chats::table
         .inner_join(links::table.on(links::token_hash.eq(link_chats::token_hash)))
         .filter(links::conversation_id.eq_any(keys.clone()))
         .filter(link_chats::conversation_id.ne_all(keys))
@@ -249,7 +252,7 @@ async fn hand_over_links(conn: &mut Conn, keys: Vec<SqlUuid>) -> QueryResult<()>
         .select((link_chats::token_hash, link_chats::conversation_id))
         .load(conn)
         .await?;
-    let first_of_each: BTreeMap<Vec<u8>, SqlUuid> = others.into_iter().rev().collect();
+    let first_of_each: BTreeMap<Vec<u8>, ConversationId> = others.into_iter().rev().collect();
     for (token, chat) in first_of_each {
         diesel::update(links::table.find(&token)).set(links::conversation_id.eq(chat)).execute(conn).await?;
         diesel::delete(link_chats::table.find((&token, chat))).execute(conn).await?;

@@ -16,7 +16,6 @@ use crate::model::conversation::{Assignee, Changed, Conversation, ConversationCh
 use crate::model::delivery::{Delivery, NewDelivery};
 use crate::model::reach::TextingSetup;
 use crate::schema::conversations;
-use crate::types::SqlUuid;
 
 pub(crate) async fn hand_over(
     conn: &mut Conn,
@@ -33,11 +32,8 @@ pub(crate) async fn hand_over(
         let changed = change::change(conn, id, ConversationChange::Assign(given.to), entry.at).await?;
         let Changed::Done(chat) = changed else { return Ok(None) };
         let event_id = EventId::mint(clock);
-        diesel::update(conversations::table.find(SqlUuid::from(id)))
-            .set((
-                conversations::hand_over_id.eq(SqlUuid::from(event_id)),
-                conversations::handed_over_by.eq(SqlUuid::from(given.by.0)),
-            ))
+        diesel::update(conversations::table.find(id))
+            .set((conversations::hand_over_id.eq(event_id), conversations::handed_over_by.eq(given.by.0)))
             .execute(conn)
             .await?;
         audit::write_audit(conn, entry).await?;

@@ -2,15 +2,14 @@
 
 use std::collections::{HashMap, HashSet};
 
-use deskbell_domain::ClientMessageId;
 use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::{ClientMessageId, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
 use super::{
-    STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
+    Conn, STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
 use crate::ingest::{
     Append, Batch, Committed, ConversationState, IngestError, Ingested, Outcome, StartConversation,
@@ -18,7 +17,6 @@ use crate::ingest::{
 };
 use crate::model::conversation::Message;
 use crate::schema::{conversations, messages};
-use crate::types::SqlUuid;
 
 /// Writes the batch atomically. Appends to conversations locked by others are skipped and get no outcome; a
 /// lone append waits for the lock instead.
@@ -89,8 +87,8 @@ async fn recognise(
     repeated: &[(usize, &StartConversation)],
     committed: &mut Committed,
 ) -> QueryResult<()> {
-    let ids: Vec<SqlUuid> = repeated.iter().map(|(_, start)| start.client_message_id.into()).collect();
-    let rows: Vec<(SqlUuid, Vec<u8>, Message)> = conversations::table
+    let ids: Vec<ClientMessageId> = repeated.iter().map(|(_, start)| start.client_message_id).collect();
+    let rows: Vec<(ClientMessageId, Vec<u8>, Message)> = conversations::table
         .inner_join(messages::table)
         .filter(conversations::start_client_message_id.eq_any(ids))
         .filter(messages::seq.eq(1))
@@ -98,7 +96,7 @@ async fn recognise(
         .load(conn)
         .await?;
     let known: HashMap<ClientMessageId, (Vec<u8>, Message)> =
-        rows.into_iter().map(|(id, hash, message)| (id.into(), (hash, message))).collect();
+        rows.into_iter().map(|(id, hash, message)| (id, (hash, message))).collect();
     for (index, start) in repeated {
         committed.outcomes.push((*index, same_start(start, known.get(&start.client_message_id))));
     }
@@ -123,11 +121,11 @@ async fn append(
     lease_until: deskbell_domain::Timestamp,
     committed: &mut Committed,
 ) -> QueryResult<()> {
-    let mut ids: Vec<SqlUuid> = appends.iter().map(|append| append.command.conversation_id.into()).collect();
-    ids.sort_unstable_by_key(|key| key.0);
+    let mut ids: Vec<ConversationId> = appends.iter().map(|append| append.command.conversation_id).collect();
+    ids.sort_unstable();
     ids.dedup();
-    let clients: Vec<SqlUuid> =
-        appends.iter().map(|append| append.command.client_message_id.into()).collect();
+    let clients: Vec<ClientMessageId> =
+        appends.iter().map(|append| append.command.client_message_id).collect();
     let repeated = messages::table
         .filter(messages::conversation_id.eq_any(ids.clone()))
         .filter(messages::client_message_id.eq_any(clients))
@@ -136,11 +134,11 @@ async fn append(
     let (locked, existing): (Vec<ConversationState>, Vec<Message>) =
         run_all!(conn, lock_conversations(conn, &ids, waits), repeated.load(conn))?;
     if !waits && locked.len() < ids.len() {
-        let locked: HashSet<SqlUuid> = locked.iter().map(|state| state.id.into()).collect();
+        let locked: HashSet<ConversationId> = locked.iter().map(|state| state.id).collect();
         ids.retain(|id| !locked.contains(id));
         let held = conversations::table.filter(conversations::id.eq_any(ids)).select(conversations::id);
-        let held: HashSet<SqlUuid> = held.load(conn).await?.into_iter().collect();
-        appends.retain(|append| !held.contains(&append.command.conversation_id.into()));
+        let held: HashSet<ConversationId> = held.load(conn).await?.into_iter().collect();
+        appends.retain(|append| !held.contains(&append.command.conversation_id));
     }
     let plan = decide_appends(appends, locked, existing);
     if !plan.messages.is_empty() {

@@ -1,6 +1,7 @@
 //! The inbox list. Keyset pagination keeps a page's cost independent of the number of conversations.
 
-use deskbell_domain::{ConversationId, UserId};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
 use diesel::prelude::*;
@@ -15,8 +16,7 @@ use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
 use crate::schema::{conversations, messages};
-use crate::types::sql::{Instant, substr};
-use crate::types::{MaybeSqlUuid, SqlEnum, SqlTimestamp, SqlUuid};
+use crate::sql::{Instant, substr};
 
 const PREVIEW_CHARS: i32 = 120;
 /// The customer has an unanswered message. Literal SQL, because a partial index is used only by queries that
@@ -91,7 +91,7 @@ async fn page(
         query = query.filter(conversations::status.eq("open")).filter(is_answered());
     }
     query = match filter.assignee {
-        Some(Some(user)) => query.filter(is_with(SqlUuid::from(user), phone_of(conn, user).await?)),
+        Some(Some(user)) => query.filter(is_with(user, phone_of(conn, user).await?)),
         Some(None) => query.filter(conversations::assignee_id.is_null()).filter(has_no_taker()),
         None => query,
     };
@@ -108,16 +108,12 @@ async fn page(
     let since = || sql::<Instant>(wait.unwrap_or(Wait::Unanswered).sql().1);
     // The first cursor condition is logically redundant, but the index scan needs it.
     query = match (filter.order, filter.after) {
-        (ConversationOrder::Recent, Some((at, id))) => {
-            query.filter(conversations::last_message_at.le(SqlTimestamp(at))).filter(
-                conversations::last_message_at
-                    .lt(SqlTimestamp(at))
-                    .or(conversations::id.lt(SqlUuid::from(id))),
-            )
+        (ConversationOrder::Recent, Some((at, id))) => query
+            .filter(conversations::last_message_at.le(at))
+            .filter(conversations::last_message_at.lt(at).or(conversations::id.lt(id))),
+        (ConversationOrder::Waiting, Some((at, id))) => {
+            query.filter(since().ge(at)).filter(since().gt(at).or(conversations::id.gt(id)))
         }
-        (ConversationOrder::Waiting, Some((at, id))) => query
-            .filter(since().ge(SqlTimestamp(at)))
-            .filter(since().gt(SqlTimestamp(at)).or(conversations::id.gt(SqlUuid::from(id)))),
         (_, None) => query,
     };
     query = match filter.order {
@@ -144,7 +140,7 @@ fn has_no_taker() -> _ {
 
 /// Assigned to the user, or taken by link on their phone.
 #[diesel::dsl::auto_type(no_type_alias)]
-fn is_with(user: SqlUuid, phone: SqlUuid) -> _ {
+fn is_with(user: UserId, phone: RecipientId) -> _ {
     let by_phone = conversations::taker_id.assume_not_null().eq(phone);
     conversations::assignee_id
         .assume_not_null()
@@ -153,9 +149,9 @@ fn is_with(user: SqlUuid, phone: SqlUuid) -> _ {
 }
 
 /// The user's recipient id, or the nil UUID, which matches nobody.
-async fn phone_of(conn: &mut Conn, user: UserId) -> QueryResult<SqlUuid> {
+async fn phone_of(conn: &mut Conn, user: UserId) -> QueryResult<RecipientId> {
     let phone = recipients::of_user(conn, user).await?;
-    Ok(phone.map_or(SqlUuid(Uuid::nil()), SqlUuid::from))
+    Ok(phone.unwrap_or(RecipientId::from_uuid(Uuid::nil())))
 }
 
 pub(crate) async fn counts(conn: &mut Conn, user: UserId) -> QueryResult<ConversationCounts> {
@@ -165,7 +161,7 @@ pub(crate) async fn counts(conn: &mut Conn, user: UserId) -> QueryResult<Convers
         .select((
             count(conversations::id).aggregate_filter(not(is_answered())),
             count(conversations::id).aggregate_filter(is_answered()),
-            count(conversations::id).aggregate_filter(is_with(SqlUuid::from(user), phone)),
+            count(conversations::id).aggregate_filter(is_with(user, phone)),
             count(conversations::id)
                 .aggregate_filter(conversations::assignee_id.is_null().and(has_no_taker())),
             count(conversations::id).aggregate_filter(
@@ -177,7 +173,7 @@ pub(crate) async fn counts(conn: &mut Conn, user: UserId) -> QueryResult<Convers
     Ok(ConversationCounts { waiting, answered, mine, unassigned, urgent })
 }
 
-pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<Conversation>> {
+pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<Conversation>> {
     conversations::table
         .filter(conversations::id.eq_any(ids))
         .select(Conversation::as_select())
@@ -188,9 +184,9 @@ pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<
 /// The start of each conversation's last message.
 pub(crate) async fn previews(
     conn: &mut Conn,
-    ids: Vec<SqlUuid>,
+    ids: Vec<ConversationId>,
 ) -> QueryResult<Vec<(ConversationId, Preview)>> {
-    type Row = (SqlUuid, SqlEnum, MaybeSqlUuid, MaybeSqlUuid, String);
+    type Row = (ConversationId, Author, Option<UserId>, Option<RecipientId>, String);
     let rows: Vec<Row> = messages::table
         .inner_join(conversations::table)
         .filter(conversations::id.eq_any(ids))
@@ -205,9 +201,7 @@ pub(crate) async fn previews(
         .load(conn)
         .await?;
     let preview = |(id, author, author_id, recipient_id, body): Row| {
-        let author = author.read()?;
-        let (author_id, recipient_id) = (author_id.into(), recipient_id.into());
-        Ok((id.into(), Preview { author, author_id, recipient_id, body }))
+        (id, Preview { author, author_id, recipient_id, body })
     };
-    rows.into_iter().map(preview).collect()
+    Ok(rows.into_iter().map(preview).collect())
 }

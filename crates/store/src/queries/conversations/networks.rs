@@ -10,14 +10,12 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use crate::networks::NewEmergency;
 use crate::schema::{daily_secrets, emergencies};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 pub(crate) async fn daily_secret(
     conn: &mut Conn,
     ends_at: Timestamp,
     new: DailySecret,
 ) -> QueryResult<DailySecret> {
-    let ends_at = SqlTimestamp(ends_at);
     diesel::insert_into(daily_secrets::table)
         .values((daily_secrets::ends_at.eq(ends_at), daily_secrets::secret.eq(new.as_bytes().as_slice())))
         .on_conflict(daily_secrets::ends_at)
@@ -31,12 +29,12 @@ pub(crate) async fn daily_secret(
 }
 
 pub(crate) async fn forget_secrets(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
-    let ended = daily_secrets::table.filter(daily_secrets::ends_at.le(SqlTimestamp(now)));
+    let ended = daily_secrets::table.filter(daily_secrets::ends_at.le(now));
     diesel::delete(ended).execute(conn).await
 }
 
 pub(crate) async fn forget_emergencies(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, emergencies::message_id as SqlUuid, emergencies::raised_at.lt(SqlTimestamp(before)))
+    forget_some!(conn, emergencies::message_id as MessageId, emergencies::raised_at.lt(before))
 }
 
 pub(crate) async fn count_emergency(
@@ -45,14 +43,14 @@ pub(crate) async fn count_emergency(
 ) -> QueryResult<EmergencyShare> {
     in_transaction!(conn, async |conn| {
         // Serialize callers, or concurrent ones would all see the share as unused.
-        let _turn: Vec<SqlTimestamp> =
+        let _turn: Vec<Timestamp> =
             locked!(daily_secrets::table.select(daily_secrets::ends_at)).load(conn).await?;
         let networks: Vec<i64> = shares.iter().map(|share| share.network.as_number()).collect();
         // This many recent rows are enough to tell whether any share is used up.
         let most = shares.iter().map(|share| share.times.saturating_mul((*per_hour).max(1))).max();
         let most =
             i64::from(most.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
-        let raised: Vec<(i64, SqlTimestamp)> = emergencies::table
+        let raised: Vec<(i64, Timestamp)> = emergencies::table
             .filter(emergencies::network.eq_any(networks))
             .order(emergencies::raised_at.desc())
             .limit(most)
@@ -60,15 +58,15 @@ pub(crate) async fn count_emergency(
             .load(conn)
             .await?;
         let raised: Vec<(NetworkHash, Timestamp)> =
-            raised.into_iter().map(|(network, at)| (NetworkHash::from_number(network), at.0)).collect();
+            raised.into_iter().map(|(network, at)| (NetworkHash::from_number(network), at)).collect();
         let share = EmergencyShare::after(&raised, shares, *per_hour, *now);
         if share != EmergencyShare::UsedUp {
             for share in shares {
                 diesel::insert_into(emergencies::table)
                     .values((
-                        emergencies::message_id.eq(SqlUuid::from(*message_id)),
+                        emergencies::message_id.eq(*message_id),
                         emergencies::network.eq(share.network.as_number()),
-                        emergencies::raised_at.eq(SqlTimestamp(*now)),
+                        emergencies::raised_at.eq(*now),
                     ))
                     .execute(conn)
                     .await?;
@@ -80,7 +78,5 @@ pub(crate) async fn count_emergency(
 }
 
 pub(crate) async fn discount_emergency(conn: &mut Conn, message_id: MessageId) -> QueryResult<usize> {
-    diesel::delete(emergencies::table.filter(emergencies::message_id.eq(SqlUuid::from(message_id))))
-        .execute(conn)
-        .await
+    diesel::delete(emergencies::table.filter(emergencies::message_id.eq(message_id))).execute(conn).await
 }

@@ -6,7 +6,6 @@ use diesel_async::RunQueryDsl;
 use super::{Conn, conversation};
 use crate::model::note::{Note, NoteOutcome};
 use crate::schema::notes;
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Idempotent on the client id.
 pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome> {
@@ -18,8 +17,8 @@ pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome
             return Ok(NoteOutcome::Created(note.clone()));
         }
         let known: Note = notes::table
-            .filter(notes::conversation_id.eq(SqlUuid::from(note.conversation_id)))
-            .filter(notes::client_note_id.eq(SqlUuid::from(note.client_note_id)))
+            .filter(notes::conversation_id.eq(note.conversation_id))
+            .filter(notes::client_note_id.eq(note.client_note_id))
             .select(Note::as_select())
             .first(conn)
             .await?;
@@ -32,12 +31,12 @@ pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome
 async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
     diesel::insert_into(notes::table)
         .values((
-            notes::id.eq(SqlUuid::from(note.id)),
-            notes::conversation_id.eq(SqlUuid::from(note.conversation_id)),
-            notes::client_note_id.eq(SqlUuid::from(note.client_note_id)),
-            notes::author_id.eq(SqlUuid::from(note.author_id)),
+            notes::id.eq(note.id),
+            notes::conversation_id.eq(note.conversation_id),
+            notes::client_note_id.eq(note.client_note_id),
+            notes::author_id.eq(note.author_id),
             notes::body.eq(&note.body),
-            notes::created_at.eq(SqlTimestamp(note.created_at)),
+            notes::created_at.eq(note.created_at),
         ))
         .on_conflict((notes::conversation_id, notes::client_note_id))
         .do_nothing()
@@ -48,7 +47,7 @@ async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
 /// The latest ones, oldest first.
 pub(crate) async fn latest(conn: &mut Conn, id: ConversationId, limit: i64) -> QueryResult<Vec<Note>> {
     let mut notes: Vec<Note> = notes::table
-        .filter(notes::conversation_id.eq(SqlUuid::from(id)))
+        .filter(notes::conversation_id.eq(id))
         .order(notes::id.desc())
         .limit(limit)
         .select(Note::as_select())

@@ -1,6 +1,6 @@
 //! The state of conversations that open chat windows follow.
 
-use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -13,7 +13,7 @@ use super::Conn;
 use super::reaching::visitor_keys;
 use crate::model::live::{FirstAnswer, LiveView};
 use crate::schema::{conversations, settings, users};
-use crate::types::{MaybeSqlTimestamp, SqlEnum, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 const EPOCH: &str = "epoch";
 
@@ -27,7 +27,7 @@ type Columns = (
     conversations::seen_by_agent,
 );
 
-type Row = (SqlUuid, i64, SqlEnum, MaybeSqlTimestamp, Option<String>, i64, i64);
+type Row = (ConversationId, i64, ConversationStatus, Option<Timestamp>, Option<String>, i64, i64);
 
 fn columns() -> Columns {
     (
@@ -41,10 +41,9 @@ fn columns() -> Columns {
     )
 }
 
-fn view(row: Row) -> QueryResult<LiveView> {
+fn view(row: Row) -> LiveView {
     let (id, last_seq, status, urgent_since, agent, seen_by_visitor, seen_by_agent) = row;
-    let (id, status, urgent_since) = (id.into(), status.read()?, urgent_since.into());
-    Ok(LiveView {
+    LiveView {
         id,
         last_seq,
         status,
@@ -53,7 +52,7 @@ fn view(row: Row) -> QueryResult<LiveView> {
         seen_by_visitor,
         seen_by_agent,
         is_opened_by_link: false,
-    })
+    }
 }
 
 pub(crate) async fn opened_by(
@@ -63,7 +62,7 @@ pub(crate) async fn opened_by(
 ) -> QueryResult<Option<LiveView>> {
     let found: Option<(Vec<u8>, Row)> = conversations::table
         .left_join(users::table.on(conversations::assignee_id.eq(users::id.nullable())))
-        .filter(conversations::id.eq(SqlUuid::from(id)))
+        .filter(conversations::id.eq(id))
         .select((conversations::token_hash, columns()))
         .first(conn)
         .await
@@ -71,19 +70,18 @@ pub(crate) async fn opened_by(
     let Some((hash, row)) = found else { return Ok(None) };
     let own =
         <[u8; 32]>::try_from(hash.as_slice()).is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&token));
-    (own || visitor_keys::opens(conn, id, token).await?)
-        .then(|| Ok(LiveView { is_opened_by_link: !own, ..view(row)? }))
-        .transpose()
+    Ok((own || visitor_keys::opens(conn, id, token).await?)
+        .then(|| LiveView { is_opened_by_link: !own, ..view(row) }))
 }
 
-pub(crate) async fn views(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<LiveView>> {
+pub(crate) async fn views(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<LiveView>> {
     let rows: Vec<Row> = conversations::table
         .left_join(users::table.on(conversations::assignee_id.eq(users::id.nullable())))
         .filter(conversations::id.eq_any(ids))
         .select(columns())
         .load(conn)
         .await?;
-    rows.into_iter().map(view).collect()
+    Ok(rows.into_iter().map(view).collect())
 }
 
 pub(crate) async fn mark_seen(
@@ -92,9 +90,7 @@ pub(crate) async fn mark_seen(
     by: Author,
     seq: i64,
 ) -> QueryResult<bool> {
-    let there = conversations::table
-        .filter(conversations::id.eq(SqlUuid::from(id)))
-        .filter(conversations::last_seq.ge(seq));
+    let there = conversations::table.filter(conversations::id.eq(id)).filter(conversations::last_seq.ge(seq));
     let changed = match by {
         Author::Visitor => {
             diesel::update(there.filter(conversations::seen_by_visitor.lt(seq)))
@@ -117,16 +113,15 @@ pub(crate) async fn first_answers(
     since: Timestamp,
     limit: u16,
 ) -> QueryResult<Vec<FirstAnswer>> {
-    let rows: Vec<(SqlTimestamp, MaybeSqlTimestamp)> = conversations::table
-        .filter(conversations::first_reply_at.ge(SqlTimestamp(since)))
+    let rows: Vec<(Timestamp, Option<Timestamp>)> = conversations::table
+        .filter(conversations::first_reply_at.ge(since))
         .order(conversations::first_reply_at.desc())
         .limit(i64::from(limit))
         .select((conversations::created_at, conversations::first_reply_at))
         .load(conn)
         .await?;
-    let answer = |(asked_at, answered_at): (SqlTimestamp, MaybeSqlTimestamp)| {
-        let answered_at: Option<Timestamp> = answered_at.into();
-        answered_at.map(|answered_at| FirstAnswer { asked_at: asked_at.into(), answered_at })
+    let answer = |(asked_at, answered_at): (Timestamp, Option<Timestamp>)| {
+        answered_at.map(|answered_at| FirstAnswer { asked_at, answered_at })
     };
     Ok(rows.into_iter().filter_map(answer).collect())
 }

@@ -8,31 +8,29 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use crate::model::insert::PresenceInsert;
+use crate::model::rows::PresenceInsert;
 use crate::schema::visitor_presence as table;
-use crate::types::{SqlTimestamp, SqlUuid};
 
 pub(crate) async fn set_online_until(
     conn: &mut Conn,
-    ids: Vec<SqlUuid>,
+    ids: Vec<ConversationId>,
     until: Timestamp,
 ) -> QueryResult<()> {
-    let until = SqlTimestamp(until);
     in_transaction!(conn, async |conn| {
-        let known: Vec<SqlUuid> =
+        let known: Vec<ConversationId> =
             diesel::update(table::table.filter(table::conversation_id.eq_any(ids.clone())))
                 .set(table::online_until.eq(until))
                 .returning(table::conversation_id)
                 .get_results(conn)
                 .await?;
-        let known: HashSet<SqlUuid> = known.into_iter().collect();
+        let known: HashSet<ConversationId> = known.into_iter().collect();
         let new: Vec<_> = ids
             .into_iter()
             .filter(|id| !known.contains(id))
             .map(|conversation_id| PresenceInsert { conversation_id, online_until: until })
             .collect();
         if !new.is_empty() {
-            insert_rows!(conn, table::table, new, table::conversation_id)?;
+            insert_rows!(conn, table::table, new, table::conversation_id as ConversationId)?;
         }
         Ok(())
     })
@@ -41,29 +39,29 @@ pub(crate) async fn set_online_until(
 
 pub(crate) async fn note_left(
     conn: &mut Conn,
-    ids: Vec<SqlUuid>,
+    ids: Vec<ConversationId>,
     left_at: Timestamp,
     noted_until: Timestamp,
 ) -> QueryResult<usize> {
     diesel::update(table::table.filter(table::conversation_id.eq_any(ids)))
-        .filter(table::online_until.le(SqlTimestamp(noted_until)))
-        .set(table::online_until.eq(SqlTimestamp(left_at)))
+        .filter(table::online_until.le(noted_until))
+        .set(table::online_until.eq(left_at))
         .execute(conn)
         .await
 }
 
 pub(crate) async fn online_until(
     conn: &mut Conn,
-    ids: Vec<SqlUuid>,
+    ids: Vec<ConversationId>,
 ) -> QueryResult<HashMap<ConversationId, Timestamp>> {
-    let rows: Vec<(SqlUuid, SqlTimestamp)> = table::table
+    let rows: Vec<(ConversationId, Timestamp)> = table::table
         .filter(table::conversation_id.eq_any(ids))
         .select((table::conversation_id, table::online_until))
         .load(conn)
         .await?;
-    Ok(rows.into_iter().map(|(id, until)| (id.into(), until.0)).collect())
+    Ok(rows.into_iter().collect())
 }
 
 pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, table::conversation_id as SqlUuid, table::online_until.lt(SqlTimestamp(before)))
+    forget_some!(conn, table::conversation_id as ConversationId, table::online_until.lt(before))
 }

@@ -1,20 +1,21 @@
 //! Groups chats by customer. Customers do not log in, so they are matched by mail address or phone number.
 
+use deskbell_domain::ConversationId;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use crate::model::conversation::{Contact, Conversation};
-use crate::schema::conversations::{self, dsl};
-use crate::types::SqlUuid;
+use crate::schema::conversations;
+use crate::schema::conversations::dsl;
 
 /// The latest other conversations with the same address or number.
 pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> QueryResult<Vec<Conversation>> {
     let is_same =
         dsl::known_email.eq(contact.email.as_deref()).or(dsl::known_phone.eq(contact.phone.as_deref()));
     conversations::table
-        .filter(dsl::id.ne(SqlUuid::from(contact.conversation_id)))
+        .filter(dsl::id.ne(contact.conversation_id))
         .filter(is_same)
         .order(dsl::last_message_at.desc())
         .limit(limit)
@@ -27,13 +28,13 @@ pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> Qu
 pub(crate) async fn unknown(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Contact>> {
     let by_email = dsl::email.is_not_null().and(dsl::known_email.is_null());
     let by_phone = dsl::phone.is_not_null().and(dsl::known_phone.is_null());
-    let unknown: Vec<(SqlUuid, Option<String>, Option<String>)> = conversations::table
+    let unknown: Vec<(ConversationId, Option<String>, Option<String>)> = conversations::table
         .filter(by_email.or(by_phone))
         .select((dsl::id, dsl::email, dsl::phone))
         .limit(limit)
         .load(conn)
         .await?;
-    let contact = |(id, email, phone): (SqlUuid, _, _)| Contact { conversation_id: id.into(), email, phone };
+    let contact = |(id, email, phone): (ConversationId, _, _)| Contact { conversation_id: id, email, phone };
     Ok(unknown.into_iter().map(contact).collect())
 }
 
@@ -45,7 +46,7 @@ pub(crate) async fn know(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<(
                 dsl::known_email.eq(email.as_deref().unwrap_or_default()),
                 dsl::known_phone.eq(phone.as_deref().unwrap_or_default()),
             );
-            let of_chat = conversations::table.filter(dsl::id.eq(SqlUuid::from(*conversation_id)));
+            let of_chat = conversations::table.filter(dsl::id.eq(*conversation_id));
             diesel::update(of_chat).set(known).execute(conn).await?;
         }
         Ok(())

@@ -6,10 +6,8 @@ use diesel::prelude::*;
 use diesel::sql_types::{Bool, Text};
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, Db};
-use super::{MATCHES_SQL, WORD_INDEX_SQL, containing};
+use super::{Conn, Db, MATCHES_SQL, WORD_INDEX_SQL, containing};
 use crate::schema::{conversations, messages, notes};
-use crate::types::SqlUuid;
 
 /// Every message of these chats is scanned, hence the limit.
 const LATEST_CHATS: &str = "SELECT id FROM conversations ORDER BY last_message_at DESC, id DESC LIMIT 2000";
@@ -87,13 +85,13 @@ pub(crate) async fn hit(conn: &mut Conn, id: ConversationId, text: &str) -> Quer
     let whole = Search::new(text);
     let word = whole.longest_word().filter(|_| WORD_INDEX_SQL.is_some());
     for search in std::iter::once(whole).chain(word) {
-        let message = messages::table.filter(messages::conversation_id.eq(SqlUuid::from(id))).into_boxed();
+        let message = messages::table.filter(messages::conversation_id.eq(id)).into_boxed();
         let message =
             message.filter(contains::<messages::table>("body", &search, PLAIN)).order(messages::seq.desc());
         if let Some(body) = message.select(messages::body).first::<String>(conn).await.optional()? {
             return Ok(search.hit(&body, false));
         }
-        let note = notes::table.filter(notes::conversation_id.eq(SqlUuid::from(id))).into_boxed();
+        let note = notes::table.filter(notes::conversation_id.eq(id)).into_boxed();
         let note = note.filter(contains::<notes::table>("body", &search, PLAIN)).order(notes::id.desc());
         if let Some(body) = note.select(notes::body).first::<String>(conn).await.optional()? {
             return Ok(search.hit(&body, true));

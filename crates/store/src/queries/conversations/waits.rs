@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::thanks::needs_no_answer;
+use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -14,7 +14,6 @@ use super::{Conn, events};
 use crate::model::conversation::{AddedMessages, Conversation, Message, WaitingCustomer};
 use crate::model::event::OutboxEvent;
 use crate::schema::{conversations, messages};
-use crate::types::{SqlTimestamp, SqlUuid};
 use crate::waits::{AddedPlan, WaitPlan};
 
 /// How many of a customer's messages fit into one text.
@@ -30,7 +29,7 @@ pub(crate) async fn look(
     in_transaction!(conn, async |conn| {
         let mut raised = Vec::new();
         for mut conversation in due::waits(conn, now, limit).await? {
-            let id = SqlUuid::from(conversation.id);
+            let id = conversation.id;
             // Future timestamps come from a wrong clock; clamp them to now.
             let waiting_since = conversation.waiting_since.map(|since| since.min(now));
             let urgent_since = conversation.urgent_since.map(|since| since.min(now));
@@ -45,10 +44,10 @@ pub(crate) async fn look(
             let told = waiting.conversation.unassigned_repeat + i32::from(event.is_some());
             diesel::update(conversations::table.filter(conversations::id.eq(id)))
                 .set((
-                    conversations::unassigned_due_at.eq(again_at.map(SqlTimestamp)),
+                    conversations::unassigned_due_at.eq(again_at),
                     conversations::unassigned_repeat.eq(told),
-                    conversations::waiting_since.eq(waiting_since.map(SqlTimestamp)),
-                    conversations::urgent_since.eq(urgent_since.map(SqlTimestamp)),
+                    conversations::waiting_since.eq(waiting_since),
+                    conversations::urgent_since.eq(urgent_since),
                 ))
                 .execute(conn)
                 .await?;
@@ -68,21 +67,18 @@ const WAITS_MAX: Duration = Duration::from_secs(3 * 86_400);
 /// Makes every wait due now and resets its reminder count.
 pub(crate) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let waiting = conversations::table
-        .filter(conversations::waiting_since.gt(SqlTimestamp(now.minus(WAITS_MAX))))
+        .filter(conversations::waiting_since.gt(now.minus(WAITS_MAX)))
         .filter(conversations::status.ne("closed"))
         .order(conversations::id)
         .select(conversations::id);
-    let waiting: Vec<SqlUuid> = locked!(waiting).load(conn).await?;
+    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
     diesel::update(conversations::table.filter(conversations::id.eq_any(waiting)))
-        .set((
-            conversations::unassigned_due_at.eq(Some(SqlTimestamp(now))),
-            conversations::unassigned_repeat.eq(0),
-        ))
+        .set((conversations::unassigned_due_at.eq(Some(now)), conversations::unassigned_repeat.eq(0)))
         .execute(conn)
         .await
 }
 
-async fn last_answer(conn: &mut Conn, id: SqlUuid) -> QueryResult<Option<Message>> {
+async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Agent.as_str()))
@@ -96,7 +92,7 @@ async fn last_answer(conn: &mut Conn, id: SqlUuid) -> QueryResult<Option<Message
 /// The customer's messages after `seq` in this wait: the first one and the latest few.
 async fn said_after(
     conn: &mut Conn,
-    id: SqlUuid,
+    id: ConversationId,
     seq: i64,
     since: Option<Timestamp>,
 ) -> QueryResult<Vec<Message>> {
@@ -106,7 +102,7 @@ async fn said_after(
             .filter(messages::conversation_id.eq(id))
             .filter(messages::author.eq(Author::Visitor.as_str()))
             .filter(messages::seq.gt(seq))
-            .filter(messages::created_at.ge(SqlTimestamp(since)))
+            .filter(messages::created_at.ge(since))
             .select(Message::as_select())
     };
     let mut latest: Vec<Message> =
@@ -135,8 +131,7 @@ pub(crate) async fn look_at_added(
     in_transaction!(conn, async |conn| {
         let mut raised = Vec::new();
         for (conversation, told_seq, reminder_at) in due::added(conn, now, limit).await? {
-            let id = SqlUuid::from(conversation.id);
-            let reminder_at: Option<Timestamp> = reminder_at.into();
+            let id = conversation.id;
             let last_answer = last_answer(conn, id).await?;
             let known = told_seq.max(conversation.seen_by_agent).max(FIRST_SEQ);
             let unanswered = said_after(conn, id, known, conversation.waiting_since).await?;
@@ -146,8 +141,8 @@ pub(crate) async fn look_at_added(
             let reminder_at = [reminder_at, look.remind_at].into_iter().flatten().min();
             diesel::update(conversations::table.filter(conversations::id.eq(id)))
                 .set((
-                    conversations::added_due_at.eq(look.again_at.map(SqlTimestamp)),
-                    conversations::unassigned_due_at.eq(reminder_at.map(SqlTimestamp)),
+                    conversations::added_due_at.eq(look.again_at),
+                    conversations::unassigned_due_at.eq(reminder_at),
                 ))
                 .execute(conn)
                 .await?;
@@ -169,7 +164,7 @@ async fn tell(
     now: Timestamp,
     lease_until: Timestamp,
 ) -> QueryResult<()> {
-    diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(conversation.id))))
+    diesel::update(conversations::table.filter(conversations::id.eq(conversation.id)))
         .set(conversations::told_seq.eq(conversation.last_seq))
         .execute(conn)
         .await?;
@@ -183,7 +178,7 @@ pub(crate) async fn unknown_to_phone(
     conversation: &Conversation,
     told_at: Timestamp,
 ) -> QueryResult<Option<Message>> {
-    let id = SqlUuid::from(conversation.id);
+    let id = conversation.id;
     let known = conversation.seen_by_agent.max(FIRST_SEQ);
     let said =
         said_after(conn, id, known, conversation.waiting_since.map(|since| since.max(told_at))).await?;
@@ -192,10 +187,10 @@ pub(crate) async fn unknown_to_phone(
 
 /// Restarts the wait from a message that the answer did not cover, and makes it due now.
 pub(crate) async fn go_on(conn: &mut Conn, since: &Message, now: Timestamp) -> QueryResult<usize> {
-    diesel::update(conversations::table.filter(conversations::id.eq(SqlUuid::from(since.conversation_id))))
+    diesel::update(conversations::table.filter(conversations::id.eq(since.conversation_id)))
         .set((
-            conversations::waiting_since.eq(Some(SqlTimestamp(since.created_at))),
-            conversations::unassigned_due_at.eq(Some(SqlTimestamp(now))),
+            conversations::waiting_since.eq(Some(since.created_at)),
+            conversations::unassigned_due_at.eq(Some(now)),
             conversations::seen_by_agent.eq(since.seq - 1),
         ))
         .execute(conn)

@@ -13,9 +13,8 @@ use super::{Conn, PipelinedConn};
 use crate::model::delivery::MAIL;
 use crate::prepared::Prepared;
 use crate::schema::sender_budgets::dsl;
-use crate::types::{MaybeSqlTimestamp, SqlTimestamp};
 
-type BudgetRow = (SqlTimestamp, i64, i32, i32, MaybeSqlTimestamp);
+type BudgetRow = (Timestamp, i64, i32, i32, Option<Timestamp>);
 
 /// Reads and locks the budget. This must be the first lock taken, or two senders could deadlock, so the same
 /// statement inserts a missing row.
@@ -24,7 +23,7 @@ pub(crate) async fn lock(conn: &mut impl PipelinedConn, sender: &str) -> QueryRe
     let locked = diesel::insert_into(dsl::sender_budgets)
         .values((
             dsl::sender.eq(sender),
-            dsl::next_free_at.eq(SqlTimestamp(unused.next_free_at)),
+            dsl::next_free_at.eq(unused.next_free_at),
             dsl::day.eq(unused.day),
             dsl::segments.eq(0),
         ))
@@ -35,11 +34,11 @@ pub(crate) async fn lock(conn: &mut impl PipelinedConn, sender: &str) -> QueryRe
     let (next_free_at, day, segments, told_segments, circuit_until): BudgetRow =
         Prepared(locked).get_result(conn).await?;
     Ok(SenderBudget {
-        next_free_at: next_free_at.into(),
+        next_free_at,
         day,
         segments: u32::try_from(segments).unwrap_or(0),
         told_segments: u32::try_from(told_segments).unwrap_or(0),
-        circuit_until: circuit_until.into(),
+        circuit_until,
     })
 }
 
@@ -50,11 +49,11 @@ pub(crate) async fn save(
 ) -> QueryResult<()> {
     let row = dsl::sender_budgets.filter(dsl::sender.eq(sender));
     let change = diesel::update(row).set((
-        dsl::next_free_at.eq(SqlTimestamp(budget.next_free_at)),
+        dsl::next_free_at.eq(budget.next_free_at),
         dsl::day.eq(budget.day),
         dsl::segments.eq(i32::try_from(budget.segments).unwrap_or(i32::MAX)),
         dsl::told_segments.eq(i32::try_from(budget.told_segments).unwrap_or(i32::MAX)),
-        dsl::circuit_until.eq(budget.circuit_until.map(SqlTimestamp)),
+        dsl::circuit_until.eq(budget.circuit_until),
     ));
     Prepared(change).execute(conn).await.map(drop)
 }
@@ -77,15 +76,15 @@ pub(crate) async fn open_circuit(
     conn: &mut Conn,
     now: Timestamp,
 ) -> QueryResult<Option<(Timestamp, Option<i32>)>> {
-    let open: Option<(SqlTimestamp, Option<i32>)> = dsl::sender_budgets
-        .filter(dsl::circuit_until.gt(SqlTimestamp(now)))
-        .filter(dsl::circuit_until.le(SqlTimestamp(now.plus(CIRCUIT_MAX))))
+    let open: Option<(Timestamp, Option<i32>)> = dsl::sender_budgets
+        .filter(dsl::circuit_until.gt(now))
+        .filter(dsl::circuit_until.le(now.plus(CIRCUIT_MAX)))
         .order(dsl::circuit_until.desc())
         .select((dsl::circuit_until.assume_not_null(), dsl::circuit_code))
         .first(conn)
         .await
         .optional()?;
-    Ok(open.map(|(until, code)| (until.into(), code)))
+    Ok(open.map(|(until, code)| (until, code)))
 }
 
 pub(crate) async fn announce(

@@ -13,7 +13,6 @@ use super::texts::Bundle;
 use crate::notices::ClaimRequest;
 use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, recipient_id, used_at};
 use crate::schema::{attempts, deliveries};
-use crate::types::{MaybeSqlUuid, SqlTimestamp, SqlUuid};
 
 /// Old threads stay on phones, so a number is reused for another customer only after this idle time.
 const REST: Duration = Duration::from_secs(14 * 86_400);
@@ -30,29 +29,29 @@ pub(crate) async fn assign(
         return Ok(None);
     };
     let is_about_others = text.others.iter().any(|other| other.conversation_id != Some(chat));
-    let answers_main_number = delivery.kind == NoticeKind::AnswerReceipt && !delivery.facts.0.is_in_thread;
+    let answers_main_number = delivery.kind == NoticeKind::AnswerReceipt && !delivery.facts.is_in_thread;
     if request.chat_numbers.is_empty() || is_about_others || answers_main_number || delivery.attempts > 1 {
         return Ok(None);
     }
 
-    let used: Vec<(String, MaybeSqlUuid, SqlTimestamp)> = chat_numbers
-        .filter(recipient_id.eq(SqlUuid::from(phone)))
+    let used: Vec<(String, Option<ConversationId>, Timestamp)> = chat_numbers
+        .filter(recipient_id.eq(phone))
         .filter(number.eq_any(request.chat_numbers))
         .order(used_at)
         .select((number, conversation_id, used_at))
         .load(conn)
         .await?;
-    let own = used.iter().rfind(|(_, its_chat, _)| Some(chat) == (*its_chat).into()).map(|(own, ..)| own);
+    let own = used.iter().rfind(|(_, its_chat, _)| Some(chat) == *its_chat).map(|(own, ..)| own);
     let unused = request.chat_numbers.iter().find(|listed| used.iter().all(|(used, ..)| used != *listed));
     let rested =
-        used.as_slice().first().filter(|(.., at)| request.now.since(at.0) >= REST).map(|(rested, ..)| rested);
+        used.as_slice().first().filter(|(.., at)| request.now.since(*at) >= REST).map(|(rested, ..)| rested);
     let free =
         unused.or(rested).filter(|_| matches!(delivery.kind, NoticeKind::Chat(_) | NoticeKind::HandedOver));
     let Some(chosen) = own.or(free) else { return Ok(None) };
 
-    let in_use = (conversation_id.eq(SqlUuid::from(chat)), used_at.eq(SqlTimestamp(request.now)));
+    let in_use = (conversation_id.eq(chat), used_at.eq(request.now));
     diesel::insert_into(chat_numbers)
-        .values((recipient_id.eq(SqlUuid::from(phone)), number.eq(chosen), in_use))
+        .values((recipient_id.eq(phone), number.eq(chosen), in_use))
         .on_conflict((recipient_id, number))
         .do_update()
         .set(in_use)
@@ -63,8 +62,8 @@ pub(crate) async fn assign(
 
 /// Records a text from a phone. Returns false if the number was never assigned to a chat on that phone.
 pub(crate) async fn touch(conn: &mut Conn, phone: RecipientId, to: &str, at: Timestamp) -> QueryResult<bool> {
-    let row = chat_numbers.find((SqlUuid::from(phone), to));
-    Ok(diesel::update(row).set(used_at.eq(SqlTimestamp(at))).execute(conn).await? > 0)
+    let row = chat_numbers.find((phone, to));
+    Ok(diesel::update(row).set(used_at.eq(at)).execute(conn).await? > 0)
 }
 
 pub(crate) async fn chat_of(
@@ -72,21 +71,21 @@ pub(crate) async fn chat_of(
     phone: RecipientId,
     to: &str,
 ) -> QueryResult<Option<ConversationId>> {
-    let row = chat_numbers.find((SqlUuid::from(phone), to));
-    Ok(row.select(conversation_id).first::<MaybeSqlUuid>(conn).await.optional()?.and_then(Into::into))
+    let row = chat_numbers.find((phone, to));
+    Ok(row.select(conversation_id).first::<Option<ConversationId>>(conn).await.optional()?.flatten())
 }
 
 /// A thread grants write access to a chat like a link does, so it is revoked with the links.
 pub(crate) async fn revoke(conn: &mut Conn, chat: ConversationId) -> QueryResult<usize> {
-    diesel::update(chat_numbers.filter(conversation_id.eq(SqlUuid::from(chat))))
-        .set(conversation_id.eq(None::<SqlUuid>))
+    diesel::update(chat_numbers.filter(conversation_id.eq(chat)))
+        .set(conversation_id.eq(None::<ConversationId>))
         .execute(conn)
         .await
 }
 
 pub(crate) async fn revoke_of_recipient(conn: &mut Conn, phone: RecipientId) -> QueryResult<usize> {
-    diesel::update(chat_numbers.filter(recipient_id.eq(SqlUuid::from(phone))))
-        .set(conversation_id.eq(None::<SqlUuid>))
+    diesel::update(chat_numbers.filter(recipient_id.eq(phone)))
+        .set(conversation_id.eq(None::<ConversationId>))
         .execute(conn)
         .await
 }
@@ -94,7 +93,7 @@ pub(crate) async fn revoke_of_recipient(conn: &mut Conn, phone: RecipientId) -> 
 pub(crate) async fn failures(conn: &mut Conn, since: Timestamp) -> QueryResult<Vec<(String, i32)>> {
     attempts::table
         .inner_join(deliveries::table)
-        .filter(attempts::started_at.gt(SqlTimestamp(since)))
+        .filter(attempts::started_at.gt(since))
         .filter(attempts::chat_number.is_not_null().and(attempts::code.is_not_null()))
         .filter(deliveries::state.eq_any(["sent", "delivered"]).and(deliveries::attempts.eq(2)))
         .order(attempts::started_at.desc())

@@ -8,18 +8,16 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::{ChatSince, look_again};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
+use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
-use uuid::Uuid;
 
 use super::planning::Company;
 use super::{Conn, mail};
 use crate::model::delivery::Delivery;
 use crate::notices::ClaimRequest;
 use crate::schema::{conversations, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Notices about events more recent than this are not checked again.
 const FRESH: Duration = Duration::from_secs(5);
@@ -31,14 +29,14 @@ const UNDER_WAY: [&str; 7] = ["ready", "sending", "ambiguous", "accepted", "sent
 pub(crate) struct ConversationsNow {
     pub(crate) settings: NotificationSettings,
     pub(crate) people: Vec<Recipient>,
-    settled: HashSet<Uuid>,
+    settled: HashSet<ConversationId>,
     told_by_text: Vec<DeliveryId>,
     /// Answers that did not reach their customers and are still unhandled.
-    unreached: Vec<(SqlUuid, i64)>,
+    unreached: Vec<(ConversationId, i64)>,
     /// Hand-overs that nobody has taken up.
-    hand_overs: Vec<SqlUuid>,
+    hand_overs: Vec<EventId>,
     /// The latest notice per chat and recipient. Urgent ones are kept apart, since only they ring at night.
-    latest: HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>,
+    latest: HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>,
 }
 
 impl ConversationsNow {
@@ -55,9 +53,8 @@ impl ConversationsNow {
             return Ok(Self { settings, people, ..Self::default() });
         }
         let chats = due.iter().filter(|delivery| !is_fresh(delivery, now));
-        let chats: HashSet<SqlUuid> =
-            chats.filter_map(|delivery| delivery.conversation_id).map(SqlUuid::from).collect();
-        let chats: Vec<SqlUuid> = chats.into_iter().collect();
+        let chats: HashSet<ConversationId> = chats.filter_map(|delivery| delivery.conversation_id).collect();
+        let chats: Vec<ConversationId> = chats.into_iter().collect();
         Ok(Self {
             settings,
             people,
@@ -82,16 +79,16 @@ impl ConversationsNow {
             || self.of_colleague(delivery),
             |chat| {
                 let is_latest = |urgent| {
-                    let latest = self.latest.get(&(chat.as_uuid(), recipient, urgent));
+                    let latest = self.latest.get(&(chat, recipient, urgent));
                     latest.is_none_or(|latest| *latest <= place(delivery))
                 };
                 ChatSince {
                     is_settled: match delivery.kind {
                         NoticeKind::CustomerUnreached => {
-                            !self.unreached.contains(&(chat.into(), delivery.answer_seq()))
+                            !self.unreached.contains(&(chat, delivery.answer_seq()))
                         }
-                        NoticeKind::HandedOver => !self.hand_overs.contains(&delivery.event_id.into()),
-                        _ => self.settled.contains(&chat.as_uuid()),
+                        NoticeKind::HandedOver => !self.hand_overs.contains(&delivery.event_id),
+                        _ => self.settled.contains(&chat),
                     },
                     is_overtaken: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),
                 }
@@ -99,7 +96,7 @@ impl ConversationsNow {
         );
         let person = self.people.iter().find(|person| person.id == recipient);
         let for_mail = person.filter(|_| delivery.is_mail()).map(Recipient::for_mail);
-        let notice = (delivery.kind, &delivery.facts.0);
+        let notice = (delivery.kind, &delivery.facts);
         let (to, not_before) = look_again(notice, &self.settings, for_mail.as_ref().or(person), chat, now)?;
         if self.told_by_text.contains(&delivery.id) && to.is_mailed_only_without_text(delivery.kind) {
             return Err(DeliveryReason::TextArrived);
@@ -115,7 +112,7 @@ impl ConversationsNow {
 
     /// A notice about an unreachable recipient is obsolete once they are reachable again.
     fn of_colleague(&self, delivery: &Delivery) -> ChatSince {
-        let is_meant = |person: &&Recipient| Some(&person.name) == delivery.facts.0.customer_name.as_ref();
+        let is_meant = |person: &&Recipient| Some(&person.name) == delivery.facts.customer_name.as_ref();
         let meant: Vec<_> = self.people.iter().filter(is_meant).collect();
         let is_reached = !meant.is_empty() && !meant.iter().any(|person| person.is_lost());
         ChatSince {
@@ -126,8 +123,8 @@ impl ConversationsNow {
 }
 
 /// Sort key among a chat's notices. The id is not enough: it may have belonged to another chat's notice.
-fn place(delivery: &Delivery) -> (Timestamp, Uuid) {
-    (delivery.created_at, delivery.id.as_uuid())
+fn place(delivery: &Delivery) -> (Timestamp, DeliveryId) {
+    (delivery.created_at, delivery.id)
 }
 
 /// Whether it was planned just now, to be sent at once.
@@ -138,23 +135,26 @@ fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
 }
 
 /// Chats whose wait is over. A chat missing from this database belongs to another system and counts as waiting.
-pub(crate) async fn settled(conn: &mut Conn, chats: &[SqlUuid]) -> QueryResult<HashSet<Uuid>> {
+pub(crate) async fn settled(
+    conn: &mut Conn,
+    chats: &[ConversationId],
+) -> QueryResult<HashSet<ConversationId>> {
     let is_over = conversations::waiting_since.is_null().or(conversations::status.eq("closed"));
-    let ids: Vec<SqlUuid> = conversations::table
+    let ids: Vec<ConversationId> = conversations::table
         .filter(conversations::id.eq_any(chats.to_vec()))
         .filter(is_over)
         .select(conversations::id)
         .load(conn)
         .await?;
-    Ok(ids.into_iter().map(|id| id.0).collect())
+    Ok(ids.into_iter().collect())
 }
 
-fn chats_of(kind: NoticeKind, due: &[Delivery]) -> Vec<SqlUuid> {
+fn chats_of(kind: NoticeKind, due: &[Delivery]) -> Vec<ConversationId> {
     let of_kind = due.iter().filter(|delivery| delivery.kind == kind);
-    of_kind.filter_map(|delivery| delivery.conversation_id).map(SqlUuid::from).collect()
+    of_kind.filter_map(|delivery| delivery.conversation_id).collect()
 }
 
-async fn hand_overs(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<SqlUuid>> {
+async fn hand_overs(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<EventId>> {
     let chats = chats_of(NoticeKind::HandedOver, due);
     if chats.is_empty() {
         return Ok(Vec::new());
@@ -166,7 +166,7 @@ async fn hand_overs(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<SqlUui
         .await
 }
 
-async fn unreached(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(SqlUuid, i64)>> {
+async fn unreached(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(ConversationId, i64)>> {
     let chats = chats_of(NoticeKind::CustomerUnreached, due);
     if chats.is_empty() {
         return Ok(Vec::new());
@@ -182,16 +182,14 @@ async fn unreached(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(SqlUui
 /// Covers both stored and newly planned notices.
 async fn latest(
     conn: &mut Conn,
-    chats: &[SqlUuid],
+    chats: &[ConversationId],
     planned: &[Delivery],
     request: &ClaimRequest<'_>,
-) -> QueryResult<HashMap<(Uuid, RecipientId, bool), (Timestamp, Uuid)>> {
+) -> QueryResult<HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>> {
     let now = request.now;
     // A sent notice is not waiting for its turn, even if a status lookup is still scheduled.
-    let does_not_wait = deliveries::state
-        .ne("ready")
-        .or(deliveries::next_at.is_null())
-        .or(deliveries::next_at.le(SqlTimestamp(now)));
+    let does_not_wait =
+        deliveries::state.ne("ready").or(deliveries::next_at.is_null()).or(deliveries::next_at.le(now));
     let rows: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats.to_vec()))
         .filter(deliveries::state.eq_any(UNDER_WAY))
@@ -208,7 +206,7 @@ async fn latest(
         else {
             continue;
         };
-        let known = latest.entry((chat.as_uuid(), recipient, row.kind.is_urgent())).or_insert(place(row));
+        let known = latest.entry((chat, recipient, row.kind.is_urgent())).or_insert(place(row));
         *known = place(row).max(*known);
     }
     Ok(latest)

@@ -8,7 +8,7 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::budget::{Admission, SenderBudget, SpendRules};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{DeliveryId, EventId, Timestamp};
+use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 
 use super::circumstances::ConversationsNow;
@@ -20,10 +20,10 @@ use super::reaching::checks::CustomerChecks;
 use super::reaching::visitor_keys;
 use super::recent_texts::RecentTexts;
 use super::texts::{Bundle, add_companions};
-use super::transitions::apply_transition;
-use super::{Conn, PipelinedConn, budgets, chat_numbers, due, write_deliveries};
+use super::transitions::{apply_transition, write_deliveries};
+use super::{Conn, PipelinedConn, budgets, chat_numbers, due};
 use crate::model::delivery::{Delivery, NewAttempt};
-use crate::model::insert::{AttemptInsert, LinkChatInsert, LinkInsert};
+use crate::model::rows::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::notices::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
 use crate::schema::{attempts, link_chats, links};
 
@@ -350,7 +350,7 @@ async fn insert_attempts(
     let rows: Vec<_> =
         granted.iter().map(|(text, attempt)| AttemptInsert::new(&text.delivery, attempt, now)).collect();
     if !rows.is_empty() {
-        insert_rows!(conn, attempts::table, rows, attempts::id)?;
+        insert_rows!(conn, attempts::table, rows, attempts::id as AttemptId)?;
     }
     Ok(())
 }
@@ -359,14 +359,14 @@ async fn insert_links(conn: &mut impl PipelinedConn, granted: &[(Bundle, NewAtte
     let rows: Vec<_> =
         granted.iter().filter_map(|(text, attempt)| LinkInsert::new(&text.delivery, attempt)).collect();
     if !rows.is_empty() {
-        insert_rows!(conn, links::table, rows, links::attempt_id)?;
+        insert_rows!(conn, links::table, rows, links::attempt_id as AttemptId)?;
     }
     let others = granted.iter().flat_map(|(text, attempt)| {
         text.others.iter().filter_map(move |other| LinkChatInsert::new(other, attempt))
     });
     let rows: Vec<_> = others.collect();
     if !rows.is_empty() {
-        insert_rows!(conn, link_chats::table, rows, link_chats::conversation_id)?;
+        insert_rows!(conn, link_chats::table, rows, link_chats::conversation_id as ConversationId)?;
     }
     Ok(())
 }

@@ -14,7 +14,6 @@ use super::{Conn, audit, budgets};
 use crate::model::admin::AuditEntry;
 use crate::model::delivery::{Attempt, DRY_RUN, Delivery, DeliveryFilter, MAIL, NoticeHealth, URGENT_BELOW};
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
-use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
 /// States of a delivery that still needs work.
 pub(crate) const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
@@ -24,17 +23,16 @@ pub(crate) async fn lost_attempts(
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<AttemptId>> {
-    let ids: Vec<SqlUuid> = deliveries::table
+    deliveries::table
         .inner_join(attempts::table)
         .filter(deliveries::state.eq("sending"))
-        .filter(deliveries::next_at.le(SqlTimestamp(now)))
+        .filter(deliveries::next_at.le(now))
         .filter(attempts::number.eq(deliveries::attempts))
         .order(deliveries::next_at)
         .limit(limit)
         .select(attempts::id)
         .load(conn)
-        .await?;
-    Ok(ids.into_iter().map(Into::into).collect())
+        .await
 }
 
 pub(crate) async fn next_due_at(
@@ -46,24 +44,22 @@ pub(crate) async fn next_due_at(
     let ready =
         || deliveries::table.filter(deliveries::state.eq("ready")).filter(deliveries::priority.lt(least));
     // Thousands may be due, and any one of them will do.
-    let due: Option<MaybeSqlTimestamp> = ready()
-        .filter(deliveries::next_at.le(SqlTimestamp(now)))
+    let due: Option<Option<Timestamp>> = ready()
+        .filter(deliveries::next_at.le(now))
         .select(deliveries::next_at)
         .first(conn)
         .await
         .optional()?;
     if let Some(due) = due {
-        return Ok(due.into());
+        return Ok(due);
     }
-    let next: Option<SqlTimestamp> =
-        ready().select(diesel::dsl::min(deliveries::next_at)).first(conn).await?;
-    Ok(next.map(Into::into))
+    ready().select(diesel::dsl::min(deliveries::next_at)).first(conn).await
 }
 
 pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Attempt, Delivery)>> {
     attempts::table
         .inner_join(deliveries::table)
-        .filter(attempts::id.eq(SqlUuid::from(id)))
+        .filter(attempts::id.eq(id))
         .select((Attempt::as_select(), Delivery::as_select()))
         .first(conn)
         .await
@@ -71,7 +67,7 @@ pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Optio
 }
 
 /// Ordered by delivery, then by attempt number.
-pub(crate) async fn attempts_of(conn: &mut Conn, ids: &[SqlUuid]) -> QueryResult<Vec<Attempt>> {
+pub(crate) async fn attempts_of(conn: &mut Conn, ids: &[DeliveryId]) -> QueryResult<Vec<Attempt>> {
     attempts::table
         .filter(attempts::delivery_id.eq_any(ids.to_vec()))
         .order((attempts::delivery_id, attempts::number))
@@ -90,10 +86,10 @@ pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -
     let known = deliveries::table.filter(of_known_kinds());
     let mut query = known.select(Delivery::as_select()).into_boxed();
     if let Some(conversation) = filter.conversation_id {
-        query = query.filter(deliveries::conversation_id.eq(SqlUuid::from(conversation)));
+        query = query.filter(deliveries::conversation_id.eq(conversation));
     }
     if let Some(recipient) = filter.recipient_id {
-        query = query.filter(deliveries::recipient_id.eq(SqlUuid::from(recipient)));
+        query = query.filter(deliveries::recipient_id.eq(recipient));
     }
     if let Some(kind) = filter.kind {
         query = query.filter(deliveries::kind.eq(kind.as_str()));
@@ -103,7 +99,7 @@ pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -
         query = query.filter(deliveries::state.eq_any(states));
     }
     if let Some(before) = filter.before {
-        query = query.filter(deliveries::id.lt(SqlUuid::from(before)));
+        query = query.filter(deliveries::id.lt(before));
     }
     query.order(deliveries::id.desc()).limit(limit).load(conn).await
 }
@@ -115,7 +111,7 @@ pub(crate) async fn of_conversation(
     limit: i64,
 ) -> QueryResult<Vec<Delivery>> {
     deliveries::table
-        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
+        .filter(deliveries::conversation_id.eq(id))
         .filter(of_known_kinds())
         .order(deliveries::id)
         .limit(limit)
@@ -126,7 +122,7 @@ pub(crate) async fn of_conversation(
 
 pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryResult<Vec<Delivery>> {
     deliveries::table
-        .filter(deliveries::event_id.eq(SqlUuid::from(id)))
+        .filter(deliveries::event_id.eq(id))
         .filter(of_known_kinds())
         .order(deliveries::id)
         .limit(limit)
@@ -140,19 +136,16 @@ const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReaso
 
 pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
     let is_text = deliveries::provider.ne(MAIL);
-    let due = || {
-        deliveries::table
-            .filter(deliveries::state.eq_any(UNSETTLED))
-            .filter(deliveries::due_at.le(SqlTimestamp(now)))
-    };
-    let (oldest_due_at, unsettled): (Option<SqlTimestamp>, i64) = due()
+    let due =
+        || deliveries::table.filter(deliveries::state.eq_any(UNSETTLED)).filter(deliveries::due_at.le(now));
+    let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
         .filter(is_text)
         .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
         .first(conn)
         .await?;
     let oldest_mail =
         due().filter(deliveries::provider.eq(MAIL)).select(diesel::dsl::min(deliveries::due_at));
-    let oldest_mail_due_at: Option<SqlTimestamp> = oldest_mail.first(conn).await?;
+    let oldest_mail_due_at: Option<Timestamp> = oldest_mail.first(conn).await?;
     let over_cap = deliveries::table
         .filter(deliveries::state.eq("ready").and(deliveries::reason.eq(DeliveryReason::DailyCap.as_str())))
         .count()
@@ -183,8 +176,8 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .await
         .optional()?;
     Ok(NoticeHealth {
-        oldest_mail_due_at: oldest_mail_due_at.map(Into::into),
-        oldest_due_at: oldest_due_at.map(Into::into),
+        oldest_mail_due_at,
+        oldest_due_at,
         unsettled,
         over_cap,
         unknown,
@@ -202,9 +195,9 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
 
 /// Returns false unless the delivery exists and ended as unknown.
 pub(crate) async fn acknowledge(conn: &mut Conn, id: DeliveryId, now: Timestamp) -> QueryResult<bool> {
-    let unknown = deliveries::table.filter(deliveries::id.eq(SqlUuid::from(id)));
+    let unknown = deliveries::table.filter(deliveries::id.eq(id));
     let unknown = unknown.filter(deliveries::state.eq("unknown"));
-    let acknowledged = deliveries::acknowledged_at.eq(Some(SqlTimestamp(now)));
+    let acknowledged = deliveries::acknowledged_at.eq(Some(now));
     Ok(diesel::update(unknown).set(acknowledged).execute(conn).await? > 0)
 }
 
@@ -221,8 +214,8 @@ pub(crate) async fn rung_by(
     since: Timestamp,
 ) -> QueryResult<Vec<(RecipientId, DeliveryId)>> {
     let notices: Vec<Delivery> = deliveries::table
-        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
-        .filter(deliveries::created_at.ge(SqlTimestamp(since)))
+        .filter(deliveries::conversation_id.eq(id))
+        .filter(deliveries::created_at.ge(since))
         .filter(deliveries::state.eq_any(RUNG))
         .filter(of_known_kinds())
         .order(deliveries::id)

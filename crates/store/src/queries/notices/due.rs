@@ -1,9 +1,9 @@
 //! Takes due work without blocking on other workers: locked rows are skipped.
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -16,10 +16,9 @@ use crate::model::event::OutboxEvent;
 use crate::notices::ClaimRequest;
 use crate::prepared::Prepared;
 use crate::schema::{conversations, deliveries, outbox};
-use crate::types::{MaybeSqlTimestamp, SqlTimestamp, SqlUuid};
 
 /// Locks in id order.
-pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<SqlUuid>) -> QueryResult<Vec<Delivery>> {
+pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> QueryResult<Vec<Delivery>> {
     let rows = deliveries::table
         .filter(deliveries::id.eq_any(ids))
         .order(deliveries::id)
@@ -35,7 +34,7 @@ pub(crate) async fn notices(
     let least = if request.urgent_only { URGENT_BELOW } else { i32::MAX };
     let due = deliveries::table
         .filter(deliveries::state.eq("ready"))
-        .filter(deliveries::next_at.le(SqlTimestamp(request.now)))
+        .filter(deliveries::next_at.le(request.now))
         .filter(deliveries::priority.lt(least))
         .filter(deliveries::provider.eq_any(request.providers))
         .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
@@ -49,11 +48,11 @@ pub(crate) async fn notices(
 /// by a wrong clock.
 pub(crate) async fn waits(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<Conversation>> {
     let latest = settings::settings(conn).await?.settings.latest_look_at(now);
-    let (due_at, ahead) = (conversations::unassigned_due_at, SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
+    let (due_at, ahead) = (conversations::unassigned_due_at, now.plus(CLOCK_SKEW_MAX));
     let is_ahead = conversations::waiting_since.gt(ahead).or(conversations::urgent_since.gt(ahead));
     let due = conversations::table
         .filter(due_at.is_not_null())
-        .filter(due_at.le(SqlTimestamp(now)).or(due_at.gt(SqlTimestamp(latest))).or(is_ahead))
+        .filter(due_at.le(now).or(due_at.gt(latest)).or(is_ahead))
         .order(conversations::unassigned_due_at)
         .limit(limit)
         .select(Conversation::as_select());
@@ -66,10 +65,10 @@ pub(crate) async fn added(
     conn: &mut Conn,
     now: Timestamp,
     limit: i64,
-) -> QueryResult<Vec<(Conversation, i64, MaybeSqlTimestamp)>> {
-    let (due_at, latest) = (conversations::added_due_at, SqlTimestamp(now.plus(ADDED_LOOK_MAX)));
+) -> QueryResult<Vec<(Conversation, i64, Option<Timestamp>)>> {
+    let (due_at, latest) = (conversations::added_due_at, now.plus(ADDED_LOOK_MAX));
     let due = conversations::table
-        .filter(due_at.le(SqlTimestamp(now)).or(due_at.gt(latest)))
+        .filter(due_at.le(now).or(due_at.gt(latest)))
         .order(conversations::added_due_at)
         .limit(limit)
         .select((Conversation::as_select(), conversations::told_seq, conversations::unassigned_due_at));
@@ -83,18 +82,18 @@ pub(crate) async fn take_outbox(
     lease_until: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<OutboxEvent>> {
-    let latest = SqlTimestamp(lease_until.plus(CLOCK_SKEW_MAX));
+    let latest = lease_until.plus(CLOCK_SKEW_MAX);
     in_transaction!(conn, async |conn| {
         let due = outbox::table
             .filter(outbox::published_at.is_null())
-            .filter(outbox::lease_until.le(SqlTimestamp(now)).or(outbox::lease_until.gt(latest)))
+            .filter(outbox::lease_until.le(now).or(outbox::lease_until.gt(latest)))
             .order(outbox::lease_until)
             .limit(limit)
             .select(OutboxEvent::as_select());
         let events: Vec<OutboxEvent> = locked_if_free!(due).load(conn).await?;
-        let ids: Vec<SqlUuid> = events.iter().map(|event| event.id.into()).collect();
+        let ids: Vec<EventId> = events.iter().map(|event| event.id).collect();
         let taken = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
-            .set(outbox::lease_until.eq(SqlTimestamp(lease_until)));
+            .set(outbox::lease_until.eq(lease_until));
         Prepared(taken).execute(conn).await?;
         Ok(events)
     })

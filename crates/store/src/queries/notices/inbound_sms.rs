@@ -12,7 +12,6 @@ use crate::model::inbound_sms::{SmsWish, TakenIn};
 use crate::model::reach::Silence;
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{inbound_sms, sms_answers};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Key of the row that holds when recording of ids began.
 const BEGINNING: &str = "";
@@ -57,7 +56,7 @@ async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> 
 /// Returns whether the SMS is new.
 async fn note(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let noted = diesel::insert_into(inbound_sms::table)
-        .values((inbound_sms::sid.eq(sms.sid), inbound_sms::received_at.eq(SqlTimestamp(sms.received_at))))
+        .values((inbound_sms::sid.eq(sms.sid), inbound_sms::received_at.eq(sms.received_at)))
         .on_conflict_do_nothing()
         .execute(conn)
         .await?;
@@ -75,10 +74,10 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
     let kept = diesel::insert_into(sms_answers::table)
         .values((
             sms_answers::sid.eq(sms.sid),
-            sms_answers::recipient_id.eq(SqlUuid::from(sender)),
+            sms_answers::recipient_id.eq(sender),
             sms_answers::body.eq(sms.body),
             sms_answers::has_picture.eq(sms.has_picture),
-            sms_answers::received_at.eq(SqlTimestamp(sms.received_at)),
+            sms_answers::received_at.eq(sms.received_at),
             sms_answers::state.eq("new"),
             sms_answers::chat_number.eq(chat_number),
         ))
@@ -90,11 +89,10 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
 
 pub(crate) async fn noted_since(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
     let beginning = inbound_sms::table.find(BEGINNING).select(inbound_sms::received_at);
-    let since: Option<SqlTimestamp> = beginning.first(conn).await.optional()?;
-    Ok(since.map(|since| since.0))
+    beginning.first(conn).await.optional()
 }
 
 pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let old = inbound_sms::table.filter(inbound_sms::received_at.lt(SqlTimestamp(before)));
+    let old = inbound_sms::table.filter(inbound_sms::received_at.lt(before));
     diesel::delete(old).execute(conn).await
 }

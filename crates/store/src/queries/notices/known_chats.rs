@@ -18,7 +18,7 @@ use crate::model::conversation::Assignee;
 use crate::model::delivery::MAIL;
 use crate::model::sms_answer::TextedCustomer;
 use crate::schema::{attempts, deliveries, link_chats, links, messages};
-use crate::types::{MaybeSqlTimestamp, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 /// A recipient who answered within this time is still in the chat, even if a colleague has it.
 const TALKS: Duration = Duration::from_secs(2 * 3_600);
@@ -54,21 +54,21 @@ pub(crate) async fn shown_on(
 async fn describe(
     conn: &mut Conn,
     phone: RecipientId,
-    told: &HashMap<SqlUuid, Told>,
+    told: &HashMap<ConversationId, Told>,
     at: Timestamp,
 ) -> QueryResult<Vec<KnownChat>> {
-    let answered: Vec<(SqlUuid, MaybeSqlTimestamp)> = messages::table
+    let answered: Vec<(ConversationId, Option<Timestamp>)> = messages::table
         .filter(messages::conversation_id.eq_any(told.keys().copied()))
-        .filter(messages::recipient_id.eq(SqlUuid::from(phone)))
+        .filter(messages::recipient_id.eq(phone))
         .group_by(messages::conversation_id)
         .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
         .load(conn)
         .await?;
-    let answered: HashMap<SqlUuid, MaybeSqlTimestamp> = answered.into_iter().collect();
+    let answered: HashMap<ConversationId, Option<Timestamp>> = answered.into_iter().collect();
     let chats = list::find_all(conn, told.keys().copied().collect()).await?;
     let mut known = Vec::with_capacity(chats.len());
     for chat in chats {
-        let key = SqlUuid::from(chat.id);
+        let key = chat.id;
         let Some(told) = told.get(&key) else { continue };
         // A user without a linked recipient may own this very phone.
         let holder = match chat.assignee() {
@@ -78,7 +78,7 @@ async fn describe(
         };
         let is_own = holder == Some(phone);
         // After an outage, an earlier SMS may have been stored later than this one arrived.
-        let answered_at: Option<Timestamp> = answered.get(&key).copied().and_then(Into::into);
+        let answered_at: Option<Timestamp> = answered.get(&key).copied().flatten();
         let answered_at = answered_at.min(Some(at));
         let has_colleague = told.is_taken || holder.is_some_and(|holder| holder != phone);
         let talks_too = answered_at.is_some_and(|answered_at| at.since(answered_at) < TALKS);
@@ -111,10 +111,10 @@ pub(crate) async fn customer(
     let Some(conversation) = conversation::find(conn, id).await? else { return Ok(None) };
     let told_at =
         known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.told_at);
-    let last_words: Option<(String, SqlTimestamp)> = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+    let last_words: Option<(String, Timestamp)> = messages::table
+        .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor.as_str()))
-        .order((messages::created_at.gt(SqlTimestamp(told_at)), messages::seq.desc()))
+        .order((messages::created_at.gt(told_at), messages::seq.desc()))
         .select((messages::body, messages::created_at))
         .first(conn)
         .await
@@ -128,7 +128,7 @@ pub(crate) async fn customer(
     };
     Ok(Some(TextedCustomer {
         needs_words,
-        last_words: last_words.map(|(words, at)| (words, at.0)),
+        last_words: last_words.map(|(words, at)| (words, at)),
         conversation,
     }))
 }
@@ -141,8 +141,8 @@ async fn was_told_name(
     name: &str,
 ) -> QueryResult<bool> {
     let told: Vec<SqlJson> = deliveries::table
-        .filter(deliveries::conversation_id.eq(SqlUuid::from(id)))
-        .filter(deliveries::recipient_id.eq(SqlUuid::from(phone)))
+        .filter(deliveries::conversation_id.eq(id))
+        .filter(deliveries::recipient_id.eq(phone))
         .filter(deliveries::state.ne_all(NOT_RUNG).and(deliveries::state.ne("suppressed")))
         .order(deliveries::created_at.desc())
         .limit(TEXTS_MAX)
@@ -167,16 +167,12 @@ async fn told_in_thread(
     phone: RecipientId,
     number: &str,
     at: Timestamp,
-) -> QueryResult<HashMap<SqlUuid, Told>> {
+) -> QueryResult<HashMap<ConversationId, Told>> {
     let Some(chat) = chat_numbers::chat_of(conn, phone, number).await? else { return Ok(HashMap::new()) };
-    let texts: Vec<SqlTimestamp> = attempts::table
+    let texts: Vec<Timestamp> = attempts::table
         .inner_join(deliveries::table)
-        .filter(
-            deliveries::conversation_id
-                .eq(SqlUuid::from(chat))
-                .and(deliveries::recipient_id.eq(SqlUuid::from(phone))),
-        )
-        .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(SqlTimestamp(at))))
+        .filter(deliveries::conversation_id.eq(chat).and(deliveries::recipient_id.eq(phone)))
+        .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(at)))
         .filter(attempts::number.eq(deliveries::attempts).and(deliveries::state.ne_all(NOT_RUNG)))
         .filter(
             deliveries::state.ne("suppressed").and(deliveries::kind.ne(NoticeKind::AnswerReceipt.as_str())),
@@ -190,8 +186,8 @@ async fn told_in_thread(
         return Ok(HashMap::new());
     };
     Ok(HashMap::from([(
-        chat.into(),
-        Told { first_at: first.0, last_at: last.0, is_taken: false, thread: Thread::Own },
+        chat,
+        Told { first_at: *first, last_at: *last, is_taken: false, thread: Thread::Own },
     )]))
 }
 
@@ -200,14 +196,14 @@ async fn told_chats(
     phone: RecipientId,
     at: Timestamp,
     with_withdrawn: bool,
-) -> QueryResult<HashMap<SqlUuid, Told>> {
-    let texts: Vec<(Vec<u8>, SqlUuid, SqlTimestamp, String, bool)> = links::table
+) -> QueryResult<HashMap<ConversationId, Told>> {
+    let texts: Vec<(Vec<u8>, ConversationId, Timestamp, String, bool)> = links::table
         .inner_join(attempts::table.on(attempts::id.eq(links::attempt_id)))
         .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))
-        .filter(links::recipient_id.eq(SqlUuid::from(phone)))
+        .filter(links::recipient_id.eq(phone))
         .filter(links::revoked_at.is_null().or(with_withdrawn.into_sql::<diesel::sql_types::Bool>()))
-        .filter(links::expires_at.gt(SqlTimestamp(at)))
-        .filter(attempts::started_at.le(SqlTimestamp(at)))
+        .filter(links::expires_at.gt(at))
+        .filter(attempts::started_at.le(at))
         .filter(deliveries::provider.ne(MAIL))
         .filter(deliveries::state.ne_all(NOT_RUNG))
         .order(attempts::started_at.desc())
@@ -222,14 +218,14 @@ async fn told_chats(
         .load(conn)
         .await?;
     let tokens: Vec<Vec<u8>> = texts.iter().map(|(token, ..)| token.clone()).collect();
-    let others: Vec<(Vec<u8>, SqlUuid)> = link_chats::table
+    let others: Vec<(Vec<u8>, ConversationId)> = link_chats::table
         .filter(link_chats::token_hash.eq_any(tokens))
         .select((link_chats::token_hash, link_chats::conversation_id))
         .load(conn)
         .await?;
-    let mut told: HashMap<SqlUuid, Told> = HashMap::new();
-    let mut threads: HashMap<SqlUuid, Thread> = HashMap::new();
-    for (token, id, SqlTimestamp(at), kind, is_elsewhere) in texts {
+    let mut told: HashMap<ConversationId, Told> = HashMap::new();
+    let mut threads: HashMap<ConversationId, Thread> = HashMap::new();
+    for (token, id, at, kind, is_elsewhere) in texts {
         let thread = if is_elsewhere { Thread::Elsewhere } else { Thread::Shared };
         let is_taken = kind == NoticeKind::ChatTaken.as_str();
         let beside = others.iter().filter(|(other, _)| *other == token).map(|(_, id)| *id);

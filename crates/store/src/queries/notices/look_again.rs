@@ -3,21 +3,21 @@
 
 use std::time::Duration;
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::Conn;
 use super::company::settings;
 use super::deliveries::UNSETTLED;
 use super::due::lock_deliveries;
 use super::texts::HELD_BACK;
-use super::{Conn, write_deliveries};
+use super::transitions::write_deliveries;
 use crate::model::delivery::{Delivery, MAIL};
 use crate::schema::{attempts, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Maximum notices per transaction.
 const LOOK_MAX: i64 = 1_000;
@@ -26,8 +26,8 @@ const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
-        let ahead = SqlTimestamp(now.plus(CLOCK_SKEW_MAX));
-        let texted: Vec<SqlUuid> = attempts::table
+        let ahead = now.plus(CLOCK_SKEW_MAX);
+        let texted: Vec<DeliveryId> = attempts::table
             .filter(attempts::started_at.gt(ahead))
             .limit(LOOK_MAX)
             .select(attempts::delivery_id)
@@ -36,17 +36,17 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         // A concurrent planner may have missed the change.
         let changed_at =
             settings::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
-        let is_outdated = deliveries::updated_at.lt(SqlTimestamp(changed_at.plus(CLOCK_SKEW_MAX)));
+        let is_outdated = deliveries::updated_at.lt(changed_at.plus(CLOCK_SKEW_MAX));
         let waits_for_company = deliveries::reason.is_null().or(deliveries::reason.eq_any(HELD_BACK));
         let for_desks = [NoticeKind::CustomerUnreached, NoticeKind::HandedOver].map(NoticeKind::as_str);
         let has_grace = deliveries::provider.eq(MAIL).or(deliveries::kind.eq_any(for_desks));
-        let is_in_grace = has_grace.and(deliveries::due_at.le(SqlTimestamp(now.plus(GRACE_MAX))));
+        let is_in_grace = has_grace.and(deliveries::due_at.le(now.plus(GRACE_MAX)));
         let is_to_be_decided_anew = deliveries::state
             .eq("ready")
             .and(waits_for_company)
             .and(is_outdated)
             .and(diesel::dsl::not(is_in_grace));
-        let put_off: Vec<SqlUuid> = deliveries::table
+        let put_off: Vec<DeliveryId> = deliveries::table
             .filter(deliveries::state.eq_any(UNSETTLED))
             .filter(deliveries::next_at.gt(ahead))
             .filter(deliveries::updated_at.gt(ahead).or(is_to_be_decided_anew))
@@ -54,7 +54,7 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
             .select(deliveries::id)
             .load(conn)
             .await?;
-        let ids: Vec<SqlUuid> = texted.iter().chain(&put_off).copied().collect();
+        let ids: Vec<DeliveryId> = texted.iter().chain(&put_off).copied().collect();
         if ids.is_empty() {
             return Ok(0);
         }
@@ -64,7 +64,7 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         }
         let due: Vec<Delivery> = locked
             .into_iter()
-            .filter(|delivery| put_off.contains(&delivery.id.into()))
+            .filter(|delivery| put_off.contains(&delivery.id))
             .filter(|delivery| delivery.next_at.is_some_and(|at| at.is_ahead_of(now)))
             .map(|put_off| Delivery {
                 due_at: put_off.due_at.min(now),
@@ -82,11 +82,11 @@ pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<u
 /// Moves future timestamps to a moment ago.
 async fn date_anew(
     conn: &mut Conn,
-    ids: Vec<SqlUuid>,
-    ahead: SqlTimestamp,
+    ids: Vec<DeliveryId>,
+    ahead: Timestamp,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let a_moment_ago = SqlTimestamp(now.minus(CLOCK_SKEW_MAX));
+    let a_moment_ago = now.minus(CLOCK_SKEW_MAX);
     let planned = deliveries::table.filter(deliveries::id.eq_any(ids.clone()));
     diesel::update(planned.filter(deliveries::created_at.gt(ahead)))
         .set(deliveries::created_at.eq(a_moment_ago))

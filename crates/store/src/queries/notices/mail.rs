@@ -2,18 +2,17 @@ use std::time::Duration;
 
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, no_longer_due};
 use deskbell_domain::reaching::MailAudience;
-use deskbell_domain::{DeliveryId, Timestamp};
+use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::deliveries::UNSETTLED;
 use super::people::recipients;
-use super::transitions::apply_transition;
-use super::{Conn, budgets, health, write_deliveries};
+use super::transitions::{apply_transition, write_deliveries};
+use super::{Conn, budgets, health};
 use crate::model::delivery::{Delivery, MAIL};
 use crate::schema::{attempts, deliveries, sender_budgets};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Mail stays on this long after a mail-capable notifier's last heartbeat, enough to cover a restart.
 const ANNOUNCEMENT_HOLDS: Duration = Duration::from_secs(120);
@@ -58,7 +57,7 @@ pub(crate) async fn retry_refused(conn: &mut Conn, now: Timestamp) -> QueryResul
     let refused = deliveries::table
         .filter(deliveries::state.eq("ready").and(deliveries::provider.eq(MAIL)))
         .filter(deliveries::reason.eq(DeliveryReason::Configuration.as_str()));
-    diesel::update(refused).set(deliveries::next_at.eq(SqlTimestamp(now))).execute(conn).await.map(drop)
+    diesel::update(refused).set(deliveries::next_at.eq(now)).execute(conn).await.map(drop)
 }
 
 pub(crate) async fn late(
@@ -69,7 +68,7 @@ pub(crate) async fn late(
     deliveries::table
         .left_join(attempts::table.on(last_attempt))
         .filter(deliveries::state.eq_any(UNSETTLED).and(deliveries::provider.eq(MAIL)))
-        .filter(deliveries::due_at.le(SqlTimestamp(due_before)))
+        .filter(deliveries::due_at.le(due_before))
         .order((deliveries::recipient_id.is_null(), deliveries::due_at, attempts::number.desc()))
         .select((Delivery::as_select(), attempts::status.nullable()))
         .first(conn)
@@ -79,19 +78,18 @@ pub(crate) async fn late(
 
 /// The due mails whose text was delivered, alone or in a bundle.
 pub(crate) async fn told_by_text(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<DeliveryId>> {
-    let events: Vec<SqlUuid> =
-        due.iter().filter(|mail| mail.is_mail()).map(|mail| mail.event_id.into()).collect();
+    let events: Vec<EventId> = due.iter().filter(|mail| mail.is_mail()).map(|mail| mail.event_id).collect();
     if events.is_empty() {
         return Ok(Vec::new());
     }
     let texts =
         deliveries::table.filter(deliveries::event_id.eq_any(events)).filter(deliveries::provider.ne(MAIL));
     let mut texts: Vec<Delivery> = texts.select(Delivery::as_select()).load(conn).await?;
-    let carrier = |text: &Delivery| SqlUuid::from(text.told_with.unwrap_or(text.id));
-    let carriers: Vec<SqlUuid> = texts.iter().map(carrier).collect();
+    let carrier = |text: &Delivery| text.told_with.unwrap_or(text.id);
+    let carriers: Vec<DeliveryId> = texts.iter().map(carrier).collect();
     let arrived =
         deliveries::table.filter(deliveries::id.eq_any(carriers)).filter(deliveries::state.eq("delivered"));
-    let arrived: Vec<SqlUuid> = arrived.select(deliveries::id).load(conn).await?;
+    let arrived: Vec<DeliveryId> = arrived.select(deliveries::id).load(conn).await?;
     texts.retain(|text| arrived.contains(&carrier(text)));
     let is_told = |mail: &&Delivery| {
         texts.iter().any(|text| (text.event_id, text.recipient_id) == (mail.event_id, mail.recipient_id))
@@ -104,7 +102,7 @@ pub(crate) async fn failing_recipients(conn: &mut Conn) -> QueryResult<Vec<Strin
     for person in recipients::list(conn).await? {
         let Some(address) = person.mailed_at() else { continue };
         let latest: Option<String> = deliveries::table
-            .filter(deliveries::recipient_id.eq(SqlUuid::from(person.id)))
+            .filter(deliveries::recipient_id.eq(person.id))
             .filter(deliveries::phone.eq(address))
             .filter(deliveries::attempts.gt(0).and(deliveries::state.ne_all(UNSETTLED)))
             .order(deliveries::id.desc())

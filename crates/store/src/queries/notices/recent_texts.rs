@@ -17,7 +17,6 @@ use super::{Conn, PipelinedConn};
 use crate::model::delivery::Delivery;
 use crate::notices::ClaimRequest;
 use crate::schema::{attempts, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Recent notices read per phone: enough to detect a flood.
 const LOOK_BACK_MAX: usize = 100;
@@ -51,9 +50,8 @@ impl RecentTexts {
         let mut recent =
             Self { rules, came: HashMap::new(), shared_at: HashMap::new(), told: HashMap::new() };
         let bounded = due.iter().filter(|delivery| FloodLane::of(delivery.kind).is_some());
-        let mut people: Vec<SqlUuid> =
-            bounded.filter_map(|delivery| delivery.recipient_id).map(SqlUuid::from).collect();
-        people.sort_unstable_by_key(|id| id.0);
+        let mut people: Vec<RecipientId> = bounded.filter_map(|delivery| delivery.recipient_id).collect();
+        people.sort_unstable();
         people.dedup();
         if rules.texts_max == 0 || people.is_empty() {
             return Ok(recent);
@@ -67,13 +65,13 @@ impl RecentTexts {
         for (delivery, at) in texts.iter().filter(|(delivery, _)| FloodLane::of(delivery.kind).is_some()) {
             let is_urgent = delivery.kind.is_urgent();
             if let Some(recipient) = delivery.recipient_id.filter(|_| shares(delivery)) {
-                recent.shared_at.insert((recipient, is_urgent), at.0);
+                recent.shared_at.insert((recipient, is_urgent), *at);
             }
             if !DID_NOT_ARRIVE.contains(&delivery.state.as_str()) {
-                told_at.insert(delivery.id.into(), (is_urgent, at.0));
+                told_at.insert(delivery.id, (is_urgent, *at));
             }
         }
-        if due.iter().any(|delivery| delivery.facts.0.is_overdue()) {
+        if due.iter().any(|delivery| delivery.facts.is_overdue()) {
             recent.told = told(conn, &told_at).await?;
         }
         Ok(recent)
@@ -86,7 +84,7 @@ impl RecentTexts {
         settings: &NotificationSettings,
         now: Timestamp,
     ) -> Option<Timestamp> {
-        let facts = &delivery.facts.0;
+        let facts = &delivery.facts;
         let may_wait = delivery.attempts == 0 && facts.is_overdue();
         let (recipient, chat) = (delivery.recipient_id?, delivery.conversation_id.filter(|_| may_wait)?);
         // Texts before this time were about an earlier wait.
@@ -114,7 +112,7 @@ impl RecentTexts {
         own: &HashSet<DeliveryId>,
         now: Timestamp,
     ) -> Option<Timestamp> {
-        let mark = FloodMark::of(delivery.kind, &delivery.facts.0).filter(|_| delivery.attempts == 0)?;
+        let mark = FloodMark::of(delivery.kind, &delivery.facts).filter(|_| delivery.attempts == 0)?;
         let recipient = delivery.recipient_id?;
         let came = self.came.get(&(recipient, mark.lane())).into_iter().flatten();
         let earlier = came.filter(|(id, _)| !own.contains(*id)).map(|(_, mark)| mark);
@@ -123,7 +121,7 @@ impl RecentTexts {
     }
 
     fn count(&mut self, delivery: &Delivery) {
-        let mark = FloodMark::of(delivery.kind, &delivery.facts.0);
+        let mark = FloodMark::of(delivery.kind, &delivery.facts);
         if let (Some(recipient), Some(mark)) = (delivery.recipient_id, mark) {
             self.came.entry((recipient, mark.lane())).or_default().insert(delivery.id, mark);
         }
@@ -133,7 +131,7 @@ impl RecentTexts {
 /// The latest rate-limited notices to these recipients, except those still awaiting their first claim.
 async fn came(
     conn: &mut impl PipelinedConn,
-    people: &[SqlUuid],
+    people: &[RecipientId],
     providers: &[&str],
     now: Timestamp,
 ) -> QueryResult<Vec<Delivery>> {
@@ -142,7 +140,7 @@ async fn came(
     deliveries::table
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
         .filter(deliveries::provider.eq_any(providers))
-        .filter(deliveries::id.gt(SqlUuid::from(DeliveryId::lowest_at(now.minus(WINDOW)))))
+        .filter(deliveries::id.gt(DeliveryId::lowest_at(now.minus(WINDOW))))
         .filter(deliveries::kind.eq_any(in_floods.map(NoticeKind::as_str)))
         .filter(deliveries::state.ne("ready").or(deliveries::reason.is_not_null()))
         .order(deliveries::id.desc())
@@ -155,15 +153,15 @@ async fn came(
 /// The latest texts to these recipients with their start times, oldest first.
 async fn texts(
     conn: &mut impl PipelinedConn,
-    people: &[SqlUuid],
+    people: &[RecipientId],
     providers: &[&str],
     now: Timestamp,
-) -> QueryResult<Vec<(Delivery, SqlTimestamp)>> {
+) -> QueryResult<Vec<(Delivery, Timestamp)>> {
     let unsent =
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
     attempts::table
         .inner_join(deliveries::table)
-        .filter(attempts::started_at.gt(SqlTimestamp(now.minus(WINDOW))))
+        .filter(attempts::started_at.gt(now.minus(WINDOW)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
         .filter(deliveries::provider.eq_any(providers))
@@ -175,11 +173,11 @@ async fn texts(
 }
 
 /// Delivery id, `told_with`, recipient and conversation.
-type ToldRow = (SqlUuid, Option<SqlUuid>, Option<SqlUuid>, Option<SqlUuid>);
+type ToldRow = (DeliveryId, Option<DeliveryId>, Option<RecipientId>, Option<ConversationId>);
 
 /// When these texts notified each recipient of each chat, bundled notices included.
-async fn told(conn: &mut Conn, texts: &HashMap<SqlUuid, (bool, Timestamp)>) -> QueryResult<Told> {
-    let ids: Vec<SqlUuid> = texts.keys().copied().collect();
+async fn told(conn: &mut Conn, texts: &HashMap<DeliveryId, (bool, Timestamp)>) -> QueryResult<Told> {
+    let ids: Vec<DeliveryId> = texts.keys().copied().collect();
     let rows: Vec<ToldRow> = deliveries::table
         .filter(deliveries::id.eq_any(ids.clone()).or(deliveries::told_with.eq_any(ids)))
         .select((
@@ -194,7 +192,7 @@ async fn told(conn: &mut Conn, texts: &HashMap<SqlUuid, (bool, Timestamp)>) -> Q
     for (id, told_with, recipient, chat) in rows {
         let at = texts.get(&told_with.unwrap_or(id));
         if let (Some((is_urgent, at)), Some(recipient), Some(chat)) = (at, recipient, chat) {
-            let latest = told.entry((recipient.into(), chat.into(), *is_urgent)).or_insert(*at);
+            let latest = told.entry((recipient, chat, *is_urgent)).or_insert(*at);
             *latest = (*latest).max(*at);
         }
     }

@@ -21,7 +21,7 @@ use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow};
 use crate::schema::{messages, sms_answers, sms_choices};
 use crate::sms_answers::SettleAnswer;
-use crate::types::{MaybeSqlUuid, SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 /// The sender is told only once within this time that pictures are not delivered.
 const PICTURES_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
@@ -43,7 +43,7 @@ pub(crate) async fn new(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>>
 pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     diesel::delete(sms_answers::table)
         .filter(sms_answers::state.ne("new"))
-        .filter(sms_answers::received_at.lt(SqlTimestamp(before)))
+        .filter(sms_answers::received_at.lt(before))
         .execute(conn)
         .await
 }
@@ -55,11 +55,11 @@ pub(crate) async fn settle(
 ) -> QueryResult<Option<(SmsAnswer, Option<OutboxEvent>)>> {
     in_transaction!(conn, async |conn| {
         let is_new = || sms_answers::table.find(sid).filter(sms_answers::state.eq("new"));
-        let sender: Option<SqlUuid> =
+        let sender: Option<RecipientId> =
             is_new().select(sms_answers::recipient_id).first(conn).await.optional()?;
         let Some(sender) = sender else { return Ok(None) };
         // The row lock serializes texts from the same phone.
-        let Some(sender) = recipients::lock(conn, sender.into()).await? else { return Ok(None) };
+        let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
         let row = is_new().select(SmsAnswerRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
         let lately = sent_lately(conn, &sms).await?;
@@ -81,9 +81,9 @@ pub(crate) async fn settle(
 /// Recent texts from the phone in this thread, including this one.
 async fn sent_lately(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<i64> {
     let lately = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
-        .filter(sms_answers::received_at.gt(SqlTimestamp(sms.received_at.minus(LATELY))))
-        .filter(sms_answers::received_at.le(SqlTimestamp(sms.received_at)));
+        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
+        .filter(sms_answers::received_at.gt(sms.received_at.minus(LATELY)))
+        .filter(sms_answers::received_at.le(sms.received_at));
     match &sms.chat_number {
         Some(number) => lately.filter(sms_answers::chat_number.eq(number)).count().get_result(conn).await,
         None => lately.filter(sms_answers::chat_number.is_null()).count().get_result(conn).await,
@@ -172,7 +172,7 @@ async fn colleagues(conn: &mut Conn, sender: RecipientId) -> QueryResult<Vec<Str
 /// The sender's earlier texts in this thread that are still held for a choice, oldest first.
 async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnswerRow>> {
     let asked: Vec<SmsAnswerRow> = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
+        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
         .filter(sms_answers::state.eq("asked"))
         .order((sms_answers::received_at, sms_answers::sid))
         .select(SmsAnswerRow::as_select())
@@ -201,11 +201,11 @@ async fn settled(conn: &mut Conn, these: &[&SmsAnswerRow]) -> QueryResult<usize>
 /// Consecutive pictures get one reply, which also stops an auto-responder that sends them.
 async fn is_one_of_several_pictures(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<bool> {
     let before = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(SqlUuid::from(sms.recipient_id)))
+        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
         .filter(sms_answers::has_picture.eq(true))
         .filter(sms_answers::sid.ne(&sms.sid))
-        .filter(sms_answers::received_at.le(SqlTimestamp(sms.received_at)))
-        .filter(sms_answers::received_at.gt(SqlTimestamp(sms.received_at.minus(PICTURES_IN_A_ROW))));
+        .filter(sms_answers::received_at.le(sms.received_at))
+        .filter(sms_answers::received_at.gt(sms.received_at.minus(PICTURES_IN_A_ROW)));
     diesel::select(diesel::dsl::exists(before)).get_result(conn).await
 }
 
@@ -258,7 +258,7 @@ async fn send(
 /// The last answer, unless the customer has written since.
 async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::conversation_id.eq(id))
         .order(messages::seq.desc())
         .select(Message::as_select())
         .first(conn)
@@ -287,8 +287,8 @@ async fn take(
 async fn note_read(conn: &mut Conn, known: &[KnownChat], id: ConversationId) -> QueryResult<()> {
     let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
     let told: Option<i64> = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
-        .filter(messages::created_at.le(SqlTimestamp(chat.told_at)))
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::created_at.le(chat.told_at))
         .select(diesel::dsl::max(messages::seq))
         .first(conn)
         .await?;
@@ -332,8 +332,8 @@ async fn choice(
             at: first.received_at,
         }));
     }
-    let row: Option<(SqlJson, MaybeSqlUuid, SqlTimestamp)> = sms_choices::table
-        .find(SqlUuid::from(sms.recipient_id))
+    let row: Option<(SqlJson, Option<ConversationId>, Timestamp)> = sms_choices::table
+        .find(sms.recipient_id)
         .select((sms_choices::offered, sms_choices::chosen, sms_choices::at))
         .first(conn)
         .await
@@ -341,7 +341,7 @@ async fn choice(
     let Some((offered, chosen, at)) = row else { return Ok(None) };
     let offered = serde_json::from_value(offered.0)
         .map_err(|error| diesel::result::Error::DeserializationError(error.into()))?;
-    Ok(Some(Choice { offered, chosen: chosen.into(), at: at.0 }))
+    Ok(Some(Choice { offered, chosen, at }))
 }
 
 async fn choose(conn: &mut Conn, sms: &SmsAnswerRow, choice: &Choice) -> QueryResult<usize> {
@@ -351,11 +351,11 @@ async fn choose(conn: &mut Conn, sms: &SmsAnswerRow, choice: &Choice) -> QueryRe
     let offered = SqlJson(serde_json::to_value(&choice.offered).expect("ids are plain JSON"));
     let values = (
         sms_choices::offered.eq(offered),
-        sms_choices::chosen.eq(choice.chosen.map(SqlUuid::from)),
-        sms_choices::at.eq(SqlTimestamp(choice.at)),
+        sms_choices::chosen.eq(choice.chosen),
+        sms_choices::at.eq(choice.at),
     );
     diesel::insert_into(sms_choices::table)
-        .values((sms_choices::recipient_id.eq(SqlUuid::from(sms.recipient_id)), values.clone()))
+        .values((sms_choices::recipient_id.eq(sms.recipient_id), values.clone()))
         .on_conflict(sms_choices::recipient_id)
         .do_update()
         .set(values)

@@ -8,6 +8,7 @@ use deskbell_domain::notices::budget::Reserve;
 use deskbell_domain::notices::bundling::{Summary, is_shared};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{DeliveryId, RecipientId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -17,7 +18,6 @@ use super::due::lock_deliveries;
 use crate::model::delivery::Delivery;
 use crate::notices::ClaimRequest;
 use crate::schema::deliveries;
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Maximum notices added to the claimed ones.
 const COMPANIONS_MAX: i64 = 1_000;
@@ -64,14 +64,14 @@ impl Bundle {
         let mut is_first = |id| chats.insert(id);
         let one_a_chat =
             self.deliveries().filter(|delivery| delivery.conversation_id.is_none_or(&mut is_first));
-        let told: Vec<_> = one_a_chat.map(|delivery| (&delivery.facts.0, delivery.created_at)).collect();
+        let told: Vec<_> = one_a_chat.map(|delivery| (&delivery.facts, delivery.created_at)).collect();
         let clock = CompanyClock::new(settings, request.default_country, request.now);
         (told.len() > 1).then(|| Summary::of(&told, &clock))
     }
 
     /// How much of the emergency reserve it may use.
     pub(crate) fn reserve(&self) -> Reserve {
-        let reserves = self.deliveries().map(|delivery| delivery.kind.reserve(&delivery.facts.0));
+        let reserves = self.deliveries().map(|delivery| delivery.kind.reserve(&delivery.facts));
         reserves.max().unwrap_or(Reserve::Nothing)
     }
 
@@ -100,11 +100,10 @@ pub(crate) async fn add_companions(
     if sharing.is_empty() {
         return Ok(());
     }
-    let known: Vec<SqlUuid> = candidates.iter().map(|delivery| delivery.id.into()).collect();
-    let people: Vec<SqlUuid> =
-        sharing.iter().filter_map(|delivery| delivery.recipient_id).map(SqlUuid::from).collect();
-    let is_due = deliveries::next_at.le(SqlTimestamp(request.now)).or(deliveries::reason.eq_any(HELD_BACK));
-    let due: Vec<SqlUuid> = deliveries::table
+    let known: Vec<DeliveryId> = candidates.iter().map(|delivery| delivery.id).collect();
+    let people: Vec<RecipientId> = sharing.iter().filter_map(|delivery| delivery.recipient_id).collect();
+    let is_due = deliveries::next_at.le(request.now).or(deliveries::reason.eq_any(HELD_BACK));
+    let due: Vec<DeliveryId> = deliveries::table
         .filter(deliveries::state.eq("ready").and(is_due))
         .filter(deliveries::recipient_id.eq_any(people))
         .filter(deliveries::id.ne_all(known.clone()))
@@ -114,8 +113,8 @@ pub(crate) async fn add_companions(
         .select(deliveries::id)
         .load(conn)
         .await?;
-    let carriers: Vec<SqlUuid> = known.into_iter().chain(due.iter().copied()).collect();
-    let told: Vec<SqlUuid> = deliveries::table
+    let carriers: Vec<DeliveryId> = known.into_iter().chain(due.iter().copied()).collect();
+    let told: Vec<DeliveryId> = deliveries::table
         .filter(deliveries::told_with.eq_any(carriers))
         .select(deliveries::id)
         .load(conn)

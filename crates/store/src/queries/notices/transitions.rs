@@ -6,18 +6,17 @@ use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transitio
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use deskbell_domain::reaching::TRIED_FOR;
-use deskbell_domain::{AttemptId, Timestamp};
+use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
-use uuid::Uuid;
 
 use super::company::settings;
-use super::{Conn, budgets, write_attempts, write_deliveries};
+use super::{Conn, PipelinedConn, budgets};
 use crate::model::delivery::{Attempt, Delivery};
+use crate::model::rows::{AttemptUpdate, DeliveryUpdate};
 use crate::notices::{AppliedChange, DeliveryChange};
 use crate::schema::{attempts, deliveries, recipients};
-use crate::types::SqlUuid;
 
 pub(crate) async fn apply(
     conn: &mut Conn,
@@ -25,7 +24,7 @@ pub(crate) async fn apply(
     changes: &[DeliveryChange],
 ) -> QueryResult<Vec<Option<AppliedChange>>> {
     in_transaction!(conn, async |conn| {
-        let ids: Vec<SqlUuid> = changes.iter().map(|change| change.attempt_id.into()).collect();
+        let ids: Vec<AttemptId> = changes.iter().map(|change| change.attempt_id).collect();
         let served = attempts::table.filter(attempts::id.eq_any(ids.clone())).select(attempts::delivery_id);
         let served = deliveries::table
             .filter(deliveries::id.eq_any(served))
@@ -35,8 +34,8 @@ pub(crate) async fn apply(
         // Lock the deliveries first, so that the read sees concurrent status updates.
         let (locked, known): (Vec<Delivery>, Vec<Attempt>) =
             run_all!(conn, locked!(served).load(conn), known.load(conn))?;
-        let mut locked: HashMap<Uuid, Delivery> =
-            locked.into_iter().map(|delivery| (delivery.id.as_uuid(), delivery)).collect();
+        let mut locked: HashMap<DeliveryId, Delivery> =
+            locked.into_iter().map(|delivery| (delivery.id, delivery)).collect();
         let mut by_id: HashMap<AttemptId, Attempt> =
             known.into_iter().map(|attempt| (attempt.id, attempt)).collect();
         let mut consequences = Consequences::default();
@@ -47,7 +46,7 @@ pub(crate) async fn apply(
                 answers.push(None);
                 continue;
             };
-            let Some(delivery) = locked.get_mut(&attempt.delivery_id.as_uuid()) else {
+            let Some(delivery) = locked.get_mut(&attempt.delivery_id) else {
                 answers.push(None);
                 continue;
             };
@@ -121,7 +120,7 @@ enum Fate {
 /// id, then the sender's budget), so that two batches cannot deadlock.
 #[derive(Default)]
 struct Consequences {
-    phones: BTreeMap<(Uuid, String), Fate>,
+    phones: BTreeMap<(RecipientId, String), Fate>,
     refunds: Vec<(u32, Timestamp)>,
     circuit: Option<(Timestamp, Option<u32>)>,
 }
@@ -146,13 +145,13 @@ impl Consequences {
             _ => return,
         };
         if let Some(recipient) = delivery.recipient_id.filter(|_| !delivery.is_mail()) {
-            self.phones.insert((recipient.as_uuid(), delivery.phone.clone()), fate);
+            self.phones.insert((recipient, delivery.phone.clone()), fate);
         }
     }
 
     async fn write(&self, conn: &mut Conn, sender: &str) -> QueryResult<()> {
         for ((recipient, phone), fate) in &self.phones {
-            note_fate(conn, SqlUuid(*recipient), phone, *fate).await?;
+            note_fate(conn, *recipient, phone, *fate).await?;
         }
         self.settle(conn, sender).await
     }
@@ -180,7 +179,7 @@ impl Consequences {
 type Ended = (String, Option<String>);
 
 /// Records whether texts reach a recipient's number, and disables it on permanent failure.
-async fn note_fate(conn: &mut Conn, recipient: SqlUuid, phone: &str, fate: Fate) -> QueryResult<()> {
+async fn note_fate(conn: &mut Conn, recipient: RecipientId, phone: &str, fate: Fate) -> QueryResult<()> {
     let row = recipients::table.filter(recipients::id.eq(recipient)).filter(recipients::phone.eq(phone));
     let (texts_fail, disabled) = match fate {
         Fate::Arrived => (false, None),
@@ -211,7 +210,7 @@ async fn note_fate(conn: &mut Conn, recipient: SqlUuid, phone: &str, fate: Fate)
 }
 
 /// How the last texts to a recipient's number ended, ignoring those never sent.
-async fn last_ends(conn: &mut Conn, recipient: SqlUuid, phone: &str) -> QueryResult<Vec<Ended>> {
+async fn last_ends(conn: &mut Conn, recipient: RecipientId, phone: &str) -> QueryResult<Vec<Ended>> {
     let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
     deliveries::table
         .filter(deliveries::recipient_id.eq(recipient))
@@ -223,4 +222,17 @@ async fn last_ends(conn: &mut Conn, recipient: SqlUuid, phone: &str) -> QueryRes
         .select((deliveries::state, deliveries::reason))
         .load(conn)
         .await
+}
+
+pub(crate) async fn write_deliveries(conn: &mut impl PipelinedConn, moved: &[&Delivery]) -> QueryResult<()> {
+    if moved.is_empty() {
+        return Ok(());
+    }
+    let rows: Vec<_> = moved.iter().map(|delivery| DeliveryUpdate::new(delivery)).collect();
+    update_rows!(conn, deliveries::table, rows)
+}
+
+async fn write_attempts(conn: &mut impl PipelinedConn, ended: &[&Attempt]) -> QueryResult<()> {
+    let rows: Vec<_> = ended.iter().map(|attempt| AttemptUpdate::new(attempt)).collect();
+    update_rows!(conn, attempts::table, rows)
 }

@@ -2,18 +2,17 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::due::lock_deliveries;
-use super::write_deliveries;
+use super::transitions::write_deliveries;
 use crate::model::delivery::{Attempt, Delivery};
 use crate::schema::{attempts, deliveries, recipients};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 pub(crate) async fn take_ambiguous(
     conn: &mut Conn,
@@ -38,8 +37,7 @@ pub(crate) async fn take_unconfirmed(
     let arrived = taken.iter().map(|(delivery, _)| delivery);
     let arrived =
         arrived.filter(|delivery| delivery.next_at.is_none() && delivery.state == DeliveryState::Sent);
-    let people: Vec<SqlUuid> =
-        arrived.filter_map(|delivery| delivery.recipient_id).map(SqlUuid::from).collect();
+    let people: Vec<RecipientId> = arrived.filter_map(|delivery| delivery.recipient_id).collect();
     if !people.is_empty() {
         let failing = recipients::table.filter(recipients::id.eq_any(people)).filter(recipients::texts_fail);
         diesel::update(failing).set(recipients::texts_fail.eq(false)).execute(conn).await?;
@@ -58,9 +56,9 @@ async fn take(
     limit: i64,
 ) -> QueryResult<Vec<(Delivery, Attempt)>> {
     in_transaction!(conn, async |conn| {
-        let due: Vec<SqlUuid> = deliveries::table
+        let due: Vec<DeliveryId> = deliveries::table
             .filter(deliveries::state.eq_any(states.iter().map(|state| state.as_str())))
-            .filter(deliveries::next_at.le(SqlTimestamp(now)))
+            .filter(deliveries::next_at.le(now))
             .filter(deliveries::provider.eq_any(providers))
             .order(deliveries::next_at)
             .limit(limit)
@@ -75,7 +73,7 @@ async fn take(
             states.contains(&delivery.state) && delivery.next_at.is_some_and(|next_at| next_at <= now)
         };
         let due: Vec<Delivery> = locked.into_iter().filter(is_due).collect();
-        let ids: Vec<SqlUuid> = due.iter().map(|delivery| delivery.id.into()).collect();
+        let ids: Vec<DeliveryId> = due.iter().map(|delivery| delivery.id).collect();
         let latest: Vec<Attempt> = attempts::table
             .inner_join(deliveries::table)
             .filter(deliveries::id.eq_any(ids))
@@ -84,11 +82,11 @@ async fn take(
             .load(conn)
             .await?;
         let mut by_delivery: HashMap<_, _> =
-            latest.into_iter().map(|attempt| (attempt.delivery_id.as_uuid(), attempt)).collect();
+            latest.into_iter().map(|attempt| (attempt.delivery_id, attempt)).collect();
         let taken: Vec<(Delivery, Attempt)> = due
             .into_iter()
             .filter_map(|delivery| {
-                let attempt = by_delivery.remove(&delivery.id.as_uuid())?;
+                let attempt = by_delivery.remove(&delivery.id)?;
                 Some((Delivery { next_at: again_at(attempt.started_at), ..delivery }, attempt))
             })
             .collect();

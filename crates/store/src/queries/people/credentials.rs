@@ -12,15 +12,10 @@ use crate::model::admin::AuditEntry;
 use crate::model::credential::{Passkey, PasskeyAdded, Totp};
 use crate::people::{NewChallenge, TotpConfirmation};
 use crate::schema::{passkey_challenges, passkeys, recovery_codes, totp};
-use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 pub(crate) async fn totp(conn: &mut Conn, user: UserId) -> QueryResult<Option<Totp>> {
-    totp::table
-        .filter(totp::user_id.eq(SqlUuid::from(user)))
-        .select(Totp::as_select())
-        .first(conn)
-        .await
-        .optional()
+    totp::table.filter(totp::user_id.eq(user)).select(Totp::as_select()).first(conn).await.optional()
 }
 
 /// Stores an unconfirmed secret. Returns false if the user already has a confirmed one.
@@ -31,14 +26,13 @@ pub(crate) async fn begin_totp(
     now: Timestamp,
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        let unconfirmed =
-            totp::table.filter(totp::user_id.eq(SqlUuid::from(user))).filter(totp::confirmed_at.is_null());
+        let unconfirmed = totp::table.filter(totp::user_id.eq(user)).filter(totp::confirmed_at.is_null());
         diesel::delete(unconfirmed).execute(conn).await?;
         let begun = diesel::insert_into(totp::table)
             .values((
-                totp::user_id.eq(SqlUuid::from(user)),
+                totp::user_id.eq(user),
                 totp::secret.eq(secret),
-                totp::created_at.eq(SqlTimestamp(now)),
+                totp::created_at.eq(now),
                 totp::last_step.eq(0_i64),
             ))
             .on_conflict(totp::user_id)
@@ -56,14 +50,14 @@ pub(crate) async fn confirm_totp(
     confirmation: &TotpConfirmation<'_>,
     entry: &AuditEntry,
 ) -> QueryResult<bool> {
-    let user = SqlUuid::from(confirmation.user);
+    let user = confirmation.user;
     in_transaction!(conn, async |conn| {
         let begun = totp::table
             .filter(totp::user_id.eq(user))
             .filter(totp::secret.eq(confirmation.secret))
             .filter(totp::confirmed_at.is_null());
         let confirmed = diesel::update(begun)
-            .set((totp::confirmed_at.eq(Some(SqlTimestamp(entry.at))), totp::last_step.eq(confirmation.step)))
+            .set((totp::confirmed_at.eq(Some(entry.at)), totp::last_step.eq(confirmation.step)))
             .execute(conn)
             .await?;
         if confirmed == 0 {
@@ -88,7 +82,7 @@ pub(crate) async fn confirm_totp(
 /// Returns false if this time step or a later one was already used.
 pub(crate) async fn use_totp_step(conn: &mut Conn, user: UserId, step: i64) -> QueryResult<bool> {
     let unused = totp::table
-        .filter(totp::user_id.eq(SqlUuid::from(user)))
+        .filter(totp::user_id.eq(user))
         .filter(totp::confirmed_at.is_not_null())
         .filter(totp::last_step.lt(step));
     Ok(diesel::update(unused).set(totp::last_step.eq(step)).execute(conn).await? > 0)
@@ -103,7 +97,7 @@ pub(crate) async fn use_recovery_code(
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
         let unused = recovery_codes::table
-            .filter(recovery_codes::user_id.eq(SqlUuid::from(user)))
+            .filter(recovery_codes::user_id.eq(user))
             .filter(recovery_codes::code_hash.eq(code.as_bytes().as_slice()));
         let used = diesel::delete(unused).execute(conn).await? > 0;
         if used {
@@ -127,7 +121,6 @@ pub(crate) async fn end_totp(conn: &mut Conn, user: UserId, entry: &AuditEntry) 
 }
 
 async fn forget_totp(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
-    let user = SqlUuid::from(user);
     diesel::delete(recovery_codes::table.filter(recovery_codes::user_id.eq(user))).execute(conn).await?;
     diesel::delete(totp::table.filter(totp::user_id.eq(user))).execute(conn).await
 }
@@ -135,7 +128,6 @@ async fn forget_totp(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
 /// Deletes all of a user's credentials except the password.
 pub(crate) async fn forget_all(conn: &mut Conn, user: UserId) -> QueryResult<()> {
     forget_totp(conn, user).await?;
-    let user = SqlUuid::from(user);
     diesel::delete(passkeys::table.filter(passkeys::user_id.eq(user))).execute(conn).await?;
     diesel::delete(passkey_challenges::table.filter(passkey_challenges::user_id.eq(user)))
         .execute(conn)
@@ -150,16 +142,16 @@ pub(crate) async fn add_challenge(
     now: Timestamp,
     most: i64,
 ) -> QueryResult<bool> {
-    let waiting = passkey_challenges::table.filter(passkey_challenges::expires_at.gt(SqlTimestamp(now)));
+    let waiting = passkey_challenges::table.filter(passkey_challenges::expires_at.gt(now));
     if challenge.user.is_none() && waiting.count().get_result::<i64>(conn).await? >= most {
         return Ok(false);
     }
     diesel::insert_into(passkey_challenges::table)
         .values((
-            passkey_challenges::id.eq(SqlUuid::from(challenge.id)),
-            passkey_challenges::user_id.eq(challenge.user.map(SqlUuid::from)),
+            passkey_challenges::id.eq(challenge.id),
+            passkey_challenges::user_id.eq(challenge.user),
             passkey_challenges::state.eq(SqlJson(challenge.state.clone())),
-            passkey_challenges::expires_at.eq(SqlTimestamp(challenge.expires_at)),
+            passkey_challenges::expires_at.eq(challenge.expires_at),
         ))
         .execute(conn)
         .await?;
@@ -174,18 +166,18 @@ pub(crate) async fn take_challenge(
     now: Timestamp,
 ) -> QueryResult<Option<Value>> {
     let good = passkey_challenges::table
-        .filter(passkey_challenges::id.eq(SqlUuid::from(id)))
-        .filter(passkey_challenges::expires_at.gt(SqlTimestamp(now)));
-    let taken: Option<(Option<SqlUuid>, SqlJson)> = diesel::delete(good)
+        .filter(passkey_challenges::id.eq(id))
+        .filter(passkey_challenges::expires_at.gt(now));
+    let taken: Option<(Option<UserId>, SqlJson)> = diesel::delete(good)
         .returning((passkey_challenges::user_id, passkey_challenges::state))
         .get_result(conn)
         .await
         .optional()?;
-    Ok(taken.filter(|(of, _)| *of == user.map(SqlUuid::from)).map(|(_, state)| state.0))
+    Ok(taken.filter(|(of, _)| *of == user).map(|(_, state)| state.0))
 }
 
 pub(crate) async fn forget_challenges(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let old = passkey_challenges::table.filter(passkey_challenges::expires_at.lt(SqlTimestamp(before)));
+    let old = passkey_challenges::table.filter(passkey_challenges::expires_at.lt(before));
     diesel::delete(old).execute(conn).await
 }
 
@@ -196,18 +188,18 @@ pub(crate) async fn add_passkey(
     entry: &AuditEntry,
 ) -> QueryResult<PasskeyAdded> {
     in_transaction!(conn, async |conn| {
-        let theirs = passkeys::table.filter(passkeys::user_id.eq(SqlUuid::from(passkey.user_id)));
+        let theirs = passkeys::table.filter(passkeys::user_id.eq(passkey.user_id));
         if theirs.count().get_result::<i64>(conn).await? >= most {
             return Ok(PasskeyAdded::TooMany);
         }
         let added = diesel::insert_into(passkeys::table)
             .values((
-                passkeys::id.eq(SqlUuid::from(passkey.id)),
-                passkeys::user_id.eq(SqlUuid::from(passkey.user_id)),
+                passkeys::id.eq(passkey.id),
+                passkeys::user_id.eq(passkey.user_id),
                 passkeys::credential_id.eq(&passkey.credential_id),
                 passkeys::credential.eq(SqlJson(passkey.credential.clone())),
                 passkeys::name.eq(&passkey.name),
-                passkeys::created_at.eq(SqlTimestamp(passkey.created_at)),
+                passkeys::created_at.eq(passkey.created_at),
             ))
             .on_conflict(passkeys::credential_id)
             .do_nothing()
@@ -225,7 +217,7 @@ pub(crate) async fn add_passkey(
 /// Oldest first.
 pub(crate) async fn passkeys_of(conn: &mut Conn, user: UserId) -> QueryResult<Vec<Passkey>> {
     passkeys::table
-        .filter(passkeys::user_id.eq(SqlUuid::from(user)))
+        .filter(passkeys::user_id.eq(user))
         .order(passkeys::id)
         .select(Passkey::as_select())
         .load(conn)
@@ -248,11 +240,8 @@ pub(crate) async fn note_passkey_use(
     credential: &Value,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    diesel::update(passkeys::table.filter(passkeys::id.eq(SqlUuid::from(id))))
-        .set((
-            passkeys::credential.eq(SqlJson(credential.clone())),
-            passkeys::last_used_at.eq(Some(SqlTimestamp(now))),
-        ))
+    diesel::update(passkeys::table.filter(passkeys::id.eq(id)))
+        .set((passkeys::credential.eq(SqlJson(credential.clone())), passkeys::last_used_at.eq(Some(now))))
         .execute(conn)
         .await
 }
@@ -264,9 +253,7 @@ pub(crate) async fn remove_passkey(
     entry: &AuditEntry,
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        let theirs = passkeys::table
-            .filter(passkeys::id.eq(SqlUuid::from(id)))
-            .filter(passkeys::user_id.eq(SqlUuid::from(user)));
+        let theirs = passkeys::table.filter(passkeys::id.eq(id)).filter(passkeys::user_id.eq(user));
         let removed = diesel::delete(theirs).execute(conn).await? > 0;
         if removed {
             audit::write_audit(conn, entry).await?;

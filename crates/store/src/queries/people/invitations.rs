@@ -14,7 +14,6 @@ use crate::model::user::User;
 use crate::people::DescribeAccepted;
 use crate::schema::invitations as table;
 use crate::schema::invitations::dsl;
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Adds an invitation or a reset, replacing older ones for the same person.
 pub(crate) async fn add(
@@ -52,15 +51,15 @@ pub(crate) async fn add(
 async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> QueryResult<usize> {
     diesel::insert_into(table::table)
         .values((
-            dsl::id.eq(SqlUuid::from(invitation.id)),
+            dsl::id.eq(invitation.id),
             dsl::token_hash.eq(token.as_bytes().as_slice()),
-            dsl::user_id.eq(invitation.user_id.map(SqlUuid::from)),
+            dsl::user_id.eq(invitation.user_id),
             dsl::email.eq(&invitation.email),
             dsl::name.eq(&invitation.name),
             dsl::role.eq(invitation.role.as_str()),
-            dsl::created_at.eq(SqlTimestamp(invitation.created_at)),
-            dsl::expires_at.eq(SqlTimestamp(invitation.expires_at)),
-            dsl::created_by.eq(invitation.created_by.map(SqlUuid::from)),
+            dsl::created_at.eq(invitation.created_at),
+            dsl::expires_at.eq(invitation.expires_at),
+            dsl::created_by.eq(invitation.created_by),
         ))
         .execute(conn)
         .await
@@ -81,10 +80,8 @@ pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Invi
 /// Returns false if there is no unused invitation with this id.
 pub(crate) async fn withdraw(conn: &mut Conn, id: InvitationId, entry: &AuditEntry) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        let unused = table::table
-            .filter(dsl::id.eq(SqlUuid::from(id)))
-            .filter(dsl::user_id.is_null())
-            .filter(dsl::used_at.is_null());
+        let unused =
+            table::table.filter(dsl::id.eq(id)).filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
         let withdrawn = diesel::delete(unused).execute(conn).await? > 0;
         if withdrawn {
             audit::write_audit(conn, entry).await?;
@@ -113,9 +110,9 @@ pub(crate) async fn accept(
         let good = table::table
             .filter(dsl::token_hash.eq(accept.token.as_bytes().as_slice()))
             .filter(dsl::used_at.is_null())
-            .filter(dsl::expires_at.gt(SqlTimestamp(accept.now)));
+            .filter(dsl::expires_at.gt(accept.now));
         let used: Option<Invitation> = diesel::update(good)
-            .set(dsl::used_at.eq(Some(SqlTimestamp(accept.now))))
+            .set(dsl::used_at.eq(Some(accept.now)))
             .returning(Invitation::as_returning())
             .get_result(conn)
             .await
@@ -169,16 +166,16 @@ async fn reset(conn: &mut Conn, id: UserId, password_hash: &str) -> QueryResult<
 
 /// Deletes a user's unused resets.
 pub(crate) async fn forget_resets(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
-    let unused = table::table.filter(dsl::user_id.eq(SqlUuid::from(id))).filter(dsl::used_at.is_null());
+    let unused = table::table.filter(dsl::user_id.eq(id)).filter(dsl::used_at.is_null());
     diesel::delete(unused).execute(conn).await
 }
 
 /// Deletes the unused invitations and resets that a user created.
 pub(crate) async fn forget_made_by(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
-    let unused = table::table.filter(dsl::created_by.eq(SqlUuid::from(id))).filter(dsl::used_at.is_null());
+    let unused = table::table.filter(dsl::created_by.eq(id)).filter(dsl::used_at.is_null());
     diesel::delete(unused).execute(conn).await
 }
 
 pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    diesel::delete(table::table.filter(dsl::expires_at.lt(SqlTimestamp(before)))).execute(conn).await
+    diesel::delete(table::table.filter(dsl::expires_at.lt(before))).execute(conn).await
 }

@@ -19,7 +19,7 @@ use crate::model::delivery::Delivery;
 use crate::model::recipient::RecipientRow;
 use crate::notices::PlanUnreachable;
 use crate::schema::recipients::dsl;
-use crate::types::{SqlJson, SqlTimestamp, SqlUuid};
+use crate::sql::SqlJson;
 
 pub(crate) async fn list(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Recipient>> {
     let rows: Vec<RecipientRow> = dsl::recipients
@@ -37,7 +37,7 @@ fn read(row: RecipientRow) -> QueryResult<Recipient> {
 }
 
 pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<Recipient>> {
-    let row: Option<RecipientRow> = diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id))))
+    let row: Option<RecipientRow> = diesel::update(dsl::recipients.filter(dsl::id.eq(id)))
         .set(dsl::position.eq(dsl::position))
         .returning(RecipientRow::as_returning())
         .get_result(conn)
@@ -48,34 +48,25 @@ pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option
 
 /// The verified recipient with this number.
 pub(crate) async fn texted_at(conn: &mut Conn, phone: &str) -> QueryResult<Option<RecipientId>> {
-    let found: Option<SqlUuid> = dsl::recipients
+    dsl::recipients
         .filter(dsl::phone.eq(phone))
         .filter(dsl::verified_at.is_not_null())
         .select(dsl::id)
         .first(conn)
         .await
-        .optional()?;
-    Ok(found.map(RecipientId::from))
+        .optional()
 }
 
 /// The recipient linked to this user.
 pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Option<RecipientId>> {
-    let found: Option<SqlUuid> = dsl::recipients
-        .filter(dsl::user_id.eq(SqlUuid::from(user)))
-        .select(dsl::id)
-        .first(conn)
-        .await
-        .optional()?;
-    Ok(found.map(RecipientId::from))
+    dsl::recipients.filter(dsl::user_id.eq(user)).select(dsl::id).first(conn).await.optional()
 }
 
 /// A user has at most one recipient, so any other is unlinked.
 async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()> {
     let Some(user) = recipient.user_id else { return Ok(()) };
-    let others = dsl::recipients
-        .filter(dsl::user_id.eq(SqlUuid::from(user)))
-        .filter(dsl::id.ne(SqlUuid::from(recipient.id)));
-    diesel::update(others).set(dsl::user_id.eq(None::<SqlUuid>)).execute(conn).await.map(drop)
+    let others = dsl::recipients.filter(dsl::user_id.eq(user)).filter(dsl::id.ne(recipient.id));
+    diesel::update(others).set(dsl::user_id.eq(None::<UserId>)).execute(conn).await.map(drop)
 }
 
 /// Returns false if the number is taken.
@@ -83,9 +74,9 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
     leave_user_to(conn, recipient).await?;
     let added = diesel::insert_into(dsl::recipients)
         .values((
-            dsl::id.eq(SqlUuid::from(recipient.id)),
+            dsl::id.eq(recipient.id),
             dsl::name.eq(&recipient.name),
-            dsl::user_id.eq(recipient.user_id.map(SqlUuid::from)),
+            dsl::user_id.eq(recipient.user_id),
             dsl::phone.eq(recipient.phone.as_e164()),
             dsl::email.eq(&recipient.email),
             dsl::email_when.eq(recipient.email_when.as_str()),
@@ -93,10 +84,10 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
             dsl::types.eq(document(&recipient.types)),
             dsl::quiet_hours.eq(document(&recipient.quiet_hours)),
             dsl::position.eq(recipient.position),
-            dsl::verified_at.eq(recipient.verified_at.map(SqlTimestamp)),
+            dsl::verified_at.eq(recipient.verified_at),
             dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
             dsl::texts_fail.eq(recipient.texts_fail),
-            dsl::created_at.eq(SqlTimestamp(recipient.created_at)),
+            dsl::created_at.eq(recipient.created_at),
         ))
         .on_conflict(dsl::phone)
         .do_nothing()
@@ -114,10 +105,10 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
     if before.user_id != recipient.user_id {
         leave_user_to(conn, recipient).await?;
     }
-    let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(recipient.id))))
+    let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(recipient.id)))
         .set((
             dsl::name.eq(&recipient.name),
-            dsl::user_id.eq(recipient.user_id.map(SqlUuid::from)),
+            dsl::user_id.eq(recipient.user_id),
             dsl::phone.eq(recipient.phone.as_e164()),
             dsl::email.eq(&recipient.email),
             dsl::email_when.eq(recipient.email_when.as_str()),
@@ -125,7 +116,7 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
             types,
             quiet_hours,
             dsl::position.eq(recipient.position),
-            dsl::verified_at.eq(recipient.verified_at.map(SqlTimestamp)),
+            dsl::verified_at.eq(recipient.verified_at),
             dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
             dsl::texts_fail.eq(recipient.texts_fail),
         ))
@@ -135,14 +126,11 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
 }
 
 pub(crate) async fn delete(conn: &mut Conn, id: RecipientId) -> QueryResult<bool> {
-    Ok(diesel::delete(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id)))).execute(conn).await? > 0)
+    Ok(diesel::delete(dsl::recipients.filter(dsl::id.eq(id))).execute(conn).await? > 0)
 }
 
 pub(crate) async fn set_position(conn: &mut Conn, id: RecipientId, position: i32) -> QueryResult<usize> {
-    diesel::update(dsl::recipients.filter(dsl::id.eq(SqlUuid::from(id))))
-        .set(dsl::position.eq(position))
-        .execute(conn)
-        .await
+    diesel::update(dsl::recipients.filter(dsl::id.eq(id))).set(dsl::position.eq(position)).execute(conn).await
 }
 
 /// The longest delay before an SMS is seen. A stored STOP or START further ahead came from a wrong clock.
@@ -158,10 +146,9 @@ pub(crate) async fn set_opted_out(
 ) -> QueryResult<bool> {
     const OPTED_OUT: &str = DisabledReason::OptedOut.as_str();
     let row = dsl::recipients.filter(dsl::phone.eq(phone));
-    let too_late = SqlTimestamp(at.plus(HEARD_OF_WITHIN));
-    let is_latest =
-        dsl::opted_at.is_null().or(dsl::opted_at.le(SqlTimestamp(at))).or(dsl::opted_at.gt(too_late));
-    let latest = diesel::update(row.filter(is_latest)).set(dsl::opted_at.eq(Some(SqlTimestamp(at))));
+    let too_late = at.plus(HEARD_OF_WITHIN);
+    let is_latest = dsl::opted_at.is_null().or(dsl::opted_at.le(at)).or(dsl::opted_at.gt(too_late));
+    let latest = diesel::update(row.filter(is_latest)).set(dsl::opted_at.eq(Some(at)));
     if latest.execute(conn).await? == 0 {
         return Ok(false);
     }

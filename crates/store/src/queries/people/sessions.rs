@@ -10,10 +10,9 @@ use crate::model::admin::AuditEntry;
 use crate::model::person::OpenSession;
 use crate::model::user::{Session, User};
 use crate::schema::{sessions, users};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 pub(crate) async fn end_sessions(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
-    diesel::delete(sessions::table.filter(sessions::user_id.eq(SqlUuid::from(id)))).execute(conn).await
+    diesel::delete(sessions::table.filter(sessions::user_id.eq(id))).execute(conn).await
 }
 
 pub(crate) async fn end_sessions_audited(
@@ -52,7 +51,7 @@ pub(crate) async fn end_session_of(
     in_transaction!(conn, async |conn| {
         let session = sessions::table
             .filter(sessions::token_hash.eq(token.as_bytes().as_slice()))
-            .filter(sessions::user_id.eq(SqlUuid::from(id)));
+            .filter(sessions::user_id.eq(id));
         let ended = diesel::delete(session).execute(conn).await? > 0;
         if ended {
             audit::write_audit(conn, entry).await?;
@@ -69,19 +68,19 @@ pub(crate) async fn sessions_of(
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<OpenSession>> {
-    let rows: Vec<(Vec<u8>, SqlTimestamp, SqlTimestamp)> = sessions::table
-        .filter(sessions::user_id.eq(SqlUuid::from(id)))
-        .filter(sessions::expires_at.gt(SqlTimestamp(now)))
+    let rows: Vec<(Vec<u8>, Timestamp, Timestamp)> = sessions::table
+        .filter(sessions::user_id.eq(id))
+        .filter(sessions::expires_at.gt(now))
         .order(sessions::created_at.desc())
         .limit(limit)
         .select((sessions::token_hash, sessions::created_at, sessions::expires_at))
         .load(conn)
         .await?;
-    let read = |(token, created_at, expires_at): (Vec<u8>, SqlTimestamp, SqlTimestamp)| {
+    let read = |(token, created_at, expires_at): (Vec<u8>, Timestamp, Timestamp)| {
         let bytes = <[u8; 32]>::try_from(token.as_slice());
         let token = bytes.map_err(|error| Error::DeserializationError(error.into()))?;
         let token = TokenHash::from_bytes(token);
-        Ok(OpenSession { token, created_at: created_at.0, expires_at: expires_at.0 })
+        Ok(OpenSession { token, created_at, expires_at })
     };
     rows.into_iter().map(read).collect()
 }
@@ -90,9 +89,9 @@ pub(crate) async fn insert_session(conn: &mut Conn, token: TokenHash, session: &
     diesel::insert_into(sessions::table)
         .values((
             sessions::token_hash.eq(token.as_bytes().as_slice()),
-            sessions::user_id.eq(Some(SqlUuid::from(session.user_id))),
-            sessions::created_at.eq(SqlTimestamp(session.created_at)),
-            sessions::expires_at.eq(SqlTimestamp(session.expires_at)),
+            sessions::user_id.eq(Some(session.user_id)),
+            sessions::created_at.eq(session.created_at),
+            sessions::expires_at.eq(session.expires_at),
         ))
         .execute(conn)
         .await?;
@@ -105,24 +104,19 @@ pub(crate) async fn session(
     token: TokenHash,
     now: Timestamp,
 ) -> QueryResult<Option<(Session, User)>> {
-    type Times = (SqlTimestamp, SqlTimestamp, Option<SqlTimestamp>);
+    type Times = (Timestamp, Timestamp, Option<Timestamp>);
     let times = (sessions::created_at, sessions::expires_at, sessions::confirmed_at);
     let found: Option<(User, Times)> = sessions::table
         .inner_join(users::table)
         .filter(sessions::token_hash.eq(token.as_bytes().as_slice()))
-        .filter(sessions::expires_at.gt(SqlTimestamp(now)))
+        .filter(sessions::expires_at.gt(now))
         .filter(users::disabled_at.is_null())
         .select((User::as_select(), times))
         .first(conn)
         .await
         .optional()?;
     Ok(found.map(|(user, (created_at, expires_at, confirmed_at))| {
-        let session = Session {
-            user_id: user.id,
-            created_at: created_at.0,
-            expires_at: expires_at.0,
-            confirmed_at: confirmed_at.map(Into::into),
-        };
+        let session = Session { user_id: user.id, created_at, expires_at, confirmed_at };
         (session, user)
     }))
 }
@@ -134,13 +128,13 @@ pub(crate) async fn delete_session(conn: &mut Conn, token: TokenHash) -> QueryRe
 }
 
 pub(crate) async fn forget_sessions(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    diesel::delete(sessions::table.filter(sessions::expires_at.lt(SqlTimestamp(before)))).execute(conn).await
+    diesel::delete(sessions::table.filter(sessions::expires_at.lt(before))).execute(conn).await
 }
 
 /// Records that the session's user has re-authenticated.
 pub(crate) async fn confirm_session(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<usize> {
     diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
-        .set(sessions::confirmed_at.eq(Some(SqlTimestamp(now))))
+        .set(sessions::confirmed_at.eq(Some(now)))
         .execute(conn)
         .await
 }
@@ -151,7 +145,7 @@ pub(crate) async fn extend_session(
     until: Timestamp,
 ) -> QueryResult<usize> {
     diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
-        .set(sessions::expires_at.eq(SqlTimestamp(until)))
+        .set(sessions::expires_at.eq(until))
         .execute(conn)
         .await
 }

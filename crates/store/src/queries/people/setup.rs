@@ -11,7 +11,6 @@ use super::company::settings;
 use super::{Conn, audit, events, users};
 use crate::model::person::{Setup, SetupOutcome};
 use crate::schema::setup_codes;
-use crate::types::SqlTimestamp;
 
 pub(crate) async fn knows_setup_code(conn: &mut Conn, code: TokenHash) -> QueryResult<bool> {
     let known = setup_codes::table.find(code.as_bytes().as_slice());
@@ -27,10 +26,7 @@ pub(crate) async fn add_setup_code(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         diesel::insert_into(setup_codes::table)
-            .values((
-                setup_codes::code_hash.eq(code.as_bytes().as_slice()),
-                setup_codes::created_at.eq(SqlTimestamp(now)),
-            ))
+            .values((setup_codes::code_hash.eq(code.as_bytes().as_slice()), setup_codes::created_at.eq(now)))
             .execute(conn)
             .await?;
         let old: Vec<Vec<u8>> = setup_codes::table

@@ -15,8 +15,7 @@ use crate::model::conversation::Assignee;
 use crate::model::person::{EditUser, SignInStatus, SignInStatuses, UserEditOutcome};
 use crate::model::user::{Colleague, User};
 use crate::schema::{passkeys, sessions, totp, users};
-use crate::types::sql::coalesce;
-use crate::types::{SqlTimestamp, SqlUuid};
+use crate::sql::coalesce;
 
 pub(crate) async fn count(conn: &mut Conn) -> QueryResult<i64> {
     users::table.count().get_result(conn).await
@@ -26,12 +25,12 @@ pub(crate) async fn count(conn: &mut Conn) -> QueryResult<i64> {
 pub(crate) async fn insert(conn: &mut Conn, user: &User) -> QueryResult<bool> {
     let added = diesel::insert_into(users::table)
         .values((
-            users::id.eq(SqlUuid::from(user.id)),
+            users::id.eq(user.id),
             users::email.eq(&user.email),
             users::name.eq(&user.name),
             users::role.eq(user.role.as_str()),
             users::password_hash.eq(&user.password_hash),
-            users::created_at.eq(SqlTimestamp(user.created_at)),
+            users::created_at.eq(user.created_at),
         ))
         .on_conflict(users::email)
         .do_nothing()
@@ -49,10 +48,7 @@ pub(crate) async fn colleagues(conn: &mut Conn, limit: i64) -> QueryResult<Vec<C
 }
 
 pub(crate) async fn set_away(conn: &mut Conn, id: UserId, until: Option<Timestamp>) -> QueryResult<usize> {
-    diesel::update(users::table.filter(users::id.eq(SqlUuid::from(id))))
-        .set(users::away_until.eq(until.map(SqlTimestamp)))
-        .execute(conn)
-        .await
+    diesel::update(users::table.filter(users::id.eq(id))).set(users::away_until.eq(until)).execute(conn).await
 }
 
 pub(crate) async fn by_email(conn: &mut Conn, email: &str) -> QueryResult<Option<User>> {
@@ -60,34 +56,28 @@ pub(crate) async fn by_email(conn: &mut Conn, email: &str) -> QueryResult<Option
 }
 
 pub(crate) async fn by_id(conn: &mut Conn, id: UserId) -> QueryResult<Option<User>> {
-    users::table
-        .filter(users::id.eq(SqlUuid::from(id)))
-        .select(User::as_select())
-        .first(conn)
-        .await
-        .optional()
+    users::table.filter(users::id.eq(id)).select(User::as_select()).first(conn).await.optional()
 }
 
 pub(crate) async fn is_disabled(conn: &mut Conn, id: UserId) -> QueryResult<bool> {
-    let disabled =
-        users::table.filter(users::id.eq(SqlUuid::from(id))).filter(users::disabled_at.is_not_null());
+    let disabled = users::table.filter(users::id.eq(id)).filter(users::disabled_at.is_not_null());
     Ok(disabled.count().get_result::<i64>(conn).await? > 0)
 }
 
 /// The key that proves a browser is known to a user. It survives password changes.
 pub(crate) async fn browser_key(conn: &mut Conn, id: UserId) -> QueryResult<Option<String>> {
     let key = coalesce(users::browser_key, users::password_hash);
-    users::table.filter(users::id.eq(SqlUuid::from(id))).select(key).first(conn).await.optional()
+    users::table.filter(users::id.eq(id)).select(key).first(conn).await.optional()
 }
 
 /// Also ends all of the user's sessions.
 pub(crate) async fn set_password(conn: &mut Conn, id: UserId, hash: &str) -> QueryResult<()> {
     let browser_key = coalesce(users::browser_key, users::password_hash).nullable();
-    diesel::update(users::table.filter(users::id.eq(SqlUuid::from(id))))
+    diesel::update(users::table.filter(users::id.eq(id)))
         .set((users::browser_key.eq(browser_key), users::password_hash.eq(hash)))
         .execute(conn)
         .await?;
-    diesel::delete(sessions::table.filter(sessions::user_id.eq(SqlUuid::from(id)))).execute(conn).await?;
+    diesel::delete(sessions::table.filter(sessions::user_id.eq(id))).execute(conn).await?;
     Ok(())
 }
 
@@ -129,14 +119,14 @@ pub(crate) async fn edit(
         let Some(mut user) = lock_user(conn, id).await? else { return Ok(UserEditOutcome::NotFound) };
         let entry = edit(&mut user);
         let stays = user.role == UserRole::Admin && user.disabled_at.is_none();
-        if !stays && admins == [SqlUuid::from(id)] {
+        if !stays && admins == [id] {
             return Ok(UserEditOutcome::LastAdmin);
         }
-        diesel::update(users::table.filter(users::id.eq(SqlUuid::from(id))))
+        diesel::update(users::table.filter(users::id.eq(id)))
             .set((
                 users::name.eq(&user.name),
                 users::role.eq(user.role.as_str()),
-                users::disabled_at.eq(user.disabled_at.map(SqlTimestamp)),
+                users::disabled_at.eq(user.disabled_at),
             ))
             .execute(conn)
             .await?;
@@ -158,7 +148,7 @@ pub(crate) async fn edit(
 }
 
 /// Locks the active admins with a no-op update.
-pub(crate) async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<SqlUuid>> {
+pub(crate) async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<UserId>> {
     diesel::update(users::table)
         .filter(users::role.eq(UserRole::Admin.as_str()))
         .filter(users::disabled_at.is_null())
@@ -169,7 +159,7 @@ pub(crate) async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<SqlUuid>> {
 }
 
 pub(crate) async fn lock_user(conn: &mut Conn, id: UserId) -> QueryResult<Option<User>> {
-    diesel::update(users::table.filter(users::id.eq(SqlUuid::from(id))))
+    diesel::update(users::table.filter(users::id.eq(id)))
         .set(users::role.eq(users::role))
         .returning(User::as_returning())
         .get_result(conn)
@@ -180,20 +170,20 @@ pub(crate) async fn lock_user(conn: &mut Conn, id: UserId) -> QueryResult<Option
 /// Users with no TOTP, passkey or session are omitted.
 pub(crate) async fn statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
     let mut statuses: HashMap<UserId, SignInStatus> = HashMap::new();
-    let confirmed: Vec<SqlUuid> =
+    let confirmed: Vec<UserId> =
         totp::table.filter(totp::confirmed_at.is_not_null()).select(totp::user_id).load(conn).await?;
     for id in confirmed {
-        statuses.entry(id.into()).or_default().totp = true;
+        statuses.entry(id).or_default().totp = true;
     }
-    let counted: Vec<(SqlUuid, i64)> = passkeys::table
+    let counted: Vec<(UserId, i64)> = passkeys::table
         .group_by(passkeys::user_id)
         .select((passkeys::user_id, diesel::dsl::count_star()))
         .load(conn)
         .await?;
     for (id, count) in counted {
-        statuses.entry(id.into()).or_default().passkeys = count;
+        statuses.entry(id).or_default().passkeys = count;
     }
-    let seen: Vec<(Option<SqlUuid>, Option<SqlTimestamp>)> = sessions::table
+    let seen: Vec<(Option<UserId>, Option<Timestamp>)> = sessions::table
         .filter(sessions::user_id.is_not_null())
         .group_by(sessions::user_id)
         .select((sessions::user_id, max(sessions::expires_at)))
@@ -201,7 +191,7 @@ pub(crate) async fn statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
         .await?;
     for (id, until) in seen {
         let (Some(id), Some(until)) = (id, until) else { continue };
-        statuses.entry(id.into()).or_default().session_until = Some(until.0);
+        statuses.entry(id).or_default().session_until = Some(until);
     }
     Ok(statuses)
 }
@@ -211,12 +201,11 @@ pub(crate) async fn sign_in_status(
     conn: &mut Conn,
     id: UserId,
 ) -> QueryResult<(SignInStatus, Option<Timestamp>)> {
-    let id = SqlUuid::from(id);
     let confirmed = totp::table.filter(totp::user_id.eq(id)).filter(totp::confirmed_at.is_not_null());
     let totp: i64 = confirmed.count().get_result(conn).await?;
     let passkeys: i64 = passkeys::table.filter(passkeys::user_id.eq(id)).count().get_result(conn).await?;
-    let away: Option<Option<SqlTimestamp>> =
+    let away: Option<Option<Timestamp>> =
         users::table.filter(users::id.eq(id)).select(users::away_until).first(conn).await.optional()?;
     let sign_in_status = SignInStatus { totp: totp > 0, passkeys, session_until: None };
-    Ok((sign_in_status, away.flatten().map(|at| at.0)))
+    Ok((sign_in_status, away.flatten()))
 }

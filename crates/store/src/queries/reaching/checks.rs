@@ -3,16 +3,15 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::reaching::{
     LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits, check_mail_limits, check_receipt_limit,
 };
+use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
-use uuid::Uuid;
 
 use super::notices::circumstances;
 use super::{Conn, reach, silenced};
@@ -20,17 +19,16 @@ use crate::model::delivery::Delivery;
 use crate::model::reach::TextingSetup;
 use crate::notices::ClaimRequest;
 use crate::schema::{attempts, conversations, customer_reach, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// The day on which clocks go back.
 const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
 
 pub(crate) struct CustomerChecks {
     pub(crate) setup: TextingSetup,
-    seen: HashMap<SqlUuid, i64>,
+    seen: HashMap<ConversationId, i64>,
     /// Chats whose wait is over.
-    settled: HashSet<Uuid>,
-    addresses: HashMap<SqlUuid, Option<String>>,
+    settled: HashSet<ConversationId>,
+    addresses: HashMap<ConversationId, Option<String>>,
     silenced: Vec<(String, DeliveryReason)>,
     sent: Vec<SentText>,
     now: Timestamp,
@@ -42,16 +40,15 @@ impl CustomerChecks {
         texts: &[Delivery],
         request: &ClaimRequest<'_>,
     ) -> QueryResult<Self> {
-        let chats: Vec<SqlUuid> =
-            texts.iter().filter_map(|text| text.conversation_id).map(SqlUuid::from).collect();
+        let chats: Vec<ConversationId> = texts.iter().filter_map(|text| text.conversation_id).collect();
         let numbers: Vec<String> = texts.iter().map(|text| text.phone.clone()).collect();
-        let seen: Vec<(SqlUuid, i64)> = conversations::table
+        let seen: Vec<(ConversationId, i64)> = conversations::table
             .filter(conversations::id.eq_any(chats.clone()))
             .select((conversations::id, conversations::seen_by_visitor))
             .load(conn)
             .await?;
         let settled = circumstances::settled(conn, &chats).await?;
-        let bound: Vec<(SqlUuid, Option<String>, Option<String>)> = customer_reach::table
+        let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_reach::table
             .filter(customer_reach::conversation_id.eq_any(chats))
             .select((customer_reach::conversation_id, customer_reach::phone, customer_reach::email))
             .load(conn)
@@ -72,8 +69,8 @@ impl CustomerChecks {
 
     /// The error says why the text must no longer be sent.
     pub(crate) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
-        let chat = SqlUuid::from(text.conversation_id.ok_or(DeliveryReason::WrongNumber)?);
-        let answers_a_text = text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
+        let chat = text.conversation_id.ok_or(DeliveryReason::WrongNumber)?;
+        let answers_a_text = text.facts.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
         if !answers_a_text && self.seen.get(&chat).is_some_and(|seen| *seen >= text.answer_seq()) {
             return Err(DeliveryReason::Seen);
         }
@@ -96,7 +93,7 @@ impl CustomerChecks {
             return check_mail_limits(&this, &self.sent, &self.setup.settings);
         }
         if text.kind == NoticeKind::CustomerReceipt {
-            if self.settled.contains(&chat.0) {
+            if self.settled.contains(&chat) {
                 return Err(DeliveryReason::Answered);
             }
             check_receipt_limit(&this, &self.sent, &self.setup.settings)?;
@@ -112,7 +109,7 @@ impl CustomerChecks {
 }
 
 fn as_sent(text: &Delivery, segments: u32, at: Timestamp) -> SentText {
-    let is_confirmed = text.facts.0.answer.as_ref().is_some_and(|answer| answer.is_confirmed);
+    let is_confirmed = text.facts.answer.as_ref().is_some_and(|answer| answer.is_confirmed);
     SentText { phone: text.phone.clone(), is_confirmed, segments, at }
 }
 
@@ -124,8 +121,8 @@ async fn sent_lately(
 ) -> QueryResult<Vec<SentText>> {
     let free =
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
-    let within = |time| attempts::started_at.gt(SqlTimestamp(request.now.minus(time)));
-    let sent: Vec<(Delivery, i32, SqlTimestamp)> = attempts::table
+    let within = |time| attempts::started_at.gt(request.now.minus(time));
+    let sent: Vec<(Delivery, i32, Timestamp)> = attempts::table
         .inner_join(deliveries::table)
         .filter(within(LIMITS_LOOK_BACK))
         .filter(deliveries::provider.eq_any(request.providers))
@@ -135,5 +132,5 @@ async fn sent_lately(
         .select((Delivery::as_select(), attempts::segments, attempts::started_at))
         .load(conn)
         .await?;
-    Ok(sent.iter().map(|(text, segments, at)| as_sent(text, segments.unsigned_abs(), at.0)).collect())
+    Ok(sent.iter().map(|(text, segments, at)| as_sent(text, segments.unsigned_abs(), *at)).collect())
 }

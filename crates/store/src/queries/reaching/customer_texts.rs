@@ -16,7 +16,6 @@ use super::{Conn, reach};
 use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// A text arriving later than this after ours starts a new chat.
 const GOES_ON_FOR: Duration = Duration::from_secs(30 * 86_400);
@@ -32,10 +31,10 @@ pub(crate) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<b
         return Ok(false);
     }
     let text = (
-        customer_texts::id.eq(SqlUuid::from(ClientMessageId::mint(&ManualClock::new(sms.received_at)))),
+        customer_texts::id.eq(ClientMessageId::mint(&ManualClock::new(sms.received_at))),
         customer_texts::phone.eq(sms.from),
         customer_texts::body.eq(body.into_string()),
-        customer_texts::received_at.eq(SqlTimestamp(sms.received_at)),
+        customer_texts::received_at.eq(sms.received_at),
     );
     Ok(diesel::insert_into(customer_texts::table).values(text).execute(conn).await? > 0)
 }
@@ -50,7 +49,7 @@ pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<
     let was_sent = customer_reach::conversation_id.eq_any(
         visitor_keys::table.filter(visitor_keys::phone.eq(&text.phone)).select(visitor_keys::conversation_id),
     );
-    let is_later = customer_reach::texted_at.gt(SqlTimestamp(text.received_at.plus(CLOCK_SKEW_MAX)));
+    let is_later = customer_reach::texted_at.gt(text.received_at.plus(CLOCK_SKEW_MAX));
     // Typing a number into a chat that gets blocked must not silence the number's owner.
     let is_sender_blocked = blocking::is_blocked(conn, &text.phone).await?;
     let heard = conversations::table
@@ -61,11 +60,11 @@ pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<
         .filter(conversations::status.ne(ConversationStatus::Closed.as_str()));
     let is_running = customer_reach::confirmed_at
         .is_not_null()
-        .and(customer_reach::confirmed_at.gt(SqlTimestamp(text.received_at.minus(KEEPS_FOR))))
+        .and(customer_reach::confirmed_at.gt(text.received_at.minus(KEEPS_FOR)))
         .and(diesel::dsl::exists(open));
     let latest: Option<ReachRow> = customer_reach::table
         .filter(customer_reach::phone.eq(&text.phone))
-        .filter(customer_reach::texted_at.gt(SqlTimestamp(text.received_at.minus(GOES_ON_FOR))))
+        .filter(customer_reach::texted_at.gt(text.received_at.minus(GOES_ON_FOR)))
         .filter(diesel::dsl::exists(heard))
         .order((
             is_running.desc(),
@@ -107,5 +106,5 @@ pub(crate) async fn settle(
 }
 
 pub(crate) async fn discard(conn: &mut Conn, text: &InboundText) -> QueryResult<()> {
-    diesel::delete(customer_texts::table.find(SqlUuid::from(text.id))).execute(conn).await.map(drop)
+    diesel::delete(customer_texts::table.find(text.id)).execute(conn).await.map(drop)
 }

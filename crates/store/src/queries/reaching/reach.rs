@@ -18,15 +18,14 @@ use crate::model::conversation::Conversation;
 use crate::model::delivery::{CUSTOMER_ROLE, Delivery, MAIL, NewDelivery};
 use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
 use crate::schema::{conversations, customer_reach, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
-pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, SqlUuid> {
-    customer_reach::table.find(SqlUuid::from(id))
+pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, ConversationId> {
+    customer_reach::table.find(id)
 }
 
 /// Creates the row if it is missing. Answers up to `told_seq` predate it and are never sent.
 pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId, told_seq: i64) -> QueryResult<()> {
-    let new = (customer_reach::conversation_id.eq(SqlUuid::from(id)), customer_reach::told_seq.eq(told_seq));
+    let new = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(told_seq));
     diesel::insert_into(customer_reach::table)
         .values(new)
         .on_conflict_do_nothing()
@@ -40,7 +39,7 @@ pub(crate) async fn lock(
     conn: &mut Conn,
     id: ConversationId,
 ) -> QueryResult<Option<(Conversation, ReachRow)>> {
-    let chat = conversations::table.find(SqlUuid::from(id)).select(Conversation::as_select());
+    let chat = conversations::table.find(id).select(Conversation::as_select());
     let chat: Option<Conversation> = locked!(chat).get_result(conn).await.optional()?;
     let Some(chat) = chat else { return Ok(None) };
     ensure(conn, id, chat.last_seq).await?;
@@ -53,10 +52,7 @@ pub(crate) async fn look_at(
     at: Option<Timestamp>,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let when = (
-        customer_reach::look_at.eq(at.map(SqlTimestamp)),
-        customer_reach::looked_at.eq(Some(SqlTimestamp(now))),
-    );
+    let when = (customer_reach::look_at.eq(at), customer_reach::looked_at.eq(Some(now)));
     diesel::update(row(id)).set(when).execute(conn).await.map(drop)
 }
 
@@ -67,7 +63,7 @@ pub(crate) async fn bind(
     phone: &str,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let texted = (customer_reach::phone.eq(phone), customer_reach::texted_at.eq(Some(SqlTimestamp(now))));
+    let texted = (customer_reach::phone.eq(phone), customer_reach::texted_at.eq(Some(now)));
     diesel::update(row(id)).set(texted).execute(conn).await.map(drop)
 }
 
@@ -78,7 +74,7 @@ pub(crate) async fn confirm(
     phone: &str,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let confirmed = customer_reach::confirmed_at.eq(Some(SqlTimestamp(now)));
+    let confirmed = customer_reach::confirmed_at.eq(Some(now));
     diesel::update(row(id).filter(customer_reach::phone.eq(phone)))
         .set(confirmed)
         .execute(conn)
@@ -117,7 +113,7 @@ pub(crate) async fn deliver(
     to: Result<Destination, DeliveryReason>,
     setup: &TextingSetup,
     clock: &dyn Clock,
-) -> QueryResult<SqlUuid> {
+) -> QueryResult<DeliveryId> {
     let (now, mut provider) = (clock.now(), setup.provider());
     match &to {
         Ok(Destination { via: Via::Text, address }) => bind(conn, chat.id, address, now).await?,
@@ -145,7 +141,7 @@ pub(crate) async fn deliver(
         ..Delivery::planned(planned, now)
     };
     events::insert_deliveries(conn, [&delivery]).await?;
-    Ok(delivery.id.into())
+    Ok(delivery.id)
 }
 
 /// Results are in the order of `chats`.
@@ -159,10 +155,10 @@ pub(crate) async fn of(
     let addresses =
         chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
     let silenced = silenced::among(conn, addresses).await?;
-    let ids: Vec<SqlUuid> = chats.iter().map(|chat| chat.id.into()).collect();
+    let ids: Vec<ConversationId> = chats.iter().map(|chat| chat.id).collect();
     let rows = customer_reach::table.filter(customer_reach::conversation_id.eq_any(ids));
     let rows: Vec<ReachRow> = rows.select(ReachRow::as_select()).load(conn).await?;
-    let ids: Vec<SqlUuid> = rows.iter().filter_map(|row| row.delivery_id).map(SqlUuid::from).collect();
+    let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
     let texts: Vec<Delivery> =
         deliveries::table.filter(deliveries::id.eq_any(ids)).select(Delivery::as_select()).load(conn).await?;
 

@@ -18,7 +18,6 @@ use super::{Conn, reach};
 use crate::model::conversation::Conversation;
 use crate::model::reach::ReachRow;
 use crate::schema::{customer_reach, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// No receipt is sent within this time of any other text, so that two auto-responders cannot loop.
 const PAUSE: Duration = Duration::from_secs(86_400);
@@ -42,9 +41,9 @@ pub(crate) async fn plan(
         .iter()
         .any(|first| first.by_text.is_some());
     let lately = deliveries::table
-        .filter(deliveries::conversation_id.eq(SqlUuid::from(chat.id)))
+        .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
-        .filter(deliveries::created_at.gt(SqlTimestamp(now.minus(PAUSE))));
+        .filter(deliveries::created_at.gt(now.minus(PAUSE)));
     if !waits || !began_by_text || diesel::select(diesel::dsl::exists(lately)).get_result(conn).await? {
         return Ok(());
     }

@@ -10,7 +10,6 @@ use super::Conn;
 use super::people::recipients::HEARD_OF_WITHIN;
 use crate::model::reach::Silence;
 use crate::schema::{blocked_numbers, silenced};
-use crate::types::SqlTimestamp;
 
 /// Applies a request made at `at`, unless a later one is known. `None` is START.
 pub(crate) async fn set(
@@ -19,12 +18,11 @@ pub(crate) async fn set(
     silence: Option<Silence>,
     at: Timestamp,
 ) -> QueryResult<()> {
-    let wish = (silenced::reason.eq(silence.map(Silence::as_str)), silenced::since.eq(SqlTimestamp(at)));
+    let wish = (silenced::reason.eq(silence.map(Silence::as_str)), silenced::since.eq(at));
     let new = diesel::insert_into(silenced::table).values((silenced::address.eq(phone), wish));
     new.on_conflict_do_nothing().execute(conn).await?;
-    let of_a_wrong_clock = silenced::since.gt(SqlTimestamp(at.plus(HEARD_OF_WITHIN)));
-    let earlier =
-        silenced::table.find(phone).filter(silenced::since.le(SqlTimestamp(at)).or(of_a_wrong_clock));
+    let of_a_wrong_clock = silenced::since.gt(at.plus(HEARD_OF_WITHIN));
+    let earlier = silenced::table.find(phone).filter(silenced::since.le(at).or(of_a_wrong_clock));
     diesel::update(earlier).set(wish).execute(conn).await.map(drop)
 }
 

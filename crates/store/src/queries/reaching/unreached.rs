@@ -8,7 +8,7 @@ use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Texting, Unreached};
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -21,7 +21,6 @@ use crate::model::conversation::Conversation;
 use crate::model::delivery::{Delivery, NewDelivery};
 use crate::model::reach::Silence;
 use crate::schema::{conversations, customer_reach, deliveries};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Must match the condition of the partial index `deliveries_missed_customer`.
 const HAS_MISSED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
@@ -43,8 +42,8 @@ pub(crate) async fn follow_up(
             Some(id) => reach::lock(conn, id).await?,
             None => None,
         };
-        let missed = deliveries::table.find(SqlUuid::from(text.id)).filter(sql::<Bool>(HAS_MISSED));
-        let acknowledged = deliveries::acknowledged_at.eq(Some(SqlTimestamp(clock.now())));
+        let missed = deliveries::table.find(text.id).filter(sql::<Bool>(HAS_MISSED));
+        let acknowledged = deliveries::acknowledged_at.eq(Some(clock.now()));
         let is_first = diesel::update(missed).set(acknowledged).execute(conn).await? > 0;
         let Some((chat, _)) = locked.filter(|_| is_first) else { return Ok(()) };
 
@@ -53,11 +52,11 @@ pub(crate) async fn follow_up(
             silenced::set(conn, &text.phone, Some(Silence::Stopped), text.created_at).await?;
         }
         let is_worth_reopening =
-            (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.0.preview);
+            (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.preview);
         let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
         // The person in the chat window may not be the one who texted.
         let is_owed_a_text =
-            chat.last_seq == seq && text.facts.0.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
+            chat.last_seq == seq && text.facts.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
         let is_seen = chat.seen_by_visitor >= seq && !is_owed_a_text;
         if is_over || chat.is_blocked || is_seen || chat.is_unreached() {
             return Ok(());
@@ -89,8 +88,8 @@ async fn mail_instead(
     let to @ Ok(_) = reach::destination(conn, &setup, None, chat.email.as_deref()).await? else {
         return Ok(false);
     };
-    let mail = reach::deliver(conn, chat, (text.kind, text.facts.0.clone()), to, &setup, clock).await?;
-    let unless_overtaken = reach::row(chat.id).filter(customer_reach::delivery_id.eq(SqlUuid::from(text.id)));
+    let mail = reach::deliver(conn, chat, (text.kind, text.facts.clone()), to, &setup, clock).await?;
+    let unless_overtaken = reach::row(chat.id).filter(customer_reach::delivery_id.eq(text.id));
     diesel::update(unless_overtaken).set(customer_reach::delivery_id.eq(mail)).execute(conn).await?;
     Ok(true)
 }
@@ -107,10 +106,10 @@ pub(crate) async fn mark(
     }
     let reopened = (chat.status == ConversationStatus::Closed).then_some((
         conversations::status.eq(ConversationStatus::Open.as_str()),
-        conversations::closed_at.eq(None::<SqlTimestamp>),
-        conversations::waiting_since.eq(None::<SqlTimestamp>),
+        conversations::closed_at.eq(None::<Timestamp>),
+        conversations::waiting_since.eq(None::<Timestamp>),
     ));
-    let row = conversations::table.find(SqlUuid::from(chat.id));
+    let row = conversations::table.find(chat.id);
     diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
     let reason = customer_reach::unreached_reason.eq(reason.as_str());
     // If the chat is already unreached, notify again only when it gets its first number.

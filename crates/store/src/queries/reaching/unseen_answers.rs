@@ -19,15 +19,14 @@ use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery::Delivery;
 use crate::model::reach::{ReachRow, TextingSetup};
 use crate::schema::{customer_reach, deliveries, messages};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Limits on answers and characters per mail; a text is cut much sooner. The link leads to the full chat.
 const ANSWERS_MAX: i64 = 300;
 const KEPT_CHARS: usize = 20_000;
 
 pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
-    let of_a_wrong_clock = customer_reach::looked_at.gt(SqlTimestamp(now.plus(CLOCK_SKEW_MAX)));
-    let ids: Vec<SqlUuid> = customer_reach::table
+    let of_a_wrong_clock = customer_reach::looked_at.gt(now.plus(CLOCK_SKEW_MAX));
+    customer_reach::table
         .filter(
             customer_reach::look_at
                 .is_not_null()
@@ -36,7 +35,7 @@ pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryRes
         )
         .filter(
             customer_reach::look_at
-                .le(SqlTimestamp(now))
+                .le(now)
                 .or(of_a_wrong_clock)
                 .or(customer_reach::is_untold)
                 .or(customer_reach::has_new_text),
@@ -45,8 +44,7 @@ pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryRes
         .limit(limit)
         .select(customer_reach::conversation_id)
         .load(conn)
-        .await?;
-    Ok(ids.into_iter().map(Into::into).collect())
+        .await
 }
 
 pub(crate) async fn look(
@@ -130,7 +128,7 @@ pub(crate) async fn held_until(
 
 async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {
     messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+        .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(seq))
         .filter(messages::author.eq(Author::Agent.as_str()))
         .order(messages::seq)
@@ -146,7 +144,7 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
         return Ok(None);
     }
     let latest: Option<Delivery> = deliveries::table
-        .filter(deliveries::conversation_id.eq(SqlUuid::from(row.conversation_id)))
+        .filter(deliveries::conversation_id.eq(row.conversation_id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
         .order((deliveries::created_at.desc(), deliveries::id.desc()))
         .select(Delivery::as_select())
@@ -166,7 +164,7 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
 /// Prepends the missed answer if it fits: "Did you get that?" is useless on its own.
 fn words(missed: Option<Delivery>, answers: &[Message]) -> String {
     let new: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
-    let missed = missed.map(|text| text.facts.0.preview).filter(|words| !new.contains(&words.as_str()));
+    let missed = missed.map(|text| text.facts.preview).filter(|words| !new.contains(&words.as_str()));
     let new = new.join("\n");
     missed.map(|words| format!("{words}\n{new}")).filter(|all| wording::fits_a_text(all)).unwrap_or(new)
 }
@@ -177,14 +175,14 @@ async fn whereabouts(
     id: ConversationId,
     now: Timestamp,
 ) -> QueryResult<(Whereabouts, i64, Timestamp)> {
-    let (via, seq, asked_at): (Option<String>, i64, SqlTimestamp) = messages::table
-        .filter(messages::conversation_id.eq(SqlUuid::from(id)))
+    let (via, seq, asked_at): (Option<String>, i64, Timestamp) = messages::table
+        .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor.as_str()))
         .order(messages::seq.desc())
         .select((messages::via, messages::seq, messages::created_at))
         .first(conn)
         .await?;
-    let online_until = presence::online_until(conn, vec![id.into()]).await?;
+    let online_until = presence::online_until(conn, vec![id]).await?;
     let whereabouts = match (via, online_until.get(&id)) {
         (Some(_), _) => Whereabouts::Texting,
         (None, Some(until)) if until.within(VISIT_HOLDS + CLOCK_SKEW_MAX, now) > now => {
@@ -192,7 +190,7 @@ async fn whereabouts(
         }
         (None, _) => Whereabouts::Left,
     };
-    Ok((whereabouts, seq, asked_at.0))
+    Ok((whereabouts, seq, asked_at))
 }
 
 async fn plan(

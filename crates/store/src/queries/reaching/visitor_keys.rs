@@ -13,7 +13,6 @@ use crate::model::conversation::Conversation;
 use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::reach::{ContactChange, ReachRow, Silence};
 use crate::schema::{conversations, visitor_keys as keys};
-use crate::types::{SqlTimestamp, SqlUuid};
 
 /// Maximum keys per chat; a new one evicts the oldest.
 const KEYS_MAX: usize = 20;
@@ -37,27 +36,23 @@ async fn add(
 ) -> QueryResult<()> {
     let key = (
         keys::token_hash.eq(token.as_bytes().to_vec()),
-        keys::conversation_id.eq(SqlUuid::from(chat)),
+        keys::conversation_id.eq(chat),
         keys::phone.eq(phone),
-        keys::created_at.eq(SqlTimestamp(now)),
-        keys::link_expires_at.eq(link_expires_at.map(SqlTimestamp)),
+        keys::created_at.eq(now),
+        keys::link_expires_at.eq(link_expires_at),
     );
     diesel::insert_into(keys::table).values(key).execute(conn).await.map(drop)
 }
 
 /// The number or address that got the latest link.
 pub(crate) async fn last_sent_to(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
-    let links = keys::table
-        .filter(keys::conversation_id.eq(SqlUuid::from(id)))
-        .filter(keys::link_expires_at.is_not_null());
+    let links = keys::table.filter(keys::conversation_id.eq(id)).filter(keys::link_expires_at.is_not_null());
     links.order(keys::link_expires_at.desc()).select(keys::phone).first(conn).await.optional()
 }
 
 pub(crate) async fn opens(conn: &mut Conn, id: ConversationId, key: TokenHash) -> QueryResult<bool> {
     let key = keys::table.find(key.as_bytes().to_vec()).filter(keys::link_expires_at.is_null());
-    diesel::select(diesel::dsl::exists(key.filter(keys::conversation_id.eq(SqlUuid::from(id)))))
-        .get_result(conn)
-        .await
+    diesel::select(diesel::dsl::exists(key.filter(keys::conversation_id.eq(id)))).get_result(conn).await
 }
 
 pub(crate) async fn first_token(
@@ -74,11 +69,11 @@ async fn lock_by_link(
     link: TokenHash,
     now: Timestamp,
 ) -> QueryResult<Option<(Conversation, ReachRow, String)>> {
-    let good = keys::table.find(link.as_bytes().to_vec()).filter(keys::link_expires_at.gt(SqlTimestamp(now)));
-    let found: Option<(SqlUuid, String)> =
+    let good = keys::table.find(link.as_bytes().to_vec()).filter(keys::link_expires_at.gt(now));
+    let found: Option<(ConversationId, String)> =
         good.select((keys::conversation_id, keys::phone)).first(conn).await.optional()?;
     let Some((id, phone)) = found else { return Ok(None) };
-    let locked = reach::lock(conn, id.into())
+    let locked = reach::lock(conn, id)
         .await?
         .filter(|(_, row)| row.phone.iter().chain(&row.email).any(|bound| *bound == phone));
     Ok(locked.map(|(chat, row)| (chat, row, phone)))
@@ -93,7 +88,7 @@ pub(crate) async fn open_link(
     in_transaction!(conn, async |conn| {
         let Some((chat, _, phone)) = lock_by_link(conn, link, now).await? else { return Ok(None) };
         let earlier: Vec<Vec<u8>> = keys::table
-            .filter(keys::conversation_id.eq(SqlUuid::from(chat.id)))
+            .filter(keys::conversation_id.eq(chat.id))
             .filter(keys::link_expires_at.is_null())
             .order(keys::created_at.desc())
             .select(keys::token_hash)
@@ -129,10 +124,7 @@ pub(crate) async fn decline_link(
             contacts::write(conn, &chat, &row, &removal, None).await?;
             // The stranger may be the one who read the answer.
             let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
-            diesel::update(conversations::table.find(SqlUuid::from(chat.id)))
-                .set(unseen)
-                .execute(conn)
-                .await?;
+            diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
             unreached::mark(conn, &chat, row.told_seq, reason).await?;
         }
         Ok(Some(chat.id))
@@ -148,7 +140,7 @@ pub(crate) async fn revoke(
     kept: Option<TokenHash>,
 ) -> QueryResult<()> {
     let mut revoked = diesel::delete(keys::table)
-        .filter(keys::conversation_id.eq(SqlUuid::from(id)))
+        .filter(keys::conversation_id.eq(id))
         .filter(keys::phone.ne(stays.unwrap_or_default()))
         .into_boxed();
     if let Some(kept) = kept {

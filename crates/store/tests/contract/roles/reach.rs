@@ -130,7 +130,7 @@ fn number(phone: &str) -> ContactChange {
 }
 
 fn told(sent: &[ClaimedAttempt]) -> Vec<(&str, &str)> {
-    sent.iter().map(|text| (&*text.delivery.phone, &*text.delivery.facts.0.preview)).collect()
+    sent.iter().map(|text| (&*text.delivery.phone, &*text.delivery.facts.preview)).collect()
 }
 
 async fn an_answer_goes_once_and_to_one_number(db: Db) {

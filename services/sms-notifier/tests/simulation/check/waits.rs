@@ -67,7 +67,7 @@ pub fn looked_after(
 pub fn sleeps_well(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Result<(), String> {
     let may_ring = delivery.kind.is_urgent()
         || delivery.is_to_customer()
-        || (delivery.kind == NoticeKind::CustomerUnreached && delivery.facts.0.is_in_conversation)
+        || (delivery.kind == NoticeKind::CustomerUnreached && delivery.facts.is_in_conversation)
         || matches!(delivery.kind, NoticeKind::Chat(NoticeType::CustomerReply) | NoticeKind::DailyLimit);
     if !may_ring && is_quiet(world.settings.quiet_hours.as_ref(), sent_at) {
         return Err(format!("{:?}, planned at {}, rang at {sent_at}", delivery.kind, delivery.created_at));

@@ -1,0 +1,12 @@
+//! The SQL types and functions that both databases have.
+
+pub use deskbell_domain::sql::{Id, Instant, Json, SqlJson};
+pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};
+
+#[diesel::declare_sql_function]
+extern "SQL" {
+    fn coalesce(value: Nullable<Text>, otherwise: Text) -> Text;
+
+    /// `first` counts from 1; both arguments are in characters.
+    fn substr(text: Text, first: Integer, length: Integer) -> Text;
+}
