@@ -99,10 +99,6 @@ impl Store {
             None => Ok(()),
         }
     }
-
-    pub async fn ping(&self) -> StoreResult<()> {
-        read!(self, |conn, queries| queries::health::ping(conn))
-    }
 }
 
 impl From<GetError> for StoreError {
@@ -115,48 +111,58 @@ impl From<GetError> for StoreError {
     }
 }
 
-/// Runs a query from `queries/` on either backend, possibly on a read-only connection.
-macro_rules! read {
-    ($store:expr, |$conn:ident, $queries:ident| $body:expr) => {
+/// Makes a method of [`Store`] for each row: `read user(id: UserId) -> Option<User> = users::by_id;` calls
+/// `queries::SUBJECT::users::by_id` on whichever database this is.
+///
+/// `read` may get a connection that cannot write, `change` may write, and `forget` repeats a change until it
+/// deletes nothing, and returns the sum.
+macro_rules! methods {
+    (
+        in $subject:ident:
+        $($(#[$doc:meta])* $vis:vis $how:ident $name:ident($($arg:ident: $type:ty),* $(,)?) -> $result:ty = $($query:ident)::+;)+
+    ) => {
+        impl $crate::Store {$(
+            $(#[$doc])*
+            $vis async fn $name(&self, $($arg: $type),*) -> $crate::StoreResult<$result> {
+                // An `async fn` is compiled again in every crate that awaits it, and so is all that it awaits.
+                // Behind this box the query is compiled once, here. The arguments are borrowed as one value to give
+                // all their lifetimes one bound.
+                fn boxed<'a>(
+                    store: &'a $crate::Store,
+                    arguments: &'a mut Option<($($type,)*)>,
+                ) -> futures_util::future::BoxFuture<'a, $crate::StoreResult<$result>> {
+                    let ($($arg,)*) = arguments.take().expect("they are given below");
+                    Box::pin(async move { methods!(@$how store, $subject::$($query)::+($($arg),*)) })
+                }
+                boxed(self, &mut Some(($($arg,)*))).await
+            }
+        )+}
+    };
+    (@read $($call:tt)+) => { methods!(@on reader $($call)+) };
+    (@change $($call:tt)+) => { methods!(@on writer $($call)+) };
+    (@forget $($call:tt)+) => {{
+        let mut forgotten = 0;
+        loop {
+            match methods!(@on writer $($call)+)? {
+                0 => break Ok(forgotten),
+                some => forgotten += some,
+            }
+        }
+    }};
+    (@on $pool:ident $store:ident, $($query:ident)::+($($arg:ident),*)) => {
         match &$store.backend {
             $crate::backend::Backend::Pg(pool) => {
-                use $crate::pg::queries as $queries;
-                let mut connection = pool.get().await?;
-                let $conn = &mut *connection;
-                $body.await.map_err($crate::error::StoreError::from)
+                $crate::pg::queries::$($query)::+(&mut *pool.get().await?, $($arg),*).await
             }
             $crate::backend::Backend::Sqlite(pools) => {
-                use $crate::sqlite::queries as $queries;
-                let mut lease = $crate::sqlite::PooledConnection::take(&pools.reader).await?;
-                let $conn = &mut *lease;
-                let answer = $body.await.map_err($crate::error::StoreError::from);
+                let mut lease = $crate::sqlite::PooledConnection::take(&pools.$pool).await?;
+                let answer = $crate::sqlite::queries::$($query)::+(&mut *lease, $($arg),*).await;
                 lease.give_back();
                 answer
             }
         }
+        .map_err($crate::StoreError::from)
     };
 }
 
-/// Like `read!`, for queries that write.
-macro_rules! change {
-    ($store:expr, |$conn:ident, $queries:ident| $body:expr) => {
-        match &$store.backend {
-            $crate::backend::Backend::Pg(pool) => {
-                use $crate::pg::queries as $queries;
-                let mut connection = pool.get().await?;
-                let $conn = &mut *connection;
-                $body.await.map_err($crate::error::StoreError::from)
-            }
-            $crate::backend::Backend::Sqlite(pools) => {
-                use $crate::sqlite::queries as $queries;
-                let mut lease = $crate::sqlite::PooledConnection::take(&pools.writer).await?;
-                let $conn = &mut *lease;
-                let answer = $body.await.map_err($crate::error::StoreError::from);
-                lease.give_back();
-                answer
-            }
-        }
-    };
-}
-
-pub(crate) use {change, read};
+pub(crate) use methods;

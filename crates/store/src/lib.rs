@@ -7,42 +7,36 @@
 //! Business rules come from `deskbell_domain`, and are passed in as functions where they have to run inside a
 //! transaction.
 
-mod audited;
+mod audit;
 mod backend;
-mod blocking;
-pub mod chats;
+mod company;
+mod conversations;
 mod error;
-mod heartbeat;
-mod inbound_sms;
-mod inbox;
+mod events;
+mod health;
 mod ingest;
-mod live;
-mod mail;
+mod links;
 pub mod model;
-mod networks;
-pub mod notices;
-mod outbox;
-mod panel;
-pub mod people;
+mod notices;
+mod people;
 mod pg;
 mod prepared;
-mod reach;
+mod reaching;
 mod retention;
 mod schema;
-mod site;
-pub mod sms_answers;
 mod sql;
 mod sqlite;
-pub mod waits;
 
-pub use audited::{DescribeLinkOpened, EditRecipient, RecipientEditOutcome, SettingsChange};
 pub use backend::{Store, StoreOptions};
 pub use error::{StoreError, StoreResult};
 pub use ingest::{
     AppendMessage, EncodeEvent, IngestError, IngestLimits, IngestWriter, Ingested, PendingEvent,
     StartConversation, Visitor,
 };
-pub use networks::NewEmergency;
-pub use notices::{
+pub use model::admin::SettingsChange;
+pub use model::claim::{
     AppliedChange, AttemptEnd, Claim, ClaimRequest, ClaimedAttempt, DeliveryChange, RecordedEvent,
 };
+pub use model::conversation::NewEmergency;
+pub use model::link::DescribeLinkOpened;
+pub use model::recipient::{EditRecipient, RecipientEditOutcome};

@@ -1,71 +1,106 @@
-//! Users of the panel: invitations, changes and login credentials.
+//! Users, their sessions and credentials, and recipients.
 
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, Timestamp, UserId};
+use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, RecipientId, Timestamp, UserId};
 use serde_json::Value;
 
-use crate::audited::EditRecipient;
-use crate::backend::{Store, change, read};
+use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::model::admin::AuditEntry;
-use crate::model::credential::{Passkey, PasskeyAdded, Totp};
-use crate::model::invitation::{AcceptInvitation, Accepted, Invitation, Invited};
+use crate::model::claim::PlanUnreachable;
+use crate::model::credential::{NewChallenge, Passkey, PasskeyAdded, Totp, TotpConfirmation};
+use crate::model::invitation::{AcceptInvitation, Accepted, DescribeAccepted, Invitation, Invited};
 use crate::model::person::{
     EditUser, OpenSession, Setup, SetupOutcome, SignInStatus, SignInStatuses, UserEditOutcome,
 };
-use crate::model::user::User;
+use crate::model::recipient::{EditRecipient, RecipientEditOutcome};
+use crate::model::user::{Colleague, Session, User};
 
-/// Setup codes valid at once: as many as processes may start together.
-const SETUP_CODES_KEPT: i64 = 16;
-/// Maximum pending invitations.
-pub const INVITATIONS_MAX: i64 = 200;
-/// Per user.
-pub const PASSKEYS_MAX: i64 = 20;
-/// Maximum pending challenges. Each is about 1 KB.
-pub const CHALLENGES_MAX: i64 = 10_000;
+methods! {
+    in people:
 
-pub type DescribeAccepted<'a> = dyn Fn(&Invitation, &User) -> AuditEntry + Send + Sync + 'a;
+    pub read totp(user: UserId) -> Option<Totp> = credentials::totp;
+    pub change begin_totp(user: UserId, secret: &[u8], now: Timestamp) -> bool = credentials::begin_totp;
+    pub change confirm_totp(confirmation: &TotpConfirmation<'_>, entry: &AuditEntry) -> bool
+        = credentials::confirm_totp;
+    pub change use_totp_step(user: UserId, step: i64) -> bool = credentials::use_totp_step;
+    pub change use_recovery_code(user: UserId, code: TokenHash, entry: &AuditEntry) -> bool
+        = credentials::use_recovery_code;
+    pub change end_totp(user: UserId, entry: &AuditEntry) -> bool = credentials::end_totp;
+    pub change add_challenge(challenge: &NewChallenge<'_>, now: Timestamp) -> bool = credentials::add_challenge;
+    pub change take_challenge(id: ChallengeId, user: Option<UserId>, now: Timestamp) -> Option<Value>
+        = credentials::take_challenge;
+    pub change forget_challenges(before: Timestamp) -> usize = credentials::forget_challenges;
+    pub change add_passkey(passkey: &Passkey, entry: &AuditEntry) -> PasskeyAdded = credentials::add_passkey;
+    pub read passkeys_of(user: UserId) -> Vec<Passkey> = credentials::passkeys_of;
+    pub read passkey(credential_id: &[u8]) -> Option<Passkey> = credentials::passkey;
+    pub change note_passkey_use(id: PasskeyId, credential: &Value, now: Timestamp) -> ()
+        = credentials::note_passkey_use;
+    /// Returns false if the user has no such passkey.
+    pub change remove_passkey(user: UserId, id: PasskeyId, entry: &AuditEntry) -> bool = credentials::remove_passkey;
 
-/// Proof that a user's authenticator app works.
-#[derive(Clone, Copy)]
-pub struct TotpConfirmation<'a> {
-    pub user: UserId,
-    pub secret: &'a [u8],
-    /// The time step of the code they entered.
-    pub step: i64,
-    pub recovery_codes: &'a [TokenHash],
-}
+    pub change add_invitation(invitation: &Invitation, token: TokenHash, entry: &AuditEntry) -> Invited
+        = invitations::add;
+    pub read invitations() -> Vec<Invitation> = invitations::waiting;
+    pub read peek_invitation(token: TokenHash) -> Option<Invitation> = invitations::peek;
+    pub change withdraw_invitation(id: InvitationId, entry: &AuditEntry) -> bool = invitations::withdraw;
+    pub change accept_invitation(accept: &AcceptInvitation<'_>, describe: &DescribeAccepted<'_>) -> Accepted
+        = invitations::accept;
+    pub change forget_invitations(before: Timestamp) -> usize = invitations::forget;
 
-#[derive(Clone, Copy, Debug)]
-pub struct NewChallenge<'a> {
-    pub id: ChallengeId,
-    /// The user adding a passkey; `None` for a login.
-    pub user: Option<UserId>,
-    /// What the response is verified against.
-    pub state: &'a Value,
-    pub expires_at: Timestamp,
+    /// Returns false if the number is taken.
+    pub change add_recipient(recipient: &Recipient, entry: &AuditEntry) -> bool = recipients::add_recipient;
+    /// Changing the number revokes the links sent to the old one.
+    pub change edit_recipient(id: RecipientId, edit: &EditRecipient<'_>, now: Timestamp) -> RecipientEditOutcome
+        = recipients::edit_recipient;
+    /// `None` unless `ids` are exactly the existing recipients.
+    pub change order_recipients(ids: &[RecipientId], entry: &AuditEntry) -> Option<Vec<Recipient>>
+        = recipients::order_recipients;
+    /// Also revokes their links. Returns false if there is no such recipient.
+    pub change remove_recipient(id: RecipientId, entry: &AuditEntry) -> bool = recipients::remove_recipient;
+    pub change tell_of_unreachable(now: Timestamp, plan: &PlanUnreachable<'_>) -> usize
+        = recipients::tell_of_unreachable;
+    /// The owner comes first.
+    pub read recipients() -> Vec<Recipient> = recipients::list;
+
+    pub change add_session(token: TokenHash, session: &Session, entry: &AuditEntry) -> () = sessions::begin_session;
+    pub read session(token: TokenHash, now: Timestamp) -> Option<(Session, User)> = sessions::session;
+    pub change end_session(token: TokenHash) -> () = sessions::delete_session;
+    pub change forget_sessions(before: Timestamp) -> usize = sessions::forget_sessions;
+    pub change confirm_session(token: TokenHash, now: Timestamp) -> () = sessions::confirm_session;
+    pub change extend_session(token: TokenHash, until: Timestamp) -> () = sessions::extend_session;
+    pub read sessions_of(id: UserId, now: Timestamp, limit: i64) -> Vec<OpenSession> = sessions::sessions_of;
+    /// Returns false if the user has no such session.
+    pub change end_session_of(id: UserId, token: TokenHash, entry: &AuditEntry) -> bool = sessions::end_session_of;
+    /// Returns how many sessions ended.
+    pub change end_sessions(id: UserId, entry: &AuditEntry) -> usize = sessions::end_sessions_audited;
+
+    pub change add_setup_code(code: TokenHash, now: Timestamp) -> () = setup::add_setup_code;
+    pub read knows_setup_code(code: TokenHash) -> bool = setup::knows_setup_code;
+    pub change set_up(setup: &Setup<'_>) -> SetupOutcome = setup::set_up;
+
+    pub change add_user(user: &User, entry: &AuditEntry) -> bool = users::add_user;
+    pub change change_password(user: &User, hash: &str, entry: &AuditEntry) -> () = users::change_password;
+    /// All users, oldest first.
+    pub read colleagues(limit: i64) -> Vec<Colleague> = users::colleagues;
+    pub change set_away(id: UserId, until: Option<Timestamp>) -> () = users::set_away;
+    pub read count_users() -> i64 = users::count;
+    /// Oldest first.
+    pub read users(limit: i64) -> Vec<User> = users::list;
+    /// `email` must be lower case.
+    pub read user_by_email(email: &str) -> Option<User> = users::by_email;
+    pub read user(id: UserId) -> Option<User> = users::by_id;
+    pub read browser_key(id: UserId) -> Option<String> = users::browser_key;
+    pub read statuses() -> SignInStatuses = users::statuses;
+    pub read sign_in_status(id: UserId) -> (SignInStatus, Option<Timestamp>) = users::sign_in_status;
+    change edit_person(id: UserId, user: &EditUser<'_>, recipient: Option<&EditRecipient<'_>>) -> UserEditOutcome
+        = users::edit;
 }
 
 impl Store {
-    pub async fn add_setup_code(&self, code: TokenHash, now: Timestamp) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::people::setup::add_setup_code(
-            conn,
-            code,
-            now,
-            SETUP_CODES_KEPT
-        ))
-    }
-
-    pub async fn knows_setup_code(&self, code: TokenHash) -> StoreResult<bool> {
-        read!(self, |conn, queries| queries::people::setup::knows_setup_code(conn, code))
-    }
-
-    pub async fn set_up(&self, setup: &Setup<'_>) -> StoreResult<SetupOutcome> {
-        change!(self, |conn, queries| queries::people::setup::set_up(conn, setup))
-    }
-
     pub async fn edit_user(&self, id: UserId, edit: &EditUser<'_>) -> StoreResult<UserEditOutcome> {
-        change!(self, |conn, queries| queries::people::users::edit(conn, id, edit, None))
+        self.edit_person(id, edit, None).await
     }
 
     pub async fn edit_user_and_recipient(
@@ -74,163 +109,6 @@ impl Store {
         edit: &EditUser<'_>,
         edit_recipient: &EditRecipient<'_>,
     ) -> StoreResult<UserEditOutcome> {
-        change!(self, |conn, queries| queries::people::users::edit(conn, id, edit, Some(edit_recipient)))
-    }
-
-    pub async fn statuses(&self) -> StoreResult<SignInStatuses> {
-        read!(self, |conn, queries| queries::people::users::statuses(conn))
-    }
-
-    pub async fn sign_in_status(&self, id: UserId) -> StoreResult<(SignInStatus, Option<Timestamp>)> {
-        read!(self, |conn, queries| queries::people::users::sign_in_status(conn, id))
-    }
-
-    pub async fn sessions_of(&self, id: UserId, now: Timestamp, limit: i64) -> StoreResult<Vec<OpenSession>> {
-        read!(self, |conn, queries| queries::people::sessions::sessions_of(conn, id, now, limit))
-    }
-
-    /// Returns false if the user has no such session.
-    pub async fn end_session_of(
-        &self,
-        id: UserId,
-        token: TokenHash,
-        entry: &AuditEntry,
-    ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::sessions::end_session_of(conn, id, token, entry))
-    }
-
-    /// Returns how many sessions ended.
-    pub async fn end_sessions(&self, id: UserId, entry: &AuditEntry) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::people::sessions::end_sessions_audited(conn, id, entry))
-    }
-
-    pub async fn add_invitation(
-        &self,
-        invitation: &Invitation,
-        token: TokenHash,
-        entry: &AuditEntry,
-    ) -> StoreResult<Invited> {
-        change!(self, |conn, queries| queries::people::invitations::add(
-            conn,
-            invitation,
-            token,
-            INVITATIONS_MAX,
-            entry
-        ))
-    }
-
-    pub async fn invitations(&self) -> StoreResult<Vec<Invitation>> {
-        read!(self, |conn, queries| queries::people::invitations::waiting(conn, INVITATIONS_MAX))
-    }
-
-    pub async fn peek_invitation(&self, token: TokenHash) -> StoreResult<Option<Invitation>> {
-        read!(self, |conn, queries| queries::people::invitations::peek(conn, token))
-    }
-
-    pub async fn withdraw_invitation(&self, id: InvitationId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::invitations::withdraw(conn, id, entry))
-    }
-
-    pub async fn accept_invitation(
-        &self,
-        accept: &AcceptInvitation<'_>,
-        describe: &DescribeAccepted<'_>,
-    ) -> StoreResult<Accepted> {
-        change!(self, |conn, queries| queries::people::invitations::accept(conn, accept, describe))
-    }
-
-    pub async fn forget_invitations(&self, before: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::people::invitations::forget(conn, before))
-    }
-
-    pub async fn totp(&self, user: UserId) -> StoreResult<Option<Totp>> {
-        read!(self, |conn, queries| queries::people::credentials::totp(conn, user))
-    }
-
-    pub async fn begin_totp(&self, user: UserId, secret: &[u8], now: Timestamp) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::begin_totp(conn, user, secret, now))
-    }
-
-    pub async fn confirm_totp(
-        &self,
-        confirmation: &TotpConfirmation<'_>,
-        entry: &AuditEntry,
-    ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::confirm_totp(conn, confirmation, entry))
-    }
-
-    pub async fn use_totp_step(&self, user: UserId, step: i64) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::use_totp_step(conn, user, step))
-    }
-
-    pub async fn use_recovery_code(
-        &self,
-        user: UserId,
-        code: TokenHash,
-        entry: &AuditEntry,
-    ) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::use_recovery_code(
-            conn, user, code, entry
-        ))
-    }
-
-    pub async fn end_totp(&self, user: UserId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::end_totp(conn, user, entry))
-    }
-
-    pub async fn add_challenge(&self, challenge: &NewChallenge<'_>, now: Timestamp) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::add_challenge(
-            conn,
-            challenge,
-            now,
-            CHALLENGES_MAX
-        ))
-    }
-
-    pub async fn take_challenge(
-        &self,
-        id: ChallengeId,
-        user: Option<UserId>,
-        now: Timestamp,
-    ) -> StoreResult<Option<Value>> {
-        change!(self, |conn, queries| queries::people::credentials::take_challenge(conn, id, user, now))
-    }
-
-    pub async fn forget_challenges(&self, before: Timestamp) -> StoreResult<usize> {
-        change!(self, |conn, queries| queries::people::credentials::forget_challenges(conn, before))
-    }
-
-    pub async fn add_passkey(&self, passkey: &Passkey, entry: &AuditEntry) -> StoreResult<PasskeyAdded> {
-        change!(self, |conn, queries| queries::people::credentials::add_passkey(
-            conn,
-            passkey,
-            PASSKEYS_MAX,
-            entry
-        ))
-    }
-
-    pub async fn passkeys_of(&self, user: UserId) -> StoreResult<Vec<Passkey>> {
-        read!(self, |conn, queries| queries::people::credentials::passkeys_of(conn, user))
-    }
-
-    pub async fn passkey(&self, credential_id: &[u8]) -> StoreResult<Option<Passkey>> {
-        read!(self, |conn, queries| queries::people::credentials::passkey(conn, credential_id))
-    }
-
-    pub async fn note_passkey_use(
-        &self,
-        id: PasskeyId,
-        credential: &Value,
-        now: Timestamp,
-    ) -> StoreResult<()> {
-        change!(self, |conn, queries| queries::people::credentials::note_passkey_use(
-            conn, id, credential, now
-        ))
-        .map(|_| ())
-    }
-
-    /// Returns false if the user has no such passkey.
-    pub async fn remove_passkey(&self, user: UserId, id: PasskeyId, entry: &AuditEntry) -> StoreResult<bool> {
-        change!(self, |conn, queries| queries::people::credentials::remove_passkey(conn, user, id, entry))
+        self.edit_person(id, edit, Some(edit_recipient)).await
     }
 }

@@ -12,8 +12,6 @@ use tokio::time::Instant;
 
 use super::command::{Append, AppendMessage, IngestError, Outcome, StartConversation};
 use crate::backend::Store;
-use crate::backend::change;
-use crate::error::StoreResult;
 use crate::model::event::OutboxEvent;
 
 /// How long a batch may delay the next one. A slower batch, stuck on a row lock or a dead connection, continues
@@ -228,19 +226,6 @@ impl Batch {
     }
 }
 
-impl Store {
-    async fn commit(&self, batch: Batch) -> StoreResult<Committed> {
-        change!(self, |conn, queries| queries::conversations::ingest::commit(conn, batch))
-    }
-
-    async fn ingest(&self, command: Command) -> Outcome {
-        let batch = Batch::of(vec![command], IngestLimits::default().publish_lease);
-        let outcome = self.commit(batch).await?.outcomes.pop();
-        outcome
-            .map_or_else(|| Err(IngestError::Unavailable("not written".to_owned())), |(_, outcome)| outcome)
-    }
-}
-
 /// For tests and tools: one message per transaction.
 impl Store {
     pub async fn start_conversation(&self, command: StartConversation) -> Outcome {
@@ -249,5 +234,12 @@ impl Store {
 
     pub async fn append_message(&self, command: AppendMessage) -> Outcome {
         self.ingest(Command::Append(Box::new(command))).await
+    }
+
+    async fn ingest(&self, command: Command) -> Outcome {
+        let batch = Batch::of(vec![command], IngestLimits::default().publish_lease);
+        let outcome = self.commit(batch).await?.outcomes.pop();
+        outcome
+            .map_or_else(|| Err(IngestError::Unavailable("not written".to_owned())), |(_, outcome)| outcome)
     }
 }

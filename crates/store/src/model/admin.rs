@@ -4,6 +4,7 @@ use deskbell_domain::{AuditId, Clock, Timestamp, UserId};
 use diesel::prelude::*;
 use serde_json::Value;
 
+use super::event::OutboxEvent;
 use crate::schema::audit;
 use crate::sql::SqlJson;
 
@@ -50,4 +51,17 @@ impl AuditEntry {
             detail: Value::Null,
         }
     }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct SettingsChange<'a> {
+    pub settings: &'a NotificationSettings,
+    /// The version being replaced.
+    pub version: i64,
+    pub entry: &'a AuditEntry,
+    /// Notifies the services that cache the settings.
+    pub event: &'a OutboxEvent,
+    pub now: Timestamp,
+    /// End of the lease on the event's first publication.
+    pub lease_until: Timestamp,
 }

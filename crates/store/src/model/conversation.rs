@@ -1,8 +1,11 @@
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
+use deskbell_domain::notices::network::NetworkShare;
+use deskbell_domain::notices::reminders::added::AddedLook;
 use deskbell_domain::notices::reminders::stays_urgent;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 
+use super::event::OutboxEvent;
 use crate::schema::{conversations, messages};
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
@@ -258,3 +261,21 @@ pub enum Replied {
     Conflict,
     NotFound,
 }
+
+/// An emergency that a message is about to raise.
+#[derive(Clone, Debug)]
+pub struct NewEmergency {
+    pub message_id: MessageId,
+    /// The networks that the message comes from.
+    pub shares: Vec<NetworkShare>,
+    /// Limit for a single address; 0 means unlimited.
+    pub per_hour: u32,
+    pub now: Timestamp,
+}
+
+/// Returns the event for a waiting customer (`None` if nobody is to be notified) and the time of the next check.
+pub type WaitPlan<'a> =
+    dyn Fn(&WaitingCustomer) -> (Option<OutboxEvent>, Option<Timestamp>) + Send + Sync + 'a;
+
+/// Like [`WaitPlan`], for added messages that no notice has covered.
+pub type AddedPlan<'a> = dyn Fn(&AddedMessages) -> (Option<OutboxEvent>, AddedLook) + Send + Sync + 'a;

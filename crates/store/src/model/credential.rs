@@ -1,6 +1,7 @@
 //! TOTP and passkeys.
 
-use deskbell_domain::{PasskeyId, Timestamp, UserId};
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use diesel::prelude::*;
 use serde_json::Value;
 
@@ -43,4 +44,30 @@ pub enum PasskeyAdded {
     /// The credential is already registered.
     Known,
     TooMany,
+}
+
+/// Per user.
+pub const PASSKEYS_MAX: i64 = 20;
+
+/// Maximum pending challenges. Each is about 1 KB.
+pub const CHALLENGES_MAX: i64 = 10_000;
+
+/// Proof that a user's authenticator app works.
+#[derive(Clone, Copy)]
+pub struct TotpConfirmation<'a> {
+    pub user: UserId,
+    pub secret: &'a [u8],
+    /// The time step of the code they entered.
+    pub step: i64,
+    pub recovery_codes: &'a [TokenHash],
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct NewChallenge<'a> {
+    pub id: ChallengeId,
+    /// The user adding a passkey; `None` for a login.
+    pub user: Option<UserId>,
+    /// What the response is verified against.
+    pub state: &'a Value,
+    pub expires_at: Timestamp,
 }

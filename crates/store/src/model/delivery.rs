@@ -5,7 +5,6 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 use diesel::prelude::*;
 
 use crate::schema::{attempts, deliveries};
-use crate::sql::SqlJson;
 
 /// Priorities below this are urgent.
 pub(crate) const URGENT_BELOW: i32 = 2;

@@ -5,6 +5,7 @@ use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::prelude::*;
 
+use super::admin::AuditEntry;
 use super::user::User;
 use crate::schema::invitations;
 
@@ -51,3 +52,8 @@ pub enum Accepted {
     /// Another user has taken the mail address in the meantime.
     EmailTaken,
 }
+
+/// Maximum pending invitations.
+pub const INVITATIONS_MAX: i64 = 200;
+
+pub type DescribeAccepted<'a> = dyn Fn(&Invitation, &User) -> AuditEntry + Send + Sync + 'a;

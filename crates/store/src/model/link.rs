@@ -1,6 +1,8 @@
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
+use super::admin::AuditEntry;
 use crate::schema::{links, opened_chats};
 
 /// A link that opens one conversation for one recipient.
@@ -33,3 +35,5 @@ pub enum LinkUse {
     AlreadySpent,
     Revoked,
 }
+
+pub type DescribeLinkOpened<'a> = dyn Fn(&Link, &Recipient) -> AuditEntry + Send + Sync + 'a;

@@ -5,7 +5,7 @@ use deskbell_domain::{Timestamp, UserId};
 
 use super::admin::AuditEntry;
 use super::user::User;
-use crate::audited::SettingsChange;
+use crate::model::admin::SettingsChange;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SignInStatus {

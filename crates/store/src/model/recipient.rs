@@ -9,6 +9,7 @@ use diesel::prelude::*;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
+use super::admin::AuditEntry;
 use crate::schema::recipients;
 use crate::sql::SqlJson;
 
@@ -69,4 +70,14 @@ impl TryFrom<RecipientRow> for Recipient {
             created_at: row.created_at,
         })
     }
+}
+
+/// Edits a recipient under its row lock and returns the audit entry.
+pub type EditRecipient<'a> = dyn Fn(&mut Recipient) -> AuditEntry + Send + Sync + 'a;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RecipientEditOutcome {
+    Done(Box<Recipient>),
+    NumberTaken,
+    NotFound,
 }

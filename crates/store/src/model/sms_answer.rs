@@ -1,10 +1,13 @@
 //! Recipients' answers by SMS.
 
 use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::{RecipientId, Timestamp};
+use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, RecipientId, Timestamp};
 use diesel::prelude::*;
 
+use super::admin::AuditEntry;
 use super::conversation::{Assignee, Conversation, Message};
+use super::event::OutboxEvent;
 use crate::schema::sms_answers;
 
 #[derive(Clone, Debug)]
@@ -93,4 +96,17 @@ pub struct SmsAnswer {
     pub is_in_thread: bool,
     /// Whether the rate limit is reached, so that the next texts get no reply.
     pub is_last_answered: bool,
+}
+
+/// Builds the event that tells the sender the outcome of their SMS, and the audit entry, if any.
+pub type DescribeAnswer<'a> =
+    dyn Fn(&SmsAnswer) -> (Option<OutboxEvent>, Option<AuditEntry>) + Send + Sync + 'a;
+
+pub struct SettleAnswer<'a> {
+    pub clock: &'a dyn Clock,
+    /// Used if the company has not set a country.
+    pub default_country: Country,
+    /// End of the caller's lease on the event.
+    pub lease_until: Timestamp,
+    pub describe: &'a DescribeAnswer<'a>,
 }

@@ -16,11 +16,13 @@ use super::notices::planning::Company;
 use super::people::recipients;
 use super::{Conn, PipelinedConn, audit};
 use crate::model::admin::AuditEntry;
+use crate::model::claim::{PlanEvent, RecordedEvent};
 use crate::model::delivery::Delivery;
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::rows::{DeliveryInsert, InboxInsert, OutboxInsert};
-use crate::notices::{PlanEvent, RecordedEvent};
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
+
+pub(crate) use super::mark_published;
 
 /// Records events for `consumer` and inserts their deliveries in one transaction. Skips those already recorded.
 pub(crate) async fn record(
@@ -178,12 +180,13 @@ pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> 
     .await
 }
 
-pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Timestamp) -> QueryResult<()> {
     let keys = ids.to_vec();
     diesel::update(outbox::table.filter(outbox::id.eq_any(keys)))
         .set(outbox::lease_until.eq(lease_until))
         .execute(conn)
         .await
+        .map(drop)
 }
 
 const REPUBLISH_MAX: i64 = 1_000;

@@ -8,9 +8,8 @@ use diesel_async::RunQueryDsl;
 use super::notices::chat_numbers;
 use super::people::recipients;
 use super::{Conn, audit};
-use crate::audited::DescribeLinkOpened;
 use crate::model::admin::AuditEntry;
-use crate::model::link::{Link, LinkUse, OpenedChat};
+use crate::model::link::{DescribeLinkOpened, Link, LinkUse, OpenedChat};
 use crate::schema::{link_chats, links, opened_chats};
 
 pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {
@@ -105,7 +104,7 @@ pub(crate) async fn count_opened(
     recipient: RecipientId,
     chats: &[ConversationId],
     now: Timestamp,
-) -> QueryResult<i64> {
+) -> QueryResult<usize> {
     opened_chats::table
         .filter(opened_chats::browser_hash.eq(browser.as_bytes().as_slice()))
         .filter(opened_chats::recipient_id.eq(recipient))
@@ -114,6 +113,7 @@ pub(crate) async fn count_opened(
         .count()
         .get_result(conn)
         .await
+        .map(|count: i64| usize::try_from(count).unwrap_or(0))
 }
 
 /// The chats that a browser has open, latest expiry first.

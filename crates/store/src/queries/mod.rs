@@ -17,13 +17,13 @@ pub(crate) trait PipelinedConn: AsyncConnectionCore<Backend = Db> + Send {}
 
 impl<C: AsyncConnectionCore<Backend = Db> + Send> PipelinedConn for C {}
 
-/// Deletes up to [`FORGET_MAX`](crate::retention::FORGET_MAX) matching rows by key. A long statement would block
+/// Deletes up to 1,000 matching rows by key. A long statement would block
 /// others and lose all its work on a timeout.
 macro_rules! forget_some {
     ($conn:expr, $table:ident :: $key:ident as $type:ty, $is_old:expr) => {{
         let is_old = $is_old;
         let old = $table::table.filter(is_old.clone()).select($table::$key);
-        let some: Vec<$type> = old.limit($crate::retention::FORGET_MAX).load($conn).await?;
+        let some: Vec<$type> = old.limit(1_000).load($conn).await?;
         // Check the condition again: the row may have changed since.
         diesel::delete($table::table).filter($table::$key.eq_any(some)).filter(is_old).execute($conn).await
     }};

@@ -9,17 +9,16 @@ use crate::schema::{
     visitor_presence,
 };
 
-/// Deletes up to `limit` conversations with no message since `before`, and their dependent rows.
-pub(crate) async fn forget_conversations(
-    conn: &mut Conn,
-    before: Timestamp,
-    limit: i64,
-) -> QueryResult<usize> {
+/// Conversations deleted per transaction; each has many dependent rows.
+const CONVERSATIONS_MAX: i64 = 200;
+
+/// Deletes up to `CONVERSATIONS_MAX` conversations with no message since `before`, and their dependent rows.
+pub(crate) async fn forget_conversations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let old: Vec<ConversationId> = conversations::table
             .filter(conversations::last_message_at.lt(before))
             .order(conversations::last_message_at)
-            .limit(limit)
+            .limit(CONVERSATIONS_MAX)
             .select(conversations::id)
             .load(conn)
             .await?;

@@ -33,6 +33,8 @@ impl SpawnBlocking for StatementThread {
     where
         R: Send + 'static,
     {
+        // Boxed, or Tokio's task machinery is compiled anew for each query.
+        let task: Box<dyn FnOnce() -> R + Send> = Box::new(task);
         match self {
             Self::Blocking => tokio::task::spawn_blocking(task).map_err(Into::into).boxed(),
             Self::Inline => {

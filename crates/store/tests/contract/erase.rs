@@ -6,10 +6,10 @@ use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{DeadLetterId, EventId};
+use deskbell_store::model::claim::NOTIFIER;
 use deskbell_store::model::delivery::NewDelivery;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use deskbell_store::model::link::LinkUse;
-use deskbell_store::notices::NOTIFIER;
 use deskbell_store::{ClaimedAttempt, StartConversation};
 
 use crate::claims::{SENDER, claimed, link_hash, stored};

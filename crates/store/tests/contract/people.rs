@@ -6,11 +6,12 @@ use deskbell_domain::people::user::UserRole;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, UserId};
 use deskbell_store::model::conversation::{Changed, ConversationChange};
-use deskbell_store::model::credential::{Passkey, PasskeyAdded};
-use deskbell_store::model::invitation::{AcceptInvitation, Accepted, Invitation, Invited};
+use deskbell_store::model::credential::{
+    NewChallenge, PASSKEYS_MAX, Passkey, PasskeyAdded, TotpConfirmation,
+};
+use deskbell_store::model::invitation::{AcceptInvitation, Accepted, INVITATIONS_MAX, Invitation, Invited};
 use deskbell_store::model::person::{Setup, SetupOutcome, UserEditOutcome};
 use deskbell_store::model::user::{Session, User};
-use deskbell_store::people::{INVITATIONS_MAX, NewChallenge, PASSKEYS_MAX, TotpConfirmation};
 use deskbell_store::{SettingsChange, StartConversation};
 use futures_util::future::join_all;
 use serde_json::json;

@@ -9,8 +9,7 @@ use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::phone::Country;
 use deskbell_store::model::conversation::WaitingCustomer;
 use deskbell_store::model::delivery::NewDelivery;
-use deskbell_store::model::sms_answer::{InboundSms, SettledAnswer, SmsAnswer};
-use deskbell_store::sms_answers::SettleAnswer;
+use deskbell_store::model::sms_answer::{InboundSms, SettleAnswer, SettledAnswer, SmsAnswer};
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;
 

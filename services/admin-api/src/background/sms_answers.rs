@@ -15,8 +15,7 @@ use deskbell_store::StoreResult;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
 use deskbell_store::model::event::OutboxEvent;
-use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer};
-use deskbell_store::sms_answers::SettleAnswer;
+use deskbell_store::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer};
 use serde_json::json;
 
 use crate::audit::Actor;

@@ -1,7 +1,6 @@
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use deskbell_http::Problem;
-use deskbell_store::model::credential::Passkey;
-use deskbell_store::people::NewChallenge;
+use deskbell_store::model::credential::{NewChallenge, Passkey};
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;

@@ -10,9 +10,9 @@ use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use deskbell_live::hint::NoticeHint;
+use deskbell_store::model::claim::{NOTIFIER, PlanEvent};
 use deskbell_store::model::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_store::model::event::DeadLetter;
-use deskbell_store::notices::{NOTIFIER, PlanEvent};
 use deskbell_store::{Claim, ClaimedAttempt};
 
 use super::claim::{self, claim_request};

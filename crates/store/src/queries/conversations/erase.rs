@@ -15,11 +15,10 @@ use diesel_async::RunQueryDsl;
 use super::notices::due::lock_deliveries;
 use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, retention};
 use crate::model::admin::AuditEntry;
+use crate::model::claim::NOTIFIER;
 use crate::model::delivery::Delivery;
-use crate::notices::NOTIFIER;
 use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
-use crate::sql::SqlJson;
-use crate::sql::substr;
+use crate::sql::{SqlJson, substr};
 
 /// Shorter numbers would match many payloads by chance.
 const PHONE_MIN_DIGITS: usize = 7;

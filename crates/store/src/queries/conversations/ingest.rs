@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{ClientMessageId, ConversationId, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;

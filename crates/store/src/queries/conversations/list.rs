@@ -1,5 +1,7 @@
 //! The inbox list. Keyset pagination keeps a page's cost independent of the number of conversations.
 
+use std::collections::HashMap;
+
 use deskbell_domain::conversations::Author;
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;
@@ -173,7 +175,7 @@ pub(crate) async fn counts(conn: &mut Conn, user: UserId) -> QueryResult<Convers
     Ok(ConversationCounts { waiting, answered, mine, unassigned, urgent })
 }
 
-pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<Conversation>> {
+pub(crate) async fn find_all(conn: &mut Conn, ids: &[ConversationId]) -> QueryResult<Vec<Conversation>> {
     conversations::table
         .filter(conversations::id.eq_any(ids))
         .select(Conversation::as_select())
@@ -184,8 +186,8 @@ pub(crate) async fn find_all(conn: &mut Conn, ids: Vec<ConversationId>) -> Query
 /// The start of each conversation's last message.
 pub(crate) async fn previews(
     conn: &mut Conn,
-    ids: Vec<ConversationId>,
-) -> QueryResult<Vec<(ConversationId, Preview)>> {
+    ids: &[ConversationId],
+) -> QueryResult<HashMap<ConversationId, Preview>> {
     type Row = (ConversationId, Author, Option<UserId>, Option<RecipientId>, String);
     let rows: Vec<Row> = messages::table
         .inner_join(conversations::table)

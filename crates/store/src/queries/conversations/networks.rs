@@ -8,7 +8,7 @@ use diesel::result::Error::DeserializationError;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use crate::networks::NewEmergency;
+use crate::model::conversation::NewEmergency;
 use crate::schema::{daily_secrets, emergencies};
 
 pub(crate) async fn daily_secret(

@@ -52,7 +52,7 @@ pub(crate) async fn note_left(
 
 pub(crate) async fn online_until(
     conn: &mut Conn,
-    ids: Vec<ConversationId>,
+    ids: &[ConversationId],
 ) -> QueryResult<HashMap<ConversationId, Timestamp>> {
     let rows: Vec<(ConversationId, Timestamp)> = table::table
         .filter(table::conversation_id.eq_any(ids))

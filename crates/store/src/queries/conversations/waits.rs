@@ -11,10 +11,11 @@ use diesel_async::RunQueryDsl;
 
 use super::notices::due;
 use super::{Conn, events};
-use crate::model::conversation::{AddedMessages, Conversation, Message, WaitingCustomer};
+use crate::model::conversation::{
+    AddedMessages, AddedPlan, Conversation, Message, WaitPlan, WaitingCustomer,
+};
 use crate::model::event::OutboxEvent;
 use crate::schema::{conversations, messages};
-use crate::waits::{AddedPlan, WaitPlan};
 
 /// How many of a customer's messages fit into one text.
 const UNANSWERED_MAX: i64 = 5;

@@ -113,7 +113,8 @@ pub(crate) async fn announced<Kind: FromStr + Ord>(
     Ok(kinds.iter().flatten().flat_map(|kind| kind.parse()).max())
 }
 
-pub(crate) async fn two_way_sender(conn: &mut Conn) -> QueryResult<Option<String>> {
+pub(crate) async fn company_number(conn: &mut Conn) -> QueryResult<Option<String>> {
     let in_use = dsl::sender_budgets.filter(dsl::kind.eq(SenderKind::TwoWay.as_str()));
-    in_use.select(dsl::sender).first(conn).await.optional()
+    let sender: Option<String> = in_use.select(dsl::sender).first(conn).await.optional()?;
+    Ok(sender.filter(|sender| sender.starts_with('+')))
 }

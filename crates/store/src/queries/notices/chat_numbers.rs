@@ -10,7 +10,7 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::texts::Bundle;
-use crate::notices::ClaimRequest;
+use crate::model::claim::ClaimRequest;
 use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, recipient_id, used_at};
 use crate::schema::{attempts, deliveries};
 

@@ -15,8 +15,8 @@ use diesel_async::RunQueryDsl;
 
 use super::planning::Company;
 use super::{Conn, mail};
+use crate::model::claim::ClaimRequest;
 use crate::model::delivery::Delivery;
-use crate::notices::ClaimRequest;
 use crate::schema::{conversations, deliveries};
 
 /// Notices about events more recent than this are not checked again.

@@ -22,9 +22,9 @@ use super::recent_texts::RecentTexts;
 use super::texts::{Bundle, add_companions};
 use super::transitions::{apply_transition, write_deliveries};
 use super::{Conn, PipelinedConn, budgets, chat_numbers, due};
+use crate::model::claim::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
 use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::rows::{AttemptInsert, LinkChatInsert, LinkInsert};
-use crate::notices::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
 use crate::schema::{attempts, link_chats, links};
 
 /// How long a notice waits for room under the daily cap. Only a tiny cap makes it wait more than a day.

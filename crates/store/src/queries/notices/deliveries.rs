@@ -67,9 +67,9 @@ pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Optio
 }
 
 /// Ordered by delivery, then by attempt number.
-pub(crate) async fn attempts_of(conn: &mut Conn, ids: &[DeliveryId]) -> QueryResult<Vec<Attempt>> {
+pub(crate) async fn attempts_of(conn: &mut Conn, of: &[Delivery]) -> QueryResult<Vec<Attempt>> {
     attempts::table
-        .filter(attempts::delivery_id.eq_any(ids.to_vec()))
+        .filter(attempts::delivery_id.eq_any(of.iter().map(|delivery| delivery.id).collect::<Vec<_>>()))
         .order((attempts::delivery_id, attempts::number))
         .select(Attempt::as_select())
         .load(conn)

@@ -10,10 +10,10 @@ use diesel_async::RunQueryDsl;
 
 use super::company::settings;
 use super::{Conn, PipelinedConn};
+use crate::model::claim::ClaimRequest;
 use crate::model::conversation::Conversation;
 use crate::model::delivery::{Delivery, URGENT_BELOW};
 use crate::model::event::OutboxEvent;
-use crate::notices::ClaimRequest;
 use crate::prepared::Prepared;
 use crate::schema::{conversations, deliveries, outbox};
 

@@ -65,7 +65,7 @@ async fn describe(
         .load(conn)
         .await?;
     let answered: HashMap<ConversationId, Option<Timestamp>> = answered.into_iter().collect();
-    let chats = list::find_all(conn, told.keys().copied().collect()).await?;
+    let chats = list::find_all(conn, &told.keys().copied().collect::<Vec<_>>()).await?;
     let mut known = Vec::with_capacity(chats.len());
     for chat in chats {
         let key = chat.id;

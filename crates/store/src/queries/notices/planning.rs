@@ -4,8 +4,8 @@ use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{EventId, Timestamp};
 
+use crate::model::claim::{PlanEvent, RecordedEvent};
 use crate::model::delivery::Delivery;
-use crate::notices::{PlanEvent, RecordedEvent};
 
 #[derive(Default)]
 pub(crate) struct Company {

@@ -14,8 +14,8 @@ use diesel_async::RunQueryDsl;
 
 use super::texts::{Bundle, shares};
 use super::{Conn, PipelinedConn};
+use crate::model::claim::ClaimRequest;
 use crate::model::delivery::Delivery;
-use crate::notices::ClaimRequest;
 use crate::schema::{attempts, deliveries};
 
 /// Recent notices read per phone: enough to detect a flood.

@@ -18,9 +18,8 @@ use super::reaching::unseen_answers;
 use super::{Conn, audit, events, known_chats};
 use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
 use crate::model::event::OutboxEvent;
-use crate::model::sms_answer::{SettledAnswer, SmsAnswer, SmsAnswerRow};
+use crate::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer, SmsAnswerRow};
 use crate::schema::{messages, sms_answers, sms_choices};
-use crate::sms_answers::SettleAnswer;
 use crate::sql::SqlJson;
 
 /// The sender is told only once within this time that pictures are not delivered.

@@ -15,8 +15,8 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::due::lock_deliveries;
+use crate::model::claim::ClaimRequest;
 use crate::model::delivery::Delivery;
-use crate::notices::ClaimRequest;
 use crate::schema::deliveries;
 
 /// Maximum notices added to the claimed ones.

@@ -13,9 +13,9 @@ use diesel_async::RunQueryDsl;
 
 use super::company::settings;
 use super::{Conn, PipelinedConn, budgets};
+use crate::model::claim::{AppliedChange, DeliveryChange};
 use crate::model::delivery::{Attempt, Delivery};
 use crate::model::rows::{AttemptUpdate, DeliveryUpdate};
-use crate::notices::{AppliedChange, DeliveryChange};
 use crate::schema::{attempts, deliveries, recipients};
 
 pub(crate) async fn apply(

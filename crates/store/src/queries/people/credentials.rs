@@ -9,8 +9,9 @@ use serde_json::Value;
 
 use super::{Conn, audit};
 use crate::model::admin::AuditEntry;
-use crate::model::credential::{Passkey, PasskeyAdded, Totp};
-use crate::people::{NewChallenge, TotpConfirmation};
+use crate::model::credential::{
+    CHALLENGES_MAX, NewChallenge, PASSKEYS_MAX, Passkey, PasskeyAdded, Totp, TotpConfirmation,
+};
 use crate::schema::{passkey_challenges, passkeys, recovery_codes, totp};
 use crate::sql::SqlJson;
 
@@ -140,10 +141,9 @@ pub(crate) async fn add_challenge(
     conn: &mut Conn,
     challenge: &NewChallenge<'_>,
     now: Timestamp,
-    most: i64,
 ) -> QueryResult<bool> {
     let waiting = passkey_challenges::table.filter(passkey_challenges::expires_at.gt(now));
-    if challenge.user.is_none() && waiting.count().get_result::<i64>(conn).await? >= most {
+    if challenge.user.is_none() && waiting.count().get_result::<i64>(conn).await? >= CHALLENGES_MAX {
         return Ok(false);
     }
     diesel::insert_into(passkey_challenges::table)
@@ -184,12 +184,11 @@ pub(crate) async fn forget_challenges(conn: &mut Conn, before: Timestamp) -> Que
 pub(crate) async fn add_passkey(
     conn: &mut Conn,
     passkey: &Passkey,
-    most: i64,
     entry: &AuditEntry,
 ) -> QueryResult<PasskeyAdded> {
     in_transaction!(conn, async |conn| {
         let theirs = passkeys::table.filter(passkeys::user_id.eq(passkey.user_id));
-        if theirs.count().get_result::<i64>(conn).await? >= most {
+        if theirs.count().get_result::<i64>(conn).await? >= PASSKEYS_MAX {
             return Ok(PasskeyAdded::TooMany);
         }
         let added = diesel::insert_into(passkeys::table)
@@ -239,11 +238,12 @@ pub(crate) async fn note_passkey_use(
     id: PasskeyId,
     credential: &Value,
     now: Timestamp,
-) -> QueryResult<usize> {
+) -> QueryResult<()> {
     diesel::update(passkeys::table.filter(passkeys::id.eq(id)))
         .set((passkeys::credential.eq(SqlJson(credential.clone())), passkeys::last_used_at.eq(Some(now))))
         .execute(conn)
         .await
+        .map(drop)
 }
 
 pub(crate) async fn remove_passkey(

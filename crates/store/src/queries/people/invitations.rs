@@ -9,9 +9,10 @@ use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, credentials, users};
 use crate::model::admin::AuditEntry;
-use crate::model::invitation::{AcceptInvitation, Accepted, Invitation, Invited};
+use crate::model::invitation::{
+    AcceptInvitation, Accepted, DescribeAccepted, INVITATIONS_MAX, Invitation, Invited,
+};
 use crate::model::user::User;
-use crate::people::DescribeAccepted;
 use crate::schema::invitations as table;
 use crate::schema::invitations::dsl;
 
@@ -20,7 +21,6 @@ pub(crate) async fn add(
     conn: &mut Conn,
     invitation: &Invitation,
     token: TokenHash,
-    most: i64,
     entry: &AuditEntry,
 ) -> QueryResult<Invited> {
     in_transaction!(conn, async |conn| {
@@ -36,7 +36,7 @@ pub(crate) async fn add(
                     .filter(dsl::used_at.is_null());
                 diesel::delete(older).execute(conn).await?;
                 let open = table::table.filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
-                if open.count().get_result::<i64>(conn).await? >= most {
+                if open.count().get_result::<i64>(conn).await? >= INVITATIONS_MAX {
                     return Ok(Invited::TooMany);
                 }
             }
@@ -66,12 +66,12 @@ async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> Q
 }
 
 /// Unused invitations, including expired ones, newest first.
-pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Invitation>> {
+pub(crate) async fn waiting(conn: &mut Conn) -> QueryResult<Vec<Invitation>> {
     table::table
         .filter(dsl::user_id.is_null())
         .filter(dsl::used_at.is_null())
         .order(dsl::id.desc())
-        .limit(limit)
+        .limit(INVITATIONS_MAX)
         .select(Invitation::as_select())
         .load(conn)
         .await

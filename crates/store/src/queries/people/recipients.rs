@@ -12,12 +12,11 @@ use super::company::settings;
 use super::conversations::change;
 use super::events::insert_deliveries;
 use super::{Conn, PipelinedConn, audit, links};
-use crate::audited::{EditRecipient, RecipientEditOutcome};
 use crate::model::admin::AuditEntry;
+use crate::model::claim::PlanUnreachable;
 use crate::model::conversation::Assignee;
 use crate::model::delivery::Delivery;
-use crate::model::recipient::RecipientRow;
-use crate::notices::PlanUnreachable;
+use crate::model::recipient::{EditRecipient, RecipientEditOutcome, RecipientRow};
 use crate::schema::recipients::dsl;
 use crate::sql::SqlJson;
 

@@ -121,10 +121,11 @@ pub(crate) async fn session(
     }))
 }
 
-pub(crate) async fn delete_session(conn: &mut Conn, token: TokenHash) -> QueryResult<usize> {
+pub(crate) async fn delete_session(conn: &mut Conn, token: TokenHash) -> QueryResult<()> {
     diesel::delete(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
         .execute(conn)
         .await
+        .map(drop)
 }
 
 pub(crate) async fn forget_sessions(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
@@ -132,20 +133,18 @@ pub(crate) async fn forget_sessions(conn: &mut Conn, before: Timestamp) -> Query
 }
 
 /// Records that the session's user has re-authenticated.
-pub(crate) async fn confirm_session(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn confirm_session(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<()> {
     diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
         .set(sessions::confirmed_at.eq(Some(now)))
         .execute(conn)
         .await
+        .map(drop)
 }
 
-pub(crate) async fn extend_session(
-    conn: &mut Conn,
-    token: TokenHash,
-    until: Timestamp,
-) -> QueryResult<usize> {
+pub(crate) async fn extend_session(conn: &mut Conn, token: TokenHash, until: Timestamp) -> QueryResult<()> {
     diesel::update(sessions::table.filter(sessions::token_hash.eq(token.as_bytes().as_slice())))
         .set(sessions::expires_at.eq(until))
         .execute(conn)
         .await
+        .map(drop)
 }

@@ -12,18 +12,16 @@ use super::{Conn, audit, events, users};
 use crate::model::person::{Setup, SetupOutcome};
 use crate::schema::setup_codes;
 
+/// Setup codes valid at once: as many as processes may start together.
+const SETUP_CODES_KEPT: i64 = 16;
+
 pub(crate) async fn knows_setup_code(conn: &mut Conn, code: TokenHash) -> QueryResult<bool> {
     let known = setup_codes::table.find(code.as_bytes().as_slice());
     diesel::select(diesel::dsl::exists(known)).get_result(conn).await
 }
 
-/// Keeps only the newest `kept` codes.
-pub(crate) async fn add_setup_code(
-    conn: &mut Conn,
-    code: TokenHash,
-    now: Timestamp,
-    kept: i64,
-) -> QueryResult<()> {
+/// Keeps only the newest `SETUP_CODES_KEPT` codes.
+pub(crate) async fn add_setup_code(conn: &mut Conn, code: TokenHash, now: Timestamp) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         diesel::insert_into(setup_codes::table)
             .values((setup_codes::code_hash.eq(code.as_bytes().as_slice()), setup_codes::created_at.eq(now)))
@@ -31,8 +29,8 @@ pub(crate) async fn add_setup_code(
             .await?;
         let old: Vec<Vec<u8>> = setup_codes::table
             .order((setup_codes::created_at.desc(), setup_codes::code_hash))
-            .offset(kept)
-            .limit(kept)
+            .offset(SETUP_CODES_KEPT)
+            .limit(SETUP_CODES_KEPT)
             .select(setup_codes::code_hash)
             .load(conn)
             .await?;

@@ -9,10 +9,10 @@ use diesel_async::RunQueryDsl;
 
 use super::conversations::change;
 use super::{Conn, audit, invitations, recipients};
-use crate::audited::EditRecipient;
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::Assignee;
 use crate::model::person::{EditUser, SignInStatus, SignInStatuses, UserEditOutcome};
+use crate::model::recipient::EditRecipient;
 use crate::model::user::{Colleague, User};
 use crate::schema::{passkeys, sessions, totp, users};
 use crate::sql::coalesce;
@@ -47,8 +47,12 @@ pub(crate) async fn colleagues(conn: &mut Conn, limit: i64) -> QueryResult<Vec<C
     users::table.order(users::id).limit(limit).select(Colleague::as_select()).load(conn).await
 }
 
-pub(crate) async fn set_away(conn: &mut Conn, id: UserId, until: Option<Timestamp>) -> QueryResult<usize> {
-    diesel::update(users::table.filter(users::id.eq(id))).set(users::away_until.eq(until)).execute(conn).await
+pub(crate) async fn set_away(conn: &mut Conn, id: UserId, until: Option<Timestamp>) -> QueryResult<()> {
+    diesel::update(users::table.filter(users::id.eq(id)))
+        .set(users::away_until.eq(until))
+        .execute(conn)
+        .await
+        .map(drop)
 }
 
 pub(crate) async fn by_email(conn: &mut Conn, email: &str) -> QueryResult<Option<User>> {

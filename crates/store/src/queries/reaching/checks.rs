@@ -15,9 +15,9 @@ use diesel_async::RunQueryDsl;
 
 use super::notices::circumstances;
 use super::{Conn, reach, silenced};
+use crate::model::claim::ClaimRequest;
 use crate::model::delivery::Delivery;
 use crate::model::reach::TextingSetup;
-use crate::notices::ClaimRequest;
 use crate::schema::{attempts, conversations, customer_reach, deliveries};
 
 /// The day on which clocks go back.

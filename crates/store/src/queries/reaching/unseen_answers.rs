@@ -182,7 +182,7 @@ async fn whereabouts(
         .select((messages::via, messages::seq, messages::created_at))
         .first(conn)
         .await?;
-    let online_until = presence::online_until(conn, vec![id]).await?;
+    let online_until = presence::online_until(conn, &[id]).await?;
     let whereabouts = match (via, online_until.get(&id)) {
         (Some(_), _) => Whereabouts::Texting,
         (None, Some(until)) if until.within(VISIT_HOLDS + CLOCK_SKEW_MAX, now) > now => {

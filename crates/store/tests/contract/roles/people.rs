@@ -1,11 +1,10 @@
 //! admin-api's user management, run under its database role.
 
 use deskbell_domain::{ChallengeId, UserId};
-use deskbell_store::model::credential::PasskeyAdded;
+use deskbell_store::model::credential::{NewChallenge, PasskeyAdded, TotpConfirmation};
 use deskbell_store::model::invitation::{AcceptInvitation, Accepted, Invited};
 use deskbell_store::model::person::{SetupOutcome, UserEditOutcome};
 use deskbell_store::model::user::User;
-use deskbell_store::people::{NewChallenge, TotpConfirmation};
 use serde_json::json;
 
 use super::services::seen_by;

@@ -2,7 +2,7 @@ use actix_web::web::{Data, Json};
 use deskbell_domain::people::recovery_code::{RECOVERY_CODES, RecoveryCode};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::people::TotpConfirmation;
+use deskbell_store::model::credential::TotpConfirmation;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;

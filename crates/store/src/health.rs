@@ -6,16 +6,27 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 
-use crate::backend::{Backend, Store, change, read};
+use crate::backend::{Backend, Store, methods};
 use crate::error::{StoreError, StoreResult};
 
 /// Customers' requests wait no longer than this either.
 const BEAT_TIMEOUT: Duration = Duration::from_secs(5);
 
+methods! {
+    in health:
+
+    pub read ping() -> () = ping;
+    /// The time on the database's machine.
+    pub read time() -> Timestamp = time;
+    /// When each service was last able to write.
+    pub read heartbeats() -> Vec<(String, Timestamp)> = list;
+    change write_beat(service: &str, now: Timestamp) -> () = beat;
+}
+
 impl Store {
     /// Writes a service's heartbeat and remembers the result for [`Self::check_writes`].
     pub async fn beat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
-        let beat = async { change!(self, |conn, queries| queries::health::beat(conn, service, now)) };
+        let beat = self.write_beat(service, now);
         let beat = tokio::time::timeout(BEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
             Err(StoreError::Unavailable(format!("nothing was written within {} s", BEAT_TIMEOUT.as_secs())))
         });
@@ -31,15 +42,6 @@ impl Store {
         });
         *self.refusal.lock().unwrap_or_else(PoisonError::into_inner) = refusal;
         beat
-    }
-
-    /// The database server's clock.
-    pub async fn time(&self) -> StoreResult<Timestamp> {
-        read!(self, |conn, queries| queries::health::time(conn))
-    }
-
-    pub async fn heartbeats(&self) -> StoreResult<Vec<(String, Timestamp)>> {
-        read!(self, |conn, queries| queries::health::list(conn))
     }
 
     /// Returns the error of this process's latest heartbeat, if it failed.
