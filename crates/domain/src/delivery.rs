@@ -19,6 +19,7 @@ mod claim;
 mod outcome;
 mod reason;
 mod reconcile;
+mod record;
 mod state;
 mod status;
 
@@ -27,6 +28,7 @@ pub use claim::{begin, hold_back, if_too_old, no_longer_due, postpone, withdraw}
 pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, or_from_main_number};
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, ask_again_at};
+pub use record::{DRY_RUN, Delivery, DeliveryRecipient, MAIL, NewAttempt, NewDelivery, TWILIO, URGENT_BELOW};
 pub use state::{DeliveryState, Resend};
 pub use status::{ProviderStatus, StatusReport, after_status};
 

@@ -1,5 +1,6 @@
 //! Deliveries, and the texts that recipients send back.
 
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -8,7 +9,7 @@ use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::model::admin::AuditEntry;
 use crate::model::claim::{AppliedChange, Claim, ClaimRequest, DeliveryChange, PlanEvent, RecordedEvent};
-use crate::model::delivery::{Attempt, Delivery, DeliveryFilter, NoticeHealth};
+use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
 use crate::model::event::OutboxEvent;
 use crate::model::inbound_sms::{SmsWish, TakenIn};
 use crate::model::sms_answer::{InboundSms, SettleAnswer, SmsAnswer};

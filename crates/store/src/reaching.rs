@@ -1,5 +1,6 @@
 //! Answers that follow a customer by text or mail, and what customers send back.
 
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
@@ -7,7 +8,6 @@ use deskbell_domain::{Clock, ConversationId, Timestamp};
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
-use crate::model::delivery::Delivery;
 use crate::model::reach::{InboundText, Reach, Silence, TextedChat};
 
 methods! {

@@ -9,12 +9,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use deskbell_domain::delivery::{Lookup, SendOutcome};
+use deskbell_domain::delivery::{Delivery, Lookup, SendOutcome, TWILIO};
 use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{DryRunReason, SmsProviderSettings};
-use deskbell_store::model::delivery::{Delivery, TWILIO};
 use deskbell_store::model::inbound_sms::SmsWish;
 use secrecy::SecretString;
 

@@ -1,14 +1,14 @@
 //! What the notifier asks of the store, and gets back.
 
-use deskbell_domain::delivery::{AttemptOutcome, DeliveryPolicy, Progress, Transition};
+use deskbell_domain::delivery::{
+    AttemptOutcome, Delivery, DeliveryPolicy, MAIL, NewAttempt, NewDelivery, Progress, Transition,
+};
 use deskbell_domain::notices::budget::{CapWarning, MAILS_PER_DAY, SpendRules};
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
-
-use super::delivery::{Delivery, MAIL, NewAttempt, NewDelivery};
 
 /// The notifier's consumer name in the inbox table.
 pub const NOTIFIER: &str = "sms-notifier";

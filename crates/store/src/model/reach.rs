@@ -1,7 +1,7 @@
 //! Sending unseen answers to customers by text or mail, and receiving their texts.
 
 use deskbell_domain::conversations::{TextPrivacy, Via};
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
@@ -11,7 +11,6 @@ use deskbell_domain::{ClientMessageId, ConversationId, DeliveryId, Timestamp};
 use diesel::prelude::*;
 
 use super::conversation::Conversation;
-use super::delivery::{DRY_RUN, TWILIO};
 use crate::schema::{customer_reach, customer_texts};
 
 /// The columns are explained in their migration.

@@ -2,7 +2,7 @@
 //! by one, PostgreSQL as one array per column.
 
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
-use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, Resend};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, NewAttempt, Resend};
 use deskbell_domain::{
     AttemptId, ClientMessageId, ConversationId, DeliveryId, EventId, MessageId, RecipientId, Timestamp,
 };
@@ -12,7 +12,7 @@ use diesel::query_builder::QueryFragment;
 use diesel::sql_types::Array;
 
 use super::conversation::Message;
-use super::delivery::{Attempt, Delivery, NewAttempt};
+use super::delivery::Attempt;
 use super::event::OutboxEvent;
 use crate::ingest::{ConversationState, StartConversation};
 use crate::schema::{

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -17,7 +18,6 @@ use super::people::recipients;
 use super::{Conn, PipelinedConn, audit};
 use crate::model::admin::AuditEntry;
 use crate::model::claim::{PlanEvent, RecordedEvent};
-use crate::model::delivery::Delivery;
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::rows::{DeliveryInsert, InboxInsert, OutboxInsert};
 use crate::schema::{dead_letters, deliveries, inbox, outbox};

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use deskbell_domain::delivery::{DeliveryPolicy, DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{
+    Delivery, DeliveryPolicy, DeliveryReason, DeliveryState, NewAttempt, NewDelivery,
+};
 use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::notices::kind::NoticeKind;
@@ -10,7 +12,7 @@ use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AttemptId, DeliveryId, EventId};
-use deskbell_store::model::delivery::{Delivery, DeliveryFilter, NewAttempt, NewDelivery};
+use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::{Claim, ClaimRequest, ClaimedAttempt, Store};
 use futures_util::future::join_all;
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
 use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::people::token::TokenHash;
@@ -11,7 +12,6 @@ use deskbell_domain::{
     ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, RecipientId, UserId,
 };
 use deskbell_store::model::conversation::{Message, NewReply};
-use deskbell_store::model::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::user::User;
 use deskbell_store::{AppendMessage, IngestError, Ingested, PendingEvent, StartConversation, Visitor};

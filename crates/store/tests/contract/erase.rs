@@ -1,13 +1,12 @@
 //! Erasing a customer leaves no trace of them and affects nobody else.
 
-use deskbell_domain::delivery::SendOutcome;
+use deskbell_domain::delivery::{NewDelivery, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{DeadLetterId, EventId};
 use deskbell_store::model::claim::NOTIFIER;
-use deskbell_store::model::delivery::NewDelivery;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use deskbell_store::model::link::LinkUse;
 use deskbell_store::{ClaimedAttempt, StartConversation};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::company::opening_hours::QuietHours;
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState, SendOutcome};
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::recipient::RecipientRole::Owner;
@@ -13,7 +13,7 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_store::StartConversation;
 use deskbell_store::model::conversation::ConversationChange;
-use deskbell_store::model::delivery::{DeliveryFilter, NewDelivery};
+use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::link::LinkUse;
 use serde_json::json;
 

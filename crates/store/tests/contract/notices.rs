@@ -3,10 +3,10 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use deskbell_domain::EventId;
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery};
 use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_store::model::delivery::{DeliveryFilter, NewDelivery};
+use deskbell_store::model::delivery::DeliveryFilter;
 use futures_util::future::join_all;
 
 use crate::db::Db;

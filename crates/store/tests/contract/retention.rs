@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::people::recipient::RecipientRole::Owner;
-use deskbell_store::model::delivery::NewDelivery;
 use deskbell_testkit::wait_until;
 
 use crate::claims::{SENDER, claimed};

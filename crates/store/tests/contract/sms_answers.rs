@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use deskbell_domain::EventId;
+use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::phone::Country;
 use deskbell_store::model::conversation::WaitingCustomer;
-use deskbell_store::model::delivery::NewDelivery;
 use deskbell_store::model::sms_answer::{InboundSms, SettleAnswer, SettledAnswer, SmsAnswer};
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;

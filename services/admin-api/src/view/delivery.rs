@@ -5,13 +5,13 @@ mod step;
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::body::masked_address;
-use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, DeliveryState, MAIL, Resend};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::Store;
-use deskbell_store::model::delivery::{Attempt, Delivery, MAIL};
+use deskbell_store::model::delivery::Attempt;
 use deskbell_twilio::{LOOK_UP_CODE, known};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,8 +1,9 @@
 //! A stand-in for the notifier: plans deliveries, makes attempts with links, and records their outcomes.
 
 use deskbell_domain::delivery::{
-    AttemptOutcome, DeliveryPolicy, DeliveryState, Jitter, Lookup, Progress, ProviderStatus, SendOutcome,
-    StatusReport, after_crash, after_lookup, after_send, after_status,
+    AttemptOutcome, Delivery, DeliveryPolicy, DeliveryRecipient, DeliveryState, Jitter, Lookup, NewAttempt,
+    NewDelivery, Progress, ProviderStatus, SendOutcome, StatusReport, after_crash, after_lookup, after_send,
+    after_status,
 };
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
@@ -10,7 +11,6 @@ use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AttemptId, Clock as _, ConversationId, DeliveryId, EventId};
-use deskbell_store::model::delivery::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery};
 use deskbell_store::{AttemptEnd, ClaimRequest, DeliveryChange};
 use std::sync::Mutex;
 use std::time::Duration;

@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use deskbell_domain::AttemptId;
+use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::Summary;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording::{Budget, ComposeInput, Headline, MailText, SmsText};
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::Claim;
-use deskbell_store::model::delivery::{Delivery, NewAttempt};
 
 use super::hints::of_claimed;
 use super::{Engine, StepError};

@@ -1,10 +1,10 @@
 //! Composes the texts and mails to customers that admin-api plans, and announces whether they can be sent.
 
+use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording::{CustomerText, MailText, SmsText};
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::reaching::SenderKind;
-use deskbell_store::model::delivery::{Delivery, NewAttempt};
 
 use super::{Engine, StepError};
 

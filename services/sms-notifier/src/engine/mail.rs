@@ -4,9 +4,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use deskbell_domain::delivery::DeliveryPolicy;
+use deskbell_domain::delivery::{DeliveryPolicy, MAIL};
 use deskbell_domain::reaching::MailAudience;
-use deskbell_store::model::delivery::MAIL;
 
 use super::{Engine, EngineOptions, StepError};
 use crate::providers::Provider;

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Once;
 use std::time::Duration;
 
+use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_domain::notices::bundling::MOMENT;
 use deskbell_domain::notices::recipients::{Disposition, Planned, plan};
 use deskbell_domain::people::recipient::Recipient;
@@ -11,7 +12,6 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use deskbell_live::hint::NoticeHint;
 use deskbell_store::model::claim::{NOTIFIER, PlanEvent};
-use deskbell_store::model::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_store::model::event::DeadLetter;
 use deskbell_store::{Claim, ClaimedAttempt};
 

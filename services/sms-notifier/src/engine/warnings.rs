@@ -1,12 +1,12 @@
 //! Notices about delivery problems: unreachable recipients and the daily limit.
 
 use deskbell_domain::EventId;
+use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_store::model::delivery::NewDelivery;
 
 use super::{Engine, StepError};
 use crate::events::Notification;

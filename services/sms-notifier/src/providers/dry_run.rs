@@ -1,10 +1,9 @@
 //! Shows each text instead of sending it, so that everything can be tried without an account.
 
 use async_trait::async_trait;
-use deskbell_domain::delivery::SendOutcome;
+use deskbell_domain::delivery::{DRY_RUN, SendOutcome};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::reaching::SenderKind;
-use deskbell_store::model::delivery::DRY_RUN;
 
 use super::{Outgoing, Provider, Sent};
 

@@ -1,11 +1,10 @@
 //! Mail over SMTP. There is no lookup, so an ambiguous mail is sent once more with the same id.
 
 use async_trait::async_trait;
-use deskbell_domain::delivery::{ProviderStatus, Rejection, SendOutcome};
+use deskbell_domain::delivery::{MAIL, ProviderStatus, Rejection, SendOutcome};
 use deskbell_domain::notices::wording::MailText;
 use deskbell_domain::reaching::SenderKind;
 use deskbell_mail::{Failure, Mail, Mailer};
-use deskbell_store::model::delivery::MAIL;
 
 use super::{Outgoing, Provider, Sent};
 

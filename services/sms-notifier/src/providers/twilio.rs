@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use async_trait::async_trait;
-use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport};
+use deskbell_domain::delivery::{
+    DRY_RUN, Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport, TWILIO,
+};
 use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::settings::{SmsSender, TwilioAccount};
-use deskbell_store::model::delivery::{DRY_RUN, TWILIO};
 use deskbell_twilio::{
     Auth, Client, ClientSettings, Credentials, ErrorClass, ListFilter, Message, MessageStatus, NewMessage,
     SendError, Sender, explain, http_client, repeat_after,

@@ -5,12 +5,12 @@ mod waits;
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{DeliveryId, EventId};
 use deskbell_store::Store;
 use deskbell_store::model::conversation::Message;
-use deskbell_store::model::delivery::{Attempt, Delivery};
+use deskbell_store::model::delivery::Attempt;
 
 use crate::provider::Taken;
 use crate::world::{Chat, LEFT_ALONE, World};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::company::site::SiteSettings;
-use deskbell_domain::delivery::AttemptOutcome;
+use deskbell_domain::delivery::{AttemptOutcome, MAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
@@ -16,7 +16,6 @@ use diesel_async::RunQueryDsl;
 
 use super::{Conn, QUARTER_HOUR_OF_ATTEMPT, audit, events, settings};
 use crate::model::admin::VersionedSettings;
-use crate::model::delivery::MAIL;
 use crate::model::document::read_settings;
 use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
 use crate::schema::{attempts, deliveries, installations, settings as table};

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::sms_answer::label;
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -16,7 +17,6 @@ use super::notices::due::lock_deliveries;
 use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, retention};
 use crate::model::admin::AuditEntry;
 use crate::model::claim::NOTIFIER;
-use crate::model::delivery::Delivery;
 use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
 use crate::sql::{SqlJson, substr};
 

@@ -1,5 +1,6 @@
 //! Hands a conversation to a colleague, in one transaction with their notice.
 
+use deskbell_domain::delivery::{Delivery, NewDelivery};
 use deskbell_domain::notices::hand_over;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
@@ -13,7 +14,6 @@ use super::reaching::reach;
 use super::{Conn, audit, change, conversation, events};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Assignee, Changed, Conversation, ConversationChange, HandOver};
-use crate::model::delivery::{Delivery, NewDelivery};
 use crate::model::reach::TextingSetup;
 use crate::schema::conversations;
 

@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::delivery::MAIL;
 use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
 use deskbell_domain::reaching::SenderKind;
 use diesel::QueryResult;
@@ -10,7 +11,6 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, PipelinedConn};
-use crate::model::delivery::MAIL;
 use crate::prepared::Prepared;
 use crate::schema::sender_budgets::dsl;
 

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::{ChatSince, look_again};
 use deskbell_domain::people::recipient::Recipient;
@@ -16,7 +16,7 @@ use diesel_async::RunQueryDsl;
 use super::planning::Company;
 use super::{Conn, mail};
 use crate::model::claim::ClaimRequest;
-use crate::model::delivery::Delivery;
+use crate::model::delivery::delivery_columns;
 use crate::schema::{conversations, deliveries};
 
 /// Notices about events more recent than this are not checked again.
@@ -195,7 +195,7 @@ async fn latest(
         .filter(deliveries::state.eq_any(UNDER_WAY))
         .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
         .filter(does_not_wait)
-        .select(Delivery::as_select())
+        .select(delivery_columns())
         .load(conn)
         .await?;
     let planned = planned.iter().filter(|planned| planned.next_at.is_some_and(|at| at <= now));

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{
-    DeliveryReason, begin, hold_back, if_too_old, no_longer_due, postpone, withdraw,
+    Delivery, DeliveryReason, NewAttempt, begin, hold_back, if_too_old, no_longer_due, postpone, withdraw,
 };
 use deskbell_domain::notices::budget::{Admission, SenderBudget, SpendRules};
 use deskbell_domain::settings::NotificationSettings;
@@ -20,10 +20,9 @@ use super::reaching::checks::CustomerChecks;
 use super::reaching::visitor_keys;
 use super::recent_texts::RecentTexts;
 use super::texts::{Bundle, add_companions};
-use super::transitions::{apply_transition, write_deliveries};
+use super::transitions::write_deliveries;
 use super::{Conn, PipelinedConn, budgets, chat_numbers, due};
 use crate::model::claim::{Claim, ClaimRequest, ClaimedAttempt, PlanEvent, RecordedEvent};
-use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::rows::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::schema::{attempts, link_chats, links};
 
@@ -53,7 +52,7 @@ impl ClaimDecisions {
         until: Timestamp,
         now: Timestamp,
     ) {
-        apply_transition(&mut delivery, &hold_back(reason, until, now), now);
+        delivery.apply(&hold_back(reason, until, now), now);
         self.held_back.push(delivery);
     }
 
@@ -197,7 +196,7 @@ fn texts_of(
     let mut texts = Vec::new();
     for mut delivery in candidates {
         if let Some(end) = if_too_old(&delivery.progress(), request.policy, request.now) {
-            apply_transition(&mut delivery, &end, request.now);
+            delivery.apply(&end, request.now);
             decisions.given_up.push(delivery);
             continue;
         }
@@ -205,14 +204,14 @@ fn texts_of(
         match (circumstances.look_again(&mut delivery, request.now), was_held_back_by) {
             (Err(reason), _) => {
                 let end = no_longer_due(&delivery.progress(), reason);
-                apply_transition(&mut delivery, &end, request.now);
+                delivery.apply(&end, request.now);
                 decisions.withdrawn.push(delivery);
             }
             (Ok(not_before), Some(reason)) if not_before > request.now => {
                 decisions.hold_back(delivery, reason, not_before, request.now);
             }
             (Ok(not_before), None) if not_before > request.now => {
-                apply_transition(&mut delivery, &postpone(not_before), request.now);
+                delivery.apply(&postpone(not_before), request.now);
                 decisions.held_back.push(delivery);
             }
             (Ok(_), _) => {
@@ -260,9 +259,9 @@ fn admit(
         budget.circuit_until = budget.circuit_until.or(circuit);
         match admission {
             Admission::Granted => {
-                apply_transition(&mut text.delivery, &begin(request.policy, now), now);
+                text.delivery.apply(&begin(request.policy, now), now);
                 for other in &mut text.others {
-                    apply_transition(other, &withdraw(DeliveryReason::Overtaken), now);
+                    other.apply(&withdraw(DeliveryReason::Overtaken), now);
                     other.told_with = Some(text.delivery.id);
                 }
                 decisions.granted.push((text, attempt));
@@ -273,7 +272,7 @@ fn admit(
                     if kind.is_of_use_tomorrow() && now.since(delivery.created_at) < OVER_CAP_MAX {
                         decisions.hold_back(delivery, DeliveryReason::DailyCap, rules.today.ends_at, now);
                     } else {
-                        apply_transition(&mut delivery, &withdraw(DeliveryReason::DailyCap), now);
+                        delivery.apply(&withdraw(DeliveryReason::DailyCap), now);
                         decisions.given_up.push(delivery);
                     }
                 }
@@ -305,14 +304,14 @@ async fn admit_to_customers(
         let attempt = (request.prepare)(&delivery, None, &checks.setup.settings);
         if let Err(reason) = checks.check(&delivery, attempt.segments) {
             let end = no_longer_due(&delivery.progress(), reason);
-            apply_transition(&mut delivery, &end, now);
+            delivery.apply(&end, now);
             decisions.withdrawn.push(delivery);
         } else if let Admission::Wait(until) = budget.admit_beside_cap(attempt.segments, &rules, now) {
             decisions.wait_until = Some(until);
         } else {
             checks.count(&delivery, attempt.segments);
             visitor_keys::add_link(conn, &delivery, &attempt, now).await?;
-            apply_transition(&mut delivery, &begin(request.policy, now), now);
+            delivery.apply(&begin(request.policy, now), now);
             decisions.granted.push((Bundle { delivery, others: Vec::new() }, attempt));
         }
     }

@@ -1,6 +1,6 @@
 use std::collections::HashMap;
 
-use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::delivery::{DRY_RUN, Delivery, DeliveryReason, MAIL, URGENT_BELOW};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -12,7 +12,7 @@ use super::company::settings;
 use super::people::recipients;
 use super::{Conn, audit, budgets};
 use crate::model::admin::AuditEntry;
-use crate::model::delivery::{Attempt, DRY_RUN, Delivery, DeliveryFilter, MAIL, NoticeHealth, URGENT_BELOW};
+use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, delivery_columns};
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 
 /// States of a delivery that still needs work.
@@ -60,7 +60,7 @@ pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Optio
     attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::id.eq(id))
-        .select((Attempt::as_select(), Delivery::as_select()))
+        .select((Attempt::as_select(), delivery_columns()))
         .first(conn)
         .await
         .optional()
@@ -84,7 +84,7 @@ fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; Notic
 /// Newest first; ids sort by time.
 pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -> QueryResult<Vec<Delivery>> {
     let known = deliveries::table.filter(of_known_kinds());
-    let mut query = known.select(Delivery::as_select()).into_boxed();
+    let mut query = known.select(delivery_columns()).into_boxed();
     if let Some(conversation) = filter.conversation_id {
         query = query.filter(deliveries::conversation_id.eq(conversation));
     }
@@ -115,7 +115,7 @@ pub(crate) async fn of_conversation(
         .filter(of_known_kinds())
         .order(deliveries::id)
         .limit(limit)
-        .select(Delivery::as_select())
+        .select(delivery_columns())
         .load(conn)
         .await
 }
@@ -126,7 +126,7 @@ pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryR
         .filter(of_known_kinds())
         .order(deliveries::id)
         .limit(limit)
-        .select(Delivery::as_select())
+        .select(delivery_columns())
         .load(conn)
         .await
 }
@@ -219,7 +219,7 @@ pub(crate) async fn rung_by(
         .filter(deliveries::state.eq_any(RUNG))
         .filter(of_known_kinds())
         .order(deliveries::id)
-        .select(Delivery::as_select())
+        .select(delivery_columns())
         .load(conn)
         .await?;
     let mut rung = HashMap::new();

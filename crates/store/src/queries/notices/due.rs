@@ -1,5 +1,6 @@
 //! Takes due work without blocking on other workers: locked rows are skipped.
 
+use deskbell_domain::delivery::{Delivery, URGENT_BELOW};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -12,17 +13,15 @@ use super::company::settings;
 use super::{Conn, PipelinedConn};
 use crate::model::claim::ClaimRequest;
 use crate::model::conversation::Conversation;
-use crate::model::delivery::{Delivery, URGENT_BELOW};
+use crate::model::delivery::delivery_columns;
 use crate::model::event::OutboxEvent;
 use crate::prepared::Prepared;
 use crate::schema::{conversations, deliveries, outbox};
 
 /// Locks in id order.
 pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> QueryResult<Vec<Delivery>> {
-    let rows = deliveries::table
-        .filter(deliveries::id.eq_any(ids))
-        .order(deliveries::id)
-        .select(Delivery::as_select());
+    let rows =
+        deliveries::table.filter(deliveries::id.eq_any(ids)).order(deliveries::id).select(delivery_columns());
     locked!(rows).load(conn).await
 }
 
@@ -40,7 +39,7 @@ pub(crate) async fn notices(
         .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
         .order((deliveries::priority, deliveries::next_at))
         .limit(i64::try_from(request.limit).unwrap_or(i64::MAX))
-        .select(Delivery::as_select());
+        .select(delivery_columns());
     locked_if_free!(due).load(conn).await
 }
 

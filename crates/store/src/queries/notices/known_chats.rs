@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::sms_answer::{KnownChat, Thread};
 use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::delivery::MAIL;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -15,7 +16,6 @@ use super::conversations::{conversation, list};
 use super::people::recipients;
 use super::{Conn, chat_numbers};
 use crate::model::conversation::Assignee;
-use crate::model::delivery::MAIL;
 use crate::model::sms_answer::TextedCustomer;
 use crate::schema::{attempts, deliveries, link_chats, links, messages};
 use crate::sql::SqlJson;

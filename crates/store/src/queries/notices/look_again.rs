@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::delivery::{Delivery, MAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
@@ -16,7 +17,6 @@ use super::deliveries::UNSETTLED;
 use super::due::lock_deliveries;
 use super::texts::HELD_BACK;
 use super::transitions::write_deliveries;
-use crate::model::delivery::{Delivery, MAIL};
 use crate::schema::{attempts, deliveries};
 
 /// Maximum notices per transaction.

@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState, no_longer_due};
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState, MAIL, no_longer_due};
 use deskbell_domain::reaching::MailAudience;
 use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -9,9 +9,9 @@ use diesel_async::RunQueryDsl;
 
 use super::deliveries::UNSETTLED;
 use super::people::recipients;
-use super::transitions::{apply_transition, write_deliveries};
+use super::transitions::write_deliveries;
 use super::{Conn, budgets, health};
-use crate::model::delivery::{Delivery, MAIL};
+use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, deliveries, sender_budgets};
 
 /// Mail stays on this long after a mail-capable notifier's last heartbeat, enough to cover a restart.
@@ -41,16 +41,23 @@ pub(crate) async fn announce(
 
 async fn give_up(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-let waiting = deliveries::table.filter(deliveries::state.eq_any(UNSETTLED)).filter(deliveries::provider.eq(MAIL)).order(deliveries::id).select(Delivery::as_select());
-let mut waiting: Vec<Delivery> = locked!(waiting).load(conn).await?;
-for mail in &mut waiting {
-let mut end = no_longer_due(&mail.progress(), DeliveryReason::MailOff);
-if mail.state != DeliveryState::Ready { end.state = DeliveryState::Unknown; }
-apply_transition(mail, &end, now);
-tracing::warn!(delivery.id = %mail.id, "a mail is given up: no sms-notifier with MAIL_URL is running");
-}
-write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await.map(drop)
-}).await
+        let waiting = deliveries::table
+            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::provider.eq(MAIL))
+            .order(deliveries::id)
+            .select(delivery_columns());
+        let mut waiting: Vec<Delivery> = locked!(waiting).load(conn).await?;
+        for mail in &mut waiting {
+            let mut end = no_longer_due(&mail.progress(), DeliveryReason::MailOff);
+            if mail.state != DeliveryState::Ready {
+                end.state = DeliveryState::Unknown;
+            }
+            mail.apply(&end, now);
+            tracing::warn!(delivery.id = %mail.id, "a mail is given up: no sms-notifier with MAIL_URL is running");
+        }
+        write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await
+    })
+    .await
 }
 
 pub(crate) async fn retry_refused(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
@@ -70,7 +77,7 @@ pub(crate) async fn late(
         .filter(deliveries::state.eq_any(UNSETTLED).and(deliveries::provider.eq(MAIL)))
         .filter(deliveries::due_at.le(due_before))
         .order((deliveries::recipient_id.is_null(), deliveries::due_at, attempts::number.desc()))
-        .select((Delivery::as_select(), attempts::status.nullable()))
+        .select((delivery_columns(), attempts::status.nullable()))
         .first(conn)
         .await
         .optional()
@@ -84,7 +91,7 @@ pub(crate) async fn told_by_text(conn: &mut Conn, due: &[Delivery]) -> QueryResu
     }
     let texts =
         deliveries::table.filter(deliveries::event_id.eq_any(events)).filter(deliveries::provider.ne(MAIL));
-    let mut texts: Vec<Delivery> = texts.select(Delivery::as_select()).load(conn).await?;
+    let mut texts: Vec<Delivery> = texts.select(delivery_columns()).load(conn).await?;
     let carrier = |text: &Delivery| text.told_with.unwrap_or(text.id);
     let carriers: Vec<DeliveryId> = texts.iter().map(carrier).collect();
     let arrived =

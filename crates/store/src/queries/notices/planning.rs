@@ -1,11 +1,11 @@
 //! The settings and recipients as read in one transaction.
 
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{EventId, Timestamp};
 
 use crate::model::claim::{PlanEvent, RecordedEvent};
-use crate::model::delivery::Delivery;
 
 #[derive(Default)]
 pub(crate) struct Company {

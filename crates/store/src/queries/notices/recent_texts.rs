@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
 
-use deskbell_domain::delivery::AttemptOutcome;
+use deskbell_domain::delivery::{AttemptOutcome, Delivery};
 use deskbell_domain::notices::bundling::{FloodLane, FloodMark, FloodRules, WINDOW};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
@@ -15,7 +15,7 @@ use diesel_async::RunQueryDsl;
 use super::texts::{Bundle, shares};
 use super::{Conn, PipelinedConn};
 use crate::model::claim::ClaimRequest;
-use crate::model::delivery::Delivery;
+use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, deliveries};
 
 /// Recent notices read per phone: enough to detect a flood.
@@ -145,7 +145,7 @@ async fn came(
         .filter(deliveries::state.ne("ready").or(deliveries::reason.is_not_null()))
         .order(deliveries::id.desc())
         .limit(most)
-        .select(Delivery::as_select())
+        .select(delivery_columns())
         .load(conn)
         .await
 }
@@ -167,7 +167,7 @@ async fn texts(
         .filter(deliveries::provider.eq_any(providers))
         .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
         .order(attempts::started_at)
-        .select((Delivery::as_select(), attempts::started_at))
+        .select((delivery_columns(), attempts::started_at))
         .load(conn)
         .await
 }

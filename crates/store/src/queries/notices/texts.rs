@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use deskbell_domain::company::clock::CompanyClock;
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::budget::Reserve;
 use deskbell_domain::notices::bundling::{Summary, is_shared};
 use deskbell_domain::notices::kind::NoticeKind;
@@ -16,7 +16,6 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use super::due::lock_deliveries;
 use crate::model::claim::ClaimRequest;
-use crate::model::delivery::Delivery;
 use crate::schema::deliveries;
 
 /// Maximum notices added to the claimed ones.

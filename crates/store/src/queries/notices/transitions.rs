@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number};
+use deskbell_domain::delivery::{
+    Delivery, DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number,
+};
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
-use deskbell_domain::reaching::TRIED_FOR;
 use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -14,7 +15,7 @@ use diesel_async::RunQueryDsl;
 use super::company::settings;
 use super::{Conn, PipelinedConn, budgets};
 use crate::model::claim::{AppliedChange, DeliveryChange};
-use crate::model::delivery::{Attempt, Delivery};
+use crate::model::delivery::{Attempt, delivery_columns};
 use crate::model::rows::{AttemptUpdate, DeliveryUpdate};
 use crate::schema::{attempts, deliveries, recipients};
 
@@ -29,7 +30,7 @@ pub(crate) async fn apply(
         let served = deliveries::table
             .filter(deliveries::id.eq_any(served))
             .order(deliveries::id)
-            .select(Delivery::as_select());
+            .select(delivery_columns());
         let known = attempts::table.filter(attempts::id.eq_any(ids)).select(Attempt::as_select());
         // Lock the deliveries first, so that the read sees concurrent status updates.
         let (locked, known): (Vec<Delivery>, Vec<Attempt>) =
@@ -58,7 +59,7 @@ pub(crate) async fn apply(
             end_attempt(attempt, change, transition.is_some());
             ended.insert(attempt.id);
             if let Some(transition) = &transition {
-                apply_transition(delivery, transition, change.now);
+                delivery.apply(transition, change.now);
                 moved.insert(delivery.id);
                 consequences.note(transition, delivery, attempt);
             }
@@ -87,23 +88,6 @@ fn end_attempt(attempt: &mut Attempt, change: &DeliveryChange, moved: bool) {
     if moved || attempt.status.is_none() {
         attempt.status = end.status.or(attempt.status.take());
     }
-}
-
-/// In memory only; save with `write_deliveries`. Replaces the previous reason and code.
-pub(crate) fn apply_transition(delivery: &mut Delivery, transition: &Transition, now: Timestamp) {
-    delivery.attempts += i32::from(transition.state == DeliveryState::Sending);
-    delivery.state = transition.state;
-    delivery.reason = transition.reason;
-    delivery.resend = transition.resend.or(delivery.resend);
-    delivery.code = transition.code.and_then(|code| i32::try_from(code).ok());
-    // A mail server cannot be polled for status.
-    delivery.next_at = transition.next_at.filter(|_| !delivery.is_mail() || transition.state.is_unsettled());
-    if delivery.is_to_customer() && transition.state == DeliveryState::Ready {
-        // Cap the backoff, so that it is given up in time for somebody to call.
-        delivery.next_at = delivery.next_at.min(Some(delivery.created_at.plus(TRIED_FOR)));
-    }
-    delivery.due_at = transition.due_at.unwrap_or(delivery.due_at);
-    delivery.updated_at = now;
 }
 
 /// The outcome of the latest text to a recipient.

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -11,7 +11,7 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use super::due::lock_deliveries;
 use super::transitions::write_deliveries;
-use crate::model::delivery::{Attempt, Delivery};
+use crate::model::delivery::Attempt;
 use crate::schema::{attempts, deliveries, recipients};
 
 pub(crate) async fn take_ambiguous(

@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::recipient::{DisabledReason, Recipient};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
@@ -15,7 +16,6 @@ use super::{Conn, PipelinedConn, audit, links};
 use crate::model::admin::AuditEntry;
 use crate::model::claim::PlanUnreachable;
 use crate::model::conversation::Assignee;
-use crate::model::delivery::Delivery;
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome, RecipientRow};
 use crate::schema::recipients::dsl;
 use crate::sql::SqlJson;

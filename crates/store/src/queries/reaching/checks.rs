@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use deskbell_domain::delivery::{AttemptOutcome, DeliveryReason};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::reaching::{
     LIMITS_LOOK_BACK, SentText, TRIED_FOR, check_limits, check_mail_limits, check_receipt_limit,
@@ -16,7 +16,7 @@ use diesel_async::RunQueryDsl;
 use super::notices::circumstances;
 use super::{Conn, reach, silenced};
 use crate::model::claim::ClaimRequest;
-use crate::model::delivery::Delivery;
+use crate::model::delivery::delivery_columns;
 use crate::model::reach::TextingSetup;
 use crate::schema::{attempts, conversations, customer_reach, deliveries};
 
@@ -129,7 +129,7 @@ async fn sent_lately(
         .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
-        .select((Delivery::as_select(), attempts::segments, attempts::started_at))
+        .select((delivery_columns(), attempts::segments, attempts::started_at))
         .load(conn)
         .await?;
     Ok(sent.iter().map(|(text, segments, at)| as_sent(text, segments.unsigned_abs(), *at)).collect())

@@ -1,7 +1,7 @@
 //! How a customer can be reached by text or mail.
 
 use deskbell_domain::conversations::Via;
-use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::delivery::{Delivery, DeliveryReason, MAIL, NewDelivery};
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::Destination;
@@ -15,7 +15,7 @@ use super::notices::budgets;
 use super::people::recipients;
 use super::{Conn, events, silenced};
 use crate::model::conversation::Conversation;
-use crate::model::delivery::{CUSTOMER_ROLE, Delivery, MAIL, NewDelivery};
+use crate::model::delivery::{CUSTOMER_ROLE, delivery_columns};
 use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
 use crate::schema::{conversations, customer_reach, deliveries};
 
@@ -160,7 +160,7 @@ pub(crate) async fn of(
     let rows: Vec<ReachRow> = rows.select(ReachRow::as_select()).load(conn).await?;
     let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
     let texts: Vec<Delivery> =
-        deliveries::table.filter(deliveries::id.eq_any(ids)).select(Delivery::as_select()).load(conn).await?;
+        deliveries::table.filter(deliveries::id.eq_any(ids)).select(delivery_columns()).load(conn).await?;
 
     let reach = chats.iter().map(|chat| Reach {
         way: rules.destination(chat.phone.as_deref(), chat.email.as_deref(), &silenced).map(|to| to.via),

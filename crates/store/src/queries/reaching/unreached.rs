@@ -3,7 +3,7 @@
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::thanks::needs_no_answer;
-use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::delivery::{Delivery, DeliveryReason, NewDelivery};
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
@@ -18,7 +18,7 @@ use diesel_async::RunQueryDsl;
 use super::conversations::conversation;
 use super::{Conn, events, reach, silenced};
 use crate::model::conversation::Conversation;
-use crate::model::delivery::{Delivery, NewDelivery};
+use crate::model::delivery::delivery_columns;
 use crate::model::reach::Silence;
 use crate::schema::{conversations, customer_reach, deliveries};
 
@@ -28,7 +28,7 @@ const HAS_MISSED: &str = "kind = 'customer_answer' AND state IN ('failed', 'unde
 
 pub(crate) async fn missed(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Delivery>> {
     let missed = deliveries::table.filter(sql::<Bool>(HAS_MISSED)).order(deliveries::id);
-    missed.limit(limit).select(Delivery::as_select()).load(conn).await
+    missed.limit(limit).select(delivery_columns()).load(conn).await
 }
 
 pub(crate) async fn follow_up(

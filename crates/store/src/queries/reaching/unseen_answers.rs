@@ -1,7 +1,7 @@
 //! Combines unseen answers into one delivery. `told_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversations::{Author, VISIT_HOLDS, Via};
-use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
 use deskbell_domain::notices::wording;
 use deskbell_domain::phone::Country;
@@ -16,7 +16,7 @@ use super::conversations::presence;
 use super::{Conn, audit, reach, receipts, unreached};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
-use crate::model::delivery::Delivery;
+use crate::model::delivery::delivery_columns;
 use crate::model::reach::{ReachRow, TextingSetup};
 use crate::schema::{customer_reach, deliveries, messages};
 
@@ -147,7 +147,7 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
         .filter(deliveries::conversation_id.eq(row.conversation_id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerAnswer.as_str()))
         .order((deliveries::created_at.desc(), deliveries::id.desc()))
-        .select(Delivery::as_select())
+        .select(delivery_columns())
         .first(conn)
         .await
         .optional()?;

@@ -1,6 +1,6 @@
 //! Links in texts and mails to customers, and the keys that browsers get in exchange.
 
-use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::delivery::{Delivery, DeliveryReason, NewAttempt};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -10,7 +10,6 @@ use diesel_async::RunQueryDsl;
 use super::conversations::{contacts, conversation};
 use super::{Conn, reach, silenced, unreached};
 use crate::model::conversation::Conversation;
-use crate::model::delivery::{Delivery, NewAttempt};
 use crate::model::reach::{ContactChange, ReachRow, Silence};
 use crate::schema::{conversations, visitor_keys as keys};
 

@@ -1,9 +1,9 @@
 use actix_web::web::{Data, Json};
-use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
 use deskbell_http::{Problem, QueryParams};
-use deskbell_store::model::delivery::{Delivery, DeliveryFilter};
+use deskbell_store::model::delivery::DeliveryFilter;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;

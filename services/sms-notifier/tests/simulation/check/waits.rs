@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_domain::company::opening_hours::is_quiet;
+use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{DeliveryId, Timestamp};
-use deskbell_store::model::delivery::Delivery;
 
 use crate::world::{LEFT_ALONE, Talk, World};
 

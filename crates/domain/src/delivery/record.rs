@@ -1,0 +1,213 @@
+//! A delivery and its attempts, as they are planned and stored.
+
+use super::{DeliveryReason, DeliveryState, Progress, Resend, Transition};
+use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
+use crate::notices::kind::{NoticeFacts, NoticeKind};
+use crate::people::recipient::{Recipient, RecipientRole};
+use crate::reaching::TRIED_FOR;
+use crate::time::Timestamp;
+
+/// Priorities below this are urgent.
+pub const URGENT_BELOW: i32 = 2;
+/// Texts to customers go after all others.
+const CUSTOMER_PRIORITY: i32 = 4;
+
+/// The provider of notices that are shown instead of sent.
+pub const DRY_RUN: &str = "dry_run";
+pub const TWILIO: &str = "twilio";
+/// Both the provider and the sender name of mails.
+pub const MAIL: &str = "mail";
+
+/// One notice on its way to one recipient or customer. The store reads its columns in the order of these fields.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
+pub struct Delivery {
+    pub id: DeliveryId,
+    pub event_id: EventId,
+    /// `None` for a test.
+    pub conversation_id: Option<ConversationId>,
+    /// `None` if there was no recipient.
+    pub recipient_id: Option<RecipientId>,
+    /// As it was when the delivery was planned.
+    pub recipient_name: String,
+    /// As it was when the delivery was planned; empty if there was no recipient.
+    pub recipient_role: String,
+    /// The number (E.164) or mail address; empty if there was no recipient.
+    pub phone: String,
+    /// `twilio`, `dry_run` or `mail`.
+    pub provider: String,
+    pub kind: NoticeKind,
+    pub facts: NoticeFacts,
+    pub state: DeliveryState,
+    /// Why it is in this state; `None` if all is well.
+    pub reason: Option<DeliveryReason>,
+    /// The provider's error code, if any.
+    pub code: Option<i32>,
+    pub resend: Option<Resend>,
+    pub attempts: i32,
+    pub due_at: Timestamp,
+    /// When it is next processed.
+    pub next_at: Option<Timestamp>,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+    /// The delivery whose bundle included this notice.
+    pub told_with: Option<DeliveryId>,
+    /// When somebody followed up on a delivery that may not have arrived.
+    pub acknowledged_at: Option<Timestamp>,
+}
+
+impl Delivery {
+    pub fn planned(planned: NewDelivery, now: Timestamp) -> Self {
+        let (recipient_id, recipient_name, recipient_role, phone) = match planned.recipient {
+            Some(DeliveryRecipient { id, name, role, phone }) => (Some(id), name, role.as_str(), phone),
+            None => Default::default(),
+        };
+        Self {
+            id: planned.id,
+            event_id: planned.event_id,
+            conversation_id: planned.conversation_id,
+            recipient_id,
+            recipient_name,
+            recipient_role: recipient_role.to_owned(),
+            phone,
+            provider: planned.provider.to_owned(),
+            kind: planned.kind,
+            facts: planned.facts,
+            state: if planned.suppressed.is_some() {
+                DeliveryState::Suppressed
+            } else {
+                DeliveryState::Ready
+            },
+            reason: planned.suppressed,
+            code: None,
+            resend: None,
+            attempts: 0,
+            due_at: planned.due_at,
+            next_at: planned.suppressed.is_none().then_some(planned.due_at),
+            created_at: now,
+            updated_at: now,
+            told_with: None,
+            acknowledged_at: None,
+        }
+    }
+
+    /// In memory only; save with `write_deliveries`. Replaces the previous reason and code.
+    pub fn apply(&mut self, transition: &Transition, now: Timestamp) {
+        self.attempts += i32::from(transition.state == DeliveryState::Sending);
+        self.state = transition.state;
+        self.reason = transition.reason;
+        self.resend = transition.resend.or(self.resend);
+        self.code = transition.code.and_then(|code| i32::try_from(code).ok());
+        // A mail server cannot be polled for status.
+        self.next_at = transition.next_at.filter(|_| !self.is_mail() || transition.state.is_unsettled());
+        if self.is_to_customer() && transition.state == DeliveryState::Ready {
+            // Cap the backoff, so that it is given up in time for somebody to call.
+            self.next_at = self.next_at.min(Some(self.created_at.plus(TRIED_FOR)));
+        }
+        self.due_at = transition.due_at.unwrap_or(self.due_at);
+        self.updated_at = now;
+    }
+
+    /// Lower goes first: urgent notices, then the owner before managers.
+    pub fn priority(&self) -> i32 {
+        if self.is_to_customer() {
+            return CUSTOMER_PRIORITY;
+        }
+        let urgent = if self.kind.is_urgent() { 0 } else { URGENT_BELOW };
+        urgent + i32::from(self.recipient_role != RecipientRole::Owner.as_str())
+    }
+
+    pub fn is_to_customer(&self) -> bool {
+        NoticeKind::TO_CUSTOMERS.contains(&self.kind)
+    }
+
+    /// Whether it is certain that the delivery has not arrived and never will.
+    pub fn has_reached_nobody(&self) -> bool {
+        match self.state {
+            DeliveryState::Suppressed => self.attempts == 0,
+            DeliveryState::Failed | DeliveryState::Undelivered => {
+                self.resend != Some(Resend::PossibleDuplicate)
+            }
+            _ => false,
+        }
+    }
+
+    /// Mails and texts are counted and compared separately.
+    pub fn is_mail(&self) -> bool {
+        self.provider == MAIL
+    }
+
+    /// Sequence number of the last answer that it carries or refers to; 0 for other kinds.
+    pub fn answer_seq(&self) -> i64 {
+        self.facts.answer.as_ref().map_or(0, |answer| answer.seq)
+    }
+
+    pub fn progress(&self) -> Progress {
+        Progress {
+            state: self.state,
+            attempts: u32::try_from(self.attempts).unwrap_or(0),
+            resend: self.resend,
+            due_at: self.due_at,
+            is_urgent: self.kind.is_urgent(),
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct NewDelivery {
+    pub id: DeliveryId,
+    pub event_id: EventId,
+    pub conversation_id: Option<ConversationId>,
+    pub recipient: Option<DeliveryRecipient>,
+    /// `twilio`, `dry_run` or `mail`.
+    pub provider: &'static str,
+    pub kind: NoticeKind,
+    pub facts: NoticeFacts,
+    /// `None` if it is ready to send.
+    pub suppressed: Option<DeliveryReason>,
+    pub due_at: Timestamp,
+}
+
+impl NewDelivery {
+    /// Turns a text into its accompanying mail, if the recipient wants one.
+    pub fn into_mail(self, person: &Recipient) -> Option<Self> {
+        let delay =
+            person.mail_delay(self.kind, self.provider != DRY_RUN).filter(|_| self.suppressed.is_none())?;
+        let recipient = DeliveryRecipient { phone: person.mailed_at()?.to_owned(), ..person.into() };
+        Some(Self { provider: MAIL, recipient: Some(recipient), due_at: self.due_at.plus(delay), ..self })
+    }
+}
+
+/// A snapshot of the recipient at planning time.
+#[derive(Clone, Debug)]
+pub struct DeliveryRecipient {
+    pub id: RecipientId,
+    pub name: String,
+    pub role: RecipientRole,
+    /// E.164.
+    pub phone: String,
+}
+
+impl From<&Recipient> for DeliveryRecipient {
+    fn from(Recipient { id, name, role, phone, .. }: &Recipient) -> Self {
+        Self { id: *id, name: name.clone(), role: *role, phone: phone.as_e164().to_owned() }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct NewAttempt {
+    pub id: AttemptId,
+    /// The full text. Never stored, because its link opens the chat.
+    pub body: String,
+    /// The text without the link's token.
+    pub stored_body: String,
+    /// Distinguishes this attempt's text from all others; see
+    /// [`LinkToken::reference`](crate::people::token::LinkToken::reference).
+    pub reference: String,
+    pub segments: u32,
+    /// SHA-256 of the link's token, when the text has a link.
+    pub link_hash: Option<[u8; 32]>,
+    pub link_expires_at: Timestamp,
+    /// The sending number; `None` for the main one.
+    pub chat_number: Option<String>,
+}
