@@ -2,6 +2,7 @@
 
 pub mod budget;
 pub mod bundling;
+pub mod dispatch;
 pub mod first_message;
 pub mod hand_over;
 pub mod kind;

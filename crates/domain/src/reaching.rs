@@ -3,6 +3,7 @@
 //! Only text written by the company is sent, so that the form cannot be used for spam. If the answer cannot be
 //! delivered, the company is told to call.
 
+mod checks;
 mod inbound;
 mod limits;
 mod numbers;
@@ -10,6 +11,7 @@ mod timing;
 mod unreached;
 mod way;
 
+pub use checks::CustomerChecks;
 pub use inbound::{message_of_text, name_of_texter};
 pub use limits::{LIMITS_LOOK_BACK, SentText, check_limits, check_mail_limits, check_receipt_limit};
 pub use numbers::{CustomerTexts, SenderKind, Texting};

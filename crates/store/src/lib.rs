@@ -1,11 +1,9 @@
-//! Deskbell's storage, in PostgreSQL or SQLite depending on the URL's scheme.
+//! Everything that Deskbell stores, in PostgreSQL or SQLite; the URL's scheme chooses.
 //!
-//! Ordinary queries are written once, in `queries/`, and compiled for both databases against the alias `Conn`.
-//! The differences live in `pg/` and `sqlite/`: batch writes, non-blocking claims and connection setup. Rows and
-//! types are defined once, outside `queries/`.
+//! Each subject has a table of `Store` methods (`conversations.rs`, `notices.rs`, …) and a folder of the same name in
+//! `queries/`. Queries are written once and compiled for both databases; what differs is in `pg` and `sqlite`.
 //!
-//! Business rules come from `deskbell_domain`, and are passed in as functions where they have to run inside a
-//! transaction.
+//! Rules are in `deskbell_domain`. A query that needs one calls it inside its transaction.
 
 mod audit;
 mod backend;
@@ -34,9 +32,7 @@ pub use ingest::{
     StartConversation, Visitor,
 };
 pub use model::admin::SettingsChange;
-pub use model::claim::{
-    AppliedChange, AttemptEnd, Claim, ClaimRequest, ClaimedAttempt, DeliveryChange, RecordedEvent,
-};
+pub use model::claim::{AppliedChange, AttemptEnd, Claim, ClaimedAttempt, DeliveryChange, RecordedEvent};
 pub use model::conversation::NewEmergency;
 pub use model::link::DescribeLinkOpened;
 pub use model::recipient::{EditRecipient, RecipientEditOutcome};

@@ -2,13 +2,14 @@
 
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::budget::SenderBudget;
+use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::model::admin::AuditEntry;
-use crate::model::claim::{AppliedChange, Claim, ClaimRequest, DeliveryChange, PlanEvent, RecordedEvent};
+use crate::model::claim::{AppliedChange, Claim, DeliveryChange, PlanEvent, RecordedEvent};
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
 use crate::model::event::OutboxEvent;
 use crate::model::inbound_sms::{SmsWish, TakenIn};

@@ -180,4 +180,4 @@ fn effective_type(
 }
 
 #[cfg(test)]
-mod tests;
+pub(super) mod tests;

@@ -1,12 +1,8 @@
 //! What the notifier asks of the store, and gets back.
 
-use deskbell_domain::delivery::{
-    AttemptOutcome, Delivery, DeliveryPolicy, MAIL, NewAttempt, NewDelivery, Progress, Transition,
-};
-use deskbell_domain::notices::budget::{CapWarning, MAILS_PER_DAY, SpendRules};
-use deskbell_domain::notices::bundling::{FloodRules, Summary};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, NewAttempt, NewDelivery, Progress, Transition};
+use deskbell_domain::notices::dispatch::{Bundle, Company, Dispatch, Fate};
 use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 
@@ -16,45 +12,15 @@ pub const NOTIFIER: &str = "sms-notifier";
 pub type PlanEvent<'a> =
     dyn Fn(EventId, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
 
-/// Plans the notices about the daily cap.
-pub type PlanCapWarning<'a> =
-    dyn Fn(CapWarning, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
-
 /// Plans the notices to colleagues about a recipient who has become unreachable.
 pub type PlanUnreachable<'a> =
     dyn Fn(&Recipient, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
-
-/// Composes the text of a delivery or a bundle.
-pub type PrepareText<'a> =
-    dyn Fn(&Delivery, Option<&Summary>, &NotificationSettings) -> NewAttempt + Send + Sync + 'a;
 
 /// An event that was recorded for the first time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedEvent {
     pub event_id: EventId,
     pub deliveries: usize,
-}
-
-pub struct ClaimRequest<'a> {
-    /// The sender whose budget is charged.
-    pub sender: &'a str,
-    /// The sender's additional numbers; each stands for one chat on a recipient's phone.
-    pub chat_numbers: &'a [String],
-    /// Only these providers' notices are claimed; the rest are left to notifiers with credentials for them.
-    pub providers: &'a [&'a str],
-    pub limit: usize,
-    pub urgent_only: bool,
-    /// Sender time per segment. The daily cap comes from the stored settings.
-    pub segment_time: std::time::Duration,
-    /// Rate limit per phone.
-    pub flood: FloodRules,
-    /// Sets the attempt's lease and the maximum age of notices.
-    pub policy: &'a DeliveryPolicy,
-    pub now: Timestamp,
-    /// Used if the company has not set a country.
-    pub default_country: Country,
-    pub prepare: &'a PrepareText<'a>,
-    pub plan_cap_warning: &'a PlanCapWarning<'a>,
 }
 
 /// A delivery whose attempt is committed: the request may start.
@@ -119,17 +85,37 @@ impl std::fmt::Debug for DeliveryChange {
     }
 }
 
-impl ClaimRequest<'_> {
-    pub(crate) fn is_mail(&self) -> bool {
-        self.sender == MAIL
-    }
-
-    pub(crate) fn rules(&self, settings: &NotificationSettings) -> SpendRules {
-        SpendRules {
-            segment_time: self.segment_time,
-            // A low cap is meant to save money, and mails are free.
-            daily_cap: settings.daily_cap_segments.max(if self.is_mail() { MAILS_PER_DAY } else { 0 }),
-            today: settings.day_at(self.now),
+impl Claim {
+    pub(crate) fn of(dispatch: Dispatch<'_>, lease_until: Timestamp) -> Self {
+        let claimed = |(text, attempt): (Bundle, NewAttempt)| ClaimedAttempt {
+            delivery: text.delivery,
+            attempt_id: attempt.id,
+            body: attempt.body,
+            chat_number: attempt.chat_number,
+            lease_until,
+        };
+        Self {
+            given_up: dispatch.count(Fate::GivenUp),
+            held_back: dispatch.count(Fate::HeldBack),
+            wait_until: dispatch.wait_until,
+            attempts: dispatch.granted.into_iter().map(claimed).collect(),
         }
     }
+}
+
+/// Plans the deliveries for new events and counts them per event.
+pub(crate) fn plan_events(
+    company: &Company,
+    events: Vec<EventId>,
+    plan: &PlanEvent<'_>,
+    now: Timestamp,
+) -> (Vec<RecordedEvent>, Vec<Delivery>) {
+    let mut planned = Vec::new();
+    let recorded = events.into_iter().map(|event_id| {
+        let notices = plan(event_id, &company.settings, &company.recipients);
+        let deliveries = notices.len();
+        planned.extend(notices.into_iter().map(|notice| Delivery::planned(notice, now)));
+        RecordedEvent { event_id, deliveries }
+    });
+    (recorded.collect(), planned)
 }

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::Delivery;
+use deskbell_domain::notices::dispatch::Company;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -13,11 +14,10 @@ use diesel::result::{DatabaseErrorKind, Error};
 use diesel_async::RunQueryDsl;
 
 use super::company::settings;
-use super::notices::planning::Company;
 use super::people::recipients;
 use super::{Conn, PipelinedConn, audit};
 use crate::model::admin::AuditEntry;
-use crate::model::claim::{PlanEvent, RecordedEvent};
+use crate::model::claim::{PlanEvent, RecordedEvent, plan_events};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::rows::{DeliveryInsert, InboxInsert, OutboxInsert};
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
@@ -39,7 +39,8 @@ pub(crate) async fn record(
             settings::settings(conn),
             recipients::list(conn),
         )?;
-        let (recorded, planned) = Company { settings: stored.settings, people }.plan(fresh, plan, now);
+        let company = Company { settings: stored.settings, recipients: people };
+        let (recorded, planned) = plan_events(&company, fresh, plan, now);
         insert_deliveries(conn, &planned).await?;
         Ok(recorded)
     })

@@ -4,17 +4,14 @@ use super::*;
 
 pub(crate) mod budgets;
 pub(crate) mod chat_numbers;
-pub(crate) mod circumstances;
 pub(crate) mod claim;
 pub(crate) mod deliveries;
+pub(crate) mod dispatch_rows;
 pub(crate) mod due;
 pub(crate) mod inbound_sms;
 pub(crate) mod known_chats;
 pub(crate) mod look_again;
 pub(crate) mod mail;
-pub(crate) mod planning;
-pub(crate) mod recent_texts;
 pub(crate) mod sms_answers;
-pub(crate) mod texts;
 pub(crate) mod transitions;
 pub(crate) mod unconfirmed;

@@ -7,13 +7,14 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
+use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AttemptId, DeliveryId, EventId};
 use deskbell_store::model::delivery::DeliveryFilter;
-use deskbell_store::{Claim, ClaimRequest, ClaimedAttempt, Store};
+use deskbell_store::{Claim, ClaimedAttempt, Store};
 use futures_util::future::join_all;
 
 use crate::db::Db;

@@ -6,12 +6,13 @@ use deskbell_domain::delivery::{
     after_status,
 };
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
+use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AttemptId, Clock as _, ConversationId, DeliveryId, EventId};
-use deskbell_store::{AttemptEnd, ClaimRequest, DeliveryChange};
+use deskbell_store::{AttemptEnd, DeliveryChange};
 use std::sync::Mutex;
 use std::time::Duration;
 

@@ -17,7 +17,7 @@ use super::{Engine, StepError};
 /// Builds the store's claim request. It holds closures that borrow the engine, so it lasts for one call.
 macro_rules! claim_request {
     ($engine:expr, $limit:expr, $urgent_only:expr) => {
-        deskbell_store::ClaimRequest {
+        deskbell_domain::notices::dispatch::ClaimRequest {
             sender: $engine.provider.sender(),
             chat_numbers: $engine.provider.chat_numbers(),
             providers: $engine.provider.providers(),

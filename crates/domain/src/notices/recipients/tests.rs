@@ -4,9 +4,9 @@ use crate::people::recipient::{DisabledReason, MailWhen, RecipientRole};
 use crate::phone::{Country, PhoneNumber};
 use crate::time::{Clock, ManualClock};
 
-const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
+pub(crate) const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
 
-fn recipient(phone: &str, role: RecipientRole) -> Recipient {
+pub(crate) fn recipient(phone: &str, role: RecipientRole) -> Recipient {
     let clock = ManualClock::new(NOW);
     Recipient {
         id: RecipientId::mint(&clock),

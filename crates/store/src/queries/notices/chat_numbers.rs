@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::notices::dispatch::{Bundle, ClaimRequest};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -9,8 +10,6 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use super::texts::Bundle;
-use crate::model::claim::ClaimRequest;
 use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, recipient_id, used_at};
 use crate::schema::{attempts, deliveries};
 

@@ -1,6 +1,7 @@
 //! Takes due work without blocking on other workers: locked rows are skipped.
 
 use deskbell_domain::delivery::{Delivery, URGENT_BELOW};
+use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -11,7 +12,6 @@ use diesel_async::RunQueryDsl;
 
 use super::company::settings;
 use super::{Conn, PipelinedConn};
-use crate::model::claim::ClaimRequest;
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::event::OutboxEvent;

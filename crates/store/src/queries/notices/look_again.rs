@@ -14,8 +14,8 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use super::company::settings;
 use super::deliveries::UNSETTLED;
+use super::dispatch_rows::HELD_BACK;
 use super::due::lock_deliveries;
-use super::texts::HELD_BACK;
 use super::transitions::write_deliveries;
 use crate::schema::{attempts, deliveries};
 

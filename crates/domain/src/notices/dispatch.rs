@@ -1,0 +1,303 @@
+//! Decides which of the due notices are sent now, alone or in a bundle, and what becomes of the others.
+//!
+//! The store reads the rows, lets [`Dispatch`] decide, and writes the result, all in one transaction under the
+//! sender's lock.
+
+mod bundle;
+mod conversations_now;
+mod recent_texts;
+
+pub use bundle::{Bundle, can_be_bundled};
+pub use conversations_now::{ConversationsNow, LatestNotices, is_fresh};
+pub use recent_texts::RecentTexts;
+
+use std::collections::HashSet;
+use std::time::Duration;
+
+use super::budget::{Admission, CapWarning, MAILS_PER_DAY, SenderBudget, SpendRules};
+use super::bundling::{FloodRules, Summary};
+use crate::delivery::{
+    Delivery, DeliveryPolicy, DeliveryReason, MAIL, NewAttempt, NewDelivery, Transition, begin, hold_back,
+    if_too_old, no_longer_due, postpone, withdraw,
+};
+use crate::ids::DeliveryId;
+use crate::people::recipient::Recipient;
+use crate::phone::Country;
+use crate::reaching::CustomerChecks;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+/// How long a notice waits for room under the daily cap. Only a tiny cap makes it wait more than a day.
+const OVER_CAP_MAX: Duration = Duration::from_secs(3 * 86_400);
+
+/// Composes the text of a delivery or a bundle.
+pub type PrepareText<'a> =
+    dyn Fn(&Delivery, Option<&Summary>, &NotificationSettings) -> NewAttempt + Send + Sync + 'a;
+
+/// Plans the notices about the daily cap.
+pub type PlanCapWarning<'a> =
+    dyn Fn(CapWarning, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
+
+pub struct ClaimRequest<'a> {
+    /// The sender whose budget is charged.
+    pub sender: &'a str,
+    /// The sender's additional numbers; each stands for one chat on a recipient's phone.
+    pub chat_numbers: &'a [String],
+    /// Only these providers' notices are claimed; the rest are left to notifiers with credentials for them.
+    pub providers: &'a [&'a str],
+    pub limit: usize,
+    pub urgent_only: bool,
+    /// Sender time per segment. The daily cap comes from the stored settings.
+    pub segment_time: Duration,
+    /// Rate limit per phone.
+    pub flood: FloodRules,
+    /// Sets the attempt's lease and the maximum age of notices.
+    pub policy: &'a DeliveryPolicy,
+    pub now: Timestamp,
+    /// Used if the company has not set a country.
+    pub default_country: Country,
+    pub prepare: &'a PrepareText<'a>,
+    pub plan_cap_warning: &'a PlanCapWarning<'a>,
+}
+
+impl ClaimRequest<'_> {
+    pub fn is_mail(&self) -> bool {
+        self.sender == MAIL
+    }
+
+    fn rules(&self, settings: &NotificationSettings) -> SpendRules {
+        SpendRules {
+            segment_time: self.segment_time,
+            // A low cap is meant to save money, and mails are free.
+            daily_cap: settings.daily_cap_segments.max(if self.is_mail() { MAILS_PER_DAY } else { 0 }),
+            today: settings.day_at(self.now),
+        }
+    }
+}
+
+/// The settings and recipients as read in one transaction.
+#[derive(Debug, Default)]
+pub struct Company {
+    pub settings: NotificationSettings,
+    pub recipients: Vec<Recipient>,
+}
+
+/// What became of a due notice that is not sent now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// Waits for a bundle, the end of quiet hours or tomorrow's cap.
+    HeldBack,
+    /// Is no longer needed.
+    Withdrawn,
+    /// Is too old, or does not fit under the cap and is of no use tomorrow.
+    GivenUp,
+    /// Stays due for a later claim.
+    Left,
+}
+
+/// Merges newly planned deliveries that are due into `due`, by priority and up to the limit. Returns the rest.
+pub fn choose(due: &mut Vec<Delivery>, planned: Vec<Delivery>, request: &ClaimRequest<'_>) -> Vec<Delivery> {
+    let is_due = |delivery: &Delivery| {
+        delivery.next_at.is_some_and(|at| at <= request.now)
+            && request.providers.contains(&&*delivery.provider)
+    };
+    let (now, mut later): (Vec<_>, Vec<_>) = planned.into_iter().partition(is_due);
+    let written = due.len();
+    let mut candidates: Vec<(bool, Delivery)> = due.drain(..).map(|delivery| (false, delivery)).collect();
+    candidates.extend(now.into_iter().map(|delivery| (true, delivery)));
+    if candidates.len() > written {
+        candidates.sort_by_key(|(_, delivery)| (delivery.priority(), delivery.next_at));
+    }
+    for (is_new, delivery) in candidates {
+        if due.len() < request.limit {
+            due.push(delivery);
+        } else if is_new {
+            later.push(delivery);
+        }
+    }
+    later
+}
+
+/// The decisions of one claim. A stored notice that appears in neither list is unchanged, and stays due.
+pub struct Dispatch<'a> {
+    request: &'a ClaimRequest<'a>,
+    company: &'a Company,
+    /// Candidates that are not stored yet.
+    new: &'a HashSet<DeliveryId>,
+    pub budget: SenderBudget,
+    pub granted: Vec<(Bundle, NewAttempt)>,
+    pub others: Vec<(Delivery, Fate)>,
+    /// When the budget allows more, if it held something back.
+    pub wait_until: Option<Timestamp>,
+    is_cap_reached: bool,
+}
+
+impl<'a> Dispatch<'a> {
+    pub fn new(
+        request: &'a ClaimRequest<'a>,
+        company: &'a Company,
+        budget: SenderBudget,
+        new: &'a HashSet<DeliveryId>,
+    ) -> Self {
+        Self {
+            request,
+            company,
+            new,
+            budget,
+            granted: Vec::new(),
+            others: Vec::new(),
+            wait_until: None,
+            is_cap_reached: false,
+        }
+    }
+
+    /// Decides on the notices to recipients, in their order.
+    pub fn alerts(&mut self, due: Vec<Delivery>, conversations: &ConversationsNow, mut recent: RecentTexts) {
+        let mut texts = Vec::new();
+        for mut delivery in due {
+            match self.objection(&mut delivery, conversations, &recent) {
+                Some((transition, fate)) => self.put_aside(delivery, &transition, fate),
+                None => Bundle::add(&mut texts, delivery),
+            }
+        }
+        let now = self.request.now;
+        for text in texts {
+            // A bundle's companions can make more texts than were asked for.
+            let is_full = self.granted.len() >= self.request.limit;
+            if let Some(until) = self.wait_until.or(is_full.then_some(now)) {
+                self.leave(text, until);
+            } else if let Some(until) = recent.held_until(&text, now) {
+                for delivery in text.into_deliveries() {
+                    self.put_aside(
+                        delivery,
+                        &hold_back(DeliveryReason::ManyChats, until, now),
+                        Fate::HeldBack,
+                    );
+                }
+            } else {
+                self.admit(text);
+            }
+        }
+    }
+
+    /// Decides on texts to customers, which get the sender's time that the alerts have left.
+    pub fn answers(&mut self, due: Vec<Delivery>, mut checks: CustomerChecks<'_>) {
+        let (request, settings) = (self.request, checks.texting.settings);
+        let (rules, now) = (request.rules(settings), request.now);
+        for mut delivery in due {
+            if self.granted.len() >= request.limit {
+                break;
+            }
+            let attempt = (request.prepare)(&delivery, None, settings);
+            if let Err(reason) = checks.check(&delivery, attempt.segments) {
+                let end = no_longer_due(&delivery.progress(), reason);
+                self.put_aside(delivery, &end, Fate::Withdrawn);
+            } else if let Admission::Wait(until) = self.budget.admit_beside_cap(attempt.segments, &rules, now)
+            {
+                self.wait_until = Some(until);
+            } else {
+                checks.count(&delivery, attempt.segments);
+                delivery.apply(&begin(request.policy, now), now);
+                self.granted.push((Bundle { delivery, others: Vec::new() }, attempt));
+            }
+        }
+    }
+
+    /// The warning about the daily cap that is due after these decisions. The budget notes that it was given.
+    pub fn cap_warning(&mut self) -> Option<CapWarning> {
+        let rules = self.request.rules(&self.company.settings);
+        self.budget.cap_warning(self.is_cap_reached, &rules).filter(|_| !self.request.is_mail())
+    }
+
+    /// Every delivery that has to be written.
+    pub fn decided(&self) -> impl Iterator<Item = &Delivery> {
+        let told = self.granted.iter().flat_map(|(text, _)| text.deliveries());
+        told.chain(self.others.iter().map(|(delivery, _)| delivery))
+    }
+
+    pub fn count(&self, fate: Fate) -> usize {
+        self.others.iter().filter(|(_, its)| *its == fate).count()
+    }
+
+    /// Why a notice is not sent now, whatever the budget; `None` if nothing speaks against it.
+    fn objection(
+        &self,
+        delivery: &mut Delivery,
+        conversations: &ConversationsNow,
+        recent: &RecentTexts,
+    ) -> Option<(Transition, Fate)> {
+        let now = self.request.now;
+        if let Some(end) = if_too_old(&delivery.progress(), self.request.policy, now) {
+            return Some((end, Fate::GivenUp));
+        }
+        let wait = match conversations.look_again(delivery, self.company, now) {
+            Err(reason) => return Some((no_longer_due(&delivery.progress(), reason), Fate::Withdrawn)),
+            Ok(not_before) if not_before > now => {
+                match delivery.reason.filter(|reason| reason.is_held_back()) {
+                    Some(reason) => hold_back(reason, not_before, now),
+                    None => postpone(not_before),
+                }
+            }
+            Ok(_) => {
+                let until = recent.reminder_waits_until(delivery, &self.company.settings, now)?;
+                hold_back(DeliveryReason::ManyChats, until, now)
+            }
+        };
+        Some((wait, Fate::HeldBack))
+    }
+
+    /// Reserves budget for a text, and starts its attempt if there is some.
+    fn admit(&mut self, mut text: Bundle) {
+        let (request, settings) = (self.request, &self.company.settings);
+        let (rules, now, kind) = (request.rules(settings), request.now, text.delivery.kind);
+        let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
+        // An urgent notice's first attempt ignores an open circuit: the fault may be fixed.
+        let tries_anyway = kind.is_urgent() && text.delivery.attempts == 0;
+        let circuit = self.budget.circuit_until.take_if(|_| tries_anyway);
+        let admission = self.budget.admit(attempt.segments, text.reserve(), &rules, now);
+        self.budget.circuit_until = self.budget.circuit_until.or(circuit);
+        match admission {
+            Admission::Granted => {
+                text.delivery.apply(&begin(request.policy, now), now);
+                for other in &mut text.others {
+                    other.apply(&withdraw(DeliveryReason::Overtaken), now);
+                    other.told_with = Some(text.delivery.id);
+                }
+                self.granted.push((text, attempt));
+            }
+            Admission::CapReached => {
+                self.is_cap_reached = true;
+                for delivery in text.into_deliveries() {
+                    if kind.is_of_use_tomorrow() && now.since(delivery.created_at) < OVER_CAP_MAX {
+                        let wait = hold_back(DeliveryReason::DailyCap, rules.today.ends_at, now);
+                        self.put_aside(delivery, &wait, Fate::HeldBack);
+                    } else {
+                        self.put_aside(delivery, &withdraw(DeliveryReason::DailyCap), Fate::GivenUp);
+                    }
+                }
+            }
+            Admission::Wait(until) => {
+                self.wait_until = Some(until);
+                self.leave(text, until);
+            }
+        }
+    }
+
+    fn put_aside(&mut self, mut delivery: Delivery, transition: &Transition, fate: Fate) {
+        delivery.apply(transition, self.request.now);
+        self.others.push((delivery, fate));
+    }
+
+    /// New notices, and those of a bundle that is being resent, have to be written for a later claim to find them.
+    fn leave(&mut self, text: Bundle, until: Timestamp) {
+        for mut delivery in text.into_deliveries() {
+            if delivery.next_at.is_none() || self.new.contains(&delivery.id) {
+                delivery.next_at.get_or_insert(until);
+                self.others.push((delivery, Fate::Left));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,74 @@
+//! The notices that go into one text. Emergencies are only bundled with other emergencies.
+
+use std::collections::HashSet;
+
+use super::ClaimRequest;
+use crate::company::clock::CompanyClock;
+use crate::delivery::Delivery;
+use crate::notices::budget::Reserve;
+use crate::notices::bundling::{Summary, is_shared};
+use crate::settings::NotificationSettings;
+
+/// One text: `delivery` carries it, and `others` are told with it.
+#[derive(Debug)]
+pub struct Bundle {
+    pub delivery: Delivery,
+    pub others: Vec<Delivery>,
+}
+
+impl Bundle {
+    /// Adds a delivery to a matching bundle, or starts a new text.
+    pub(super) fn add(texts: &mut Vec<Self>, mut delivery: Delivery) {
+        let is_same = |text: &&mut Self| {
+            text.delivery.recipient_id == delivery.recipient_id
+                && text.delivery.kind.is_urgent() == delivery.kind.is_urgent()
+                && can_be_bundled(&text.delivery)
+        };
+        let shared = if can_be_bundled(&delivery) { texts.iter_mut().find(is_same) } else { None };
+        match shared {
+            Some(text) => {
+                // The delivery with the most attempts carries the bundle, which keeps the count.
+                if delivery.attempts > text.delivery.attempts {
+                    std::mem::swap(&mut delivery, &mut text.delivery);
+                }
+                text.others.push(delivery);
+            }
+            None => texts.push(Self { delivery, others: Vec::new() }),
+        }
+    }
+
+    /// `None` unless the text covers several customers.
+    pub(super) fn summary(
+        &self,
+        settings: &NotificationSettings,
+        request: &ClaimRequest<'_>,
+    ) -> Option<Summary> {
+        // A resent bundle may hold both a notice and its reminder; count each chat once.
+        let mut chats = HashSet::new();
+        let mut is_first = |id| chats.insert(id);
+        let one_a_chat =
+            self.deliveries().filter(|delivery| delivery.conversation_id.is_none_or(&mut is_first));
+        let told: Vec<_> = one_a_chat.map(|delivery| (&delivery.facts, delivery.created_at)).collect();
+        let clock = CompanyClock::new(settings, request.default_country, request.now);
+        (told.len() > 1).then(|| Summary::of(&told, &clock))
+    }
+
+    /// How much of the emergency reserve it may use.
+    pub(super) fn reserve(&self) -> Reserve {
+        let reserves = self.deliveries().map(|delivery| delivery.kind.reserve(&delivery.facts));
+        reserves.max().unwrap_or(Reserve::Nothing)
+    }
+
+    pub fn deliveries(&self) -> impl Iterator<Item = &Delivery> {
+        std::iter::once(&self.delivery).chain(&self.others)
+    }
+
+    pub(super) fn into_deliveries(self) -> impl Iterator<Item = Delivery> {
+        std::iter::once(self.delivery).chain(self.others)
+    }
+}
+
+/// Whether a notice was delayed, however briefly, and can therefore be bundled.
+pub fn can_be_bundled(delivery: &Delivery) -> bool {
+    is_shared(delivery.kind, delivery.due_at.since(delivery.created_at))
+}

@@ -1,0 +1,118 @@
+//! What has changed since a notice was planned, as read in the transaction that claims it.
+
+use std::collections::{HashMap, HashSet};
+use std::time::Duration;
+
+use super::Company;
+use crate::delivery::{Delivery, DeliveryReason};
+use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
+use crate::notices::kind::NoticeKind;
+use crate::notices::recipients::{ChatSince, look_again};
+use crate::people::recipient::Recipient;
+use crate::time::Timestamp;
+
+/// Notices about events more recent than this are not checked again.
+const FRESH: Duration = Duration::from_secs(5);
+
+/// Stays empty if all due notices are fresh.
+#[derive(Debug, Default)]
+pub struct ConversationsNow {
+    /// Conversations whose wait is over.
+    pub settled: HashSet<ConversationId>,
+    /// Mails whose text was delivered.
+    pub told_by_text: Vec<DeliveryId>,
+    /// Answers that did not reach their customers and are still unhandled.
+    pub unreached: Vec<(ConversationId, i64)>,
+    /// Hand-overs that nobody has taken up.
+    pub hand_overs: Vec<EventId>,
+    pub latest: LatestNotices,
+}
+
+/// The latest notice per conversation and recipient. Urgent ones are kept apart, since only they ring at night.
+#[derive(Debug, Default)]
+pub struct LatestNotices(HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>);
+
+impl LatestNotices {
+    pub fn of<'a>(notices: impl Iterator<Item = &'a Delivery>) -> Self {
+        let mut latest = HashMap::new();
+        for notice in notices {
+            if let (NoticeKind::Chat(_), Some(chat), Some(recipient)) =
+                (notice.kind, notice.conversation_id, notice.recipient_id)
+            {
+                let known = latest.entry((chat, recipient, notice.kind.is_urgent())).or_insert(place(notice));
+                *known = place(notice).max(*known);
+            }
+        }
+        Self(latest)
+    }
+}
+
+impl ConversationsNow {
+    /// Updates the notice to its recipient's current number or address. Returns when it may be sent.
+    pub(super) fn look_again(
+        &self,
+        delivery: &mut Delivery,
+        Company { settings, recipients }: &Company,
+        now: Timestamp,
+    ) -> Result<Timestamp, DeliveryReason> {
+        let (false, Some(recipient)) = (is_fresh(delivery, now), delivery.recipient_id) else {
+            return Ok(now);
+        };
+        let chat = delivery.conversation_id.map_or_else(
+            || of_colleague(delivery, recipients),
+            |chat| {
+                let is_latest = |urgent| {
+                    let latest = self.latest.0.get(&(chat, recipient, urgent));
+                    latest.is_none_or(|latest| *latest <= place(delivery))
+                };
+                ChatSince {
+                    is_settled: match delivery.kind {
+                        NoticeKind::CustomerUnreached => {
+                            !self.unreached.contains(&(chat, delivery.answer_seq()))
+                        }
+                        NoticeKind::HandedOver => !self.hand_overs.contains(&delivery.event_id),
+                        _ => self.settled.contains(&chat),
+                    },
+                    is_overtaken: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),
+                }
+            },
+        );
+        let person = recipients.iter().find(|person| person.id == recipient);
+        let for_mail = person.filter(|_| delivery.is_mail()).map(Recipient::for_mail);
+        let notice = (delivery.kind, &delivery.facts);
+        let (to, not_before) = look_again(notice, settings, for_mail.as_ref().or(person), chat, now)?;
+        if self.told_by_text.contains(&delivery.id) && to.is_mailed_only_without_text(delivery.kind) {
+            return Err(DeliveryReason::TextArrived);
+        }
+        let address = if delivery.is_mail() {
+            to.mailed_at().ok_or(DeliveryReason::MailOff)?
+        } else {
+            to.phone.as_e164()
+        };
+        address.clone_into(&mut delivery.phone);
+        Ok(not_before)
+    }
+}
+
+/// A notice about an unreachable recipient is obsolete once they are reachable again.
+fn of_colleague(delivery: &Delivery, recipients: &[Recipient]) -> ChatSince {
+    let is_meant = |person: &&Recipient| Some(&person.name) == delivery.facts.customer_name.as_ref();
+    let meant: Vec<_> = recipients.iter().filter(is_meant).collect();
+    let is_reached = !meant.is_empty() && !meant.iter().any(|person| person.is_lost());
+    ChatSince {
+        is_overtaken: delivery.kind == NoticeKind::RecipientUnreachable && is_reached,
+        ..ChatSince::default()
+    }
+}
+
+/// Sort key among a chat's notices. The id is not enough: it may have belonged to another chat's notice.
+fn place(delivery: &Delivery) -> (Timestamp, DeliveryId) {
+    (delivery.created_at, delivery.id)
+}
+
+/// Whether it was planned just now, to be sent at once.
+pub fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
+    let happened_at = delivery.event_id.minted_at();
+    delivery.due_at <= delivery.created_at
+        && happened_at.is_some_and(|at| now.since(at.min(delivery.created_at)) < FRESH)
+}

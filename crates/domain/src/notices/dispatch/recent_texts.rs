@@ -1,0 +1,109 @@
+//! What each phone was told lately, which decides whether a notice rings now or waits for a bundle.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::time::Duration;
+
+use super::{Bundle, can_be_bundled};
+use crate::delivery::{Delivery, DeliveryState};
+use crate::ids::{ConversationId, DeliveryId, RecipientId};
+use crate::notices::bundling::{FloodLane, FloodMark, FloodRules};
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+#[derive(Debug)]
+pub struct RecentTexts {
+    rules: FloodRules,
+    /// Recent notices, whether sent or held back.
+    came: HashMap<(RecipientId, FloodLane), BTreeMap<DeliveryId, FloodMark>>,
+    /// When a phone last got a held-back text, keyed by urgency.
+    shared_at: HashMap<(RecipientId, bool), Timestamp>,
+    /// The texts that are assumed to have arrived: whether each was urgent, and when it was sent.
+    arrived: HashMap<DeliveryId, (bool, Timestamp)>,
+    /// When a recipient was last told of a conversation, keyed by urgency.
+    told: HashMap<(RecipientId, ConversationId, bool), Timestamp>,
+}
+
+impl RecentTexts {
+    /// `came` are the recent notices, `texts` the recent attempts with their start times, oldest first.
+    pub fn new(rules: FloodRules, came: &[Delivery], texts: &[(Delivery, Timestamp)]) -> Self {
+        use DeliveryState::{Failed, Ready, Undelivered, Unknown};
+        let (shared_at, arrived, told) = Default::default();
+        let mut recent = Self { rules, came: HashMap::new(), shared_at, arrived, told };
+        for delivery in came {
+            recent.count(delivery);
+        }
+        for (text, at) in texts.iter().filter(|(text, _)| FloodLane::of(text.kind).is_some()) {
+            let is_urgent = text.kind.is_urgent();
+            if let Some(recipient) = text.recipient_id.filter(|_| can_be_bundled(text)) {
+                recent.shared_at.insert((recipient, is_urgent), *at);
+            }
+            if !matches!(text.state, Ready | Failed | Undelivered | Unknown) {
+                recent.arrived.insert(text.id, (is_urgent, *at));
+            }
+        }
+        recent
+    }
+
+    /// The texts whose notices [`Self::note_told`] asks for. Only reminders need them.
+    pub fn arrived(&self) -> Vec<DeliveryId> {
+        self.arrived.keys().copied().collect()
+    }
+
+    /// Notes that `text` told a recipient of a conversation, alone or in a bundle.
+    pub fn note_told(&mut self, text: DeliveryId, recipient: RecipientId, chat: ConversationId) {
+        if let Some(&(is_urgent, at)) = self.arrived.get(&text) {
+            let latest = self.told.entry((recipient, chat, is_urgent)).or_insert(at);
+            *latest = at.max(*latest);
+        }
+    }
+
+    /// Until when a reminder waits because its recipient was just notified of the chat, for example in a bundle.
+    pub(super) fn reminder_waits_until(
+        &self,
+        delivery: &Delivery,
+        settings: &NotificationSettings,
+        now: Timestamp,
+    ) -> Option<Timestamp> {
+        let facts = &delivery.facts;
+        let may_wait = delivery.attempts == 0 && facts.is_overdue();
+        let (recipient, chat) = (delivery.recipient_id?, delivery.conversation_id.filter(|_| may_wait)?);
+        // Texts before this time were about an earlier wait.
+        let waits_since = delivery.created_at.minus(Duration::from_secs(facts.waiting_s));
+        let is_urgent = delivery.kind.is_urgent();
+        let told_at =
+            *self.told.get(&(recipient, chat, is_urgent)).filter(|told_at| **told_at >= waits_since)?;
+        settings.reminder_waits_until(told_at, is_urgent, now)
+    }
+
+    /// Until when a text is held back for bundling; `None` unless all its notices have to wait. Also counts the
+    /// text for later calls.
+    pub(super) fn held_until(&mut self, text: &Bundle, now: Timestamp) -> Option<Timestamp> {
+        let own: HashSet<DeliveryId> = text.deliveries().map(|delivery| delivery.id).collect();
+        let waits = text.deliveries().map(|delivery| self.waits_until(delivery, &own, now));
+        let until = waits.min().flatten();
+        text.deliveries().for_each(|delivery| self.count(delivery));
+        until
+    }
+
+    /// Like `held_until`, for one notice. Retries never wait.
+    fn waits_until(
+        &self,
+        delivery: &Delivery,
+        own: &HashSet<DeliveryId>,
+        now: Timestamp,
+    ) -> Option<Timestamp> {
+        let mark = FloodMark::of(delivery.kind, &delivery.facts).filter(|_| delivery.attempts == 0)?;
+        let recipient = delivery.recipient_id?;
+        let came = self.came.get(&(recipient, mark.lane())).into_iter().flatten();
+        let earlier = came.filter(|(id, _)| !own.contains(*id)).map(|(_, mark)| mark);
+        let shared_at = self.shared_at.get(&(recipient, delivery.kind.is_urgent())).copied();
+        self.rules.held_until(&mark, earlier, (shared_at, can_be_bundled(delivery)), now)
+    }
+
+    fn count(&mut self, delivery: &Delivery) {
+        let mark = FloodMark::of(delivery.kind, &delivery.facts);
+        if let (Some(recipient), Some(mark)) = (delivery.recipient_id, mark) {
+            self.came.entry((recipient, mark.lane())).or_default().insert(delivery.id, mark);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+use super::*;
+use crate::delivery::{DeliveryState, TWILIO};
+use crate::ids::{AttemptId, ConversationId, EventId};
+use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use crate::notices::recipients::tests::{NOW, recipient};
+use crate::people::recipient::RecipientRole;
+use crate::time::ManualClock;
+
+const NEW: NoticeKind = NoticeKind::Chat(NoticeType::NewChat);
+const URGENT: NoticeKind = NoticeKind::Chat(NoticeType::UrgentChat);
+const HOUR: Duration = Duration::from_secs(3_600);
+
+/// One recipient's due notices, and what the sender may do.
+struct Scene {
+    company: Company,
+    due: Vec<Delivery>,
+    conversations: ConversationsNow,
+    limit: usize,
+    segment_time: Duration,
+    texts_max: usize,
+}
+
+impl Scene {
+    /// Each notice is about a conversation of its own, was planned so long ago, and held back for so long.
+    fn of(notices: &[(NoticeKind, Duration, Duration)]) -> Self {
+        let owner = recipient("+14155552671", RecipientRole::Owner);
+        let plan = |&(kind, age, held_back): &(NoticeKind, Duration, Duration)| {
+            let clock = ManualClock::new(NOW.minus(age));
+            let planned = NewDelivery {
+                id: DeliveryId::mint(&clock),
+                event_id: EventId::mint(&clock),
+                conversation_id: Some(ConversationId::mint(&clock)),
+                recipient: Some((&owner).into()),
+                provider: TWILIO,
+                kind,
+                facts: NoticeFacts::default(),
+                suppressed: None,
+                due_at: NOW.minus(age).plus(held_back),
+            };
+            Delivery::planned(planned, NOW.minus(age))
+        };
+        let due = notices.iter().map(plan).collect();
+        let company = Company { recipients: vec![owner], ..Company::default() };
+        Self {
+            company,
+            due,
+            conversations: ConversationsNow::default(),
+            limit: 10,
+            segment_time: Duration::ZERO,
+            texts_max: 0,
+        }
+    }
+
+    fn fresh(kinds: &[NoticeKind]) -> Self {
+        Self::of(&kinds.iter().map(|kind| (*kind, Duration::ZERO, Duration::ZERO)).collect::<Vec<_>>())
+    }
+
+    /// How many notices each text tells of, and what became of the rest.
+    fn dispatch(self) -> (Vec<usize>, Vec<(Fate, Option<DeliveryReason>)>) {
+        let flood = FloodRules { texts_max: self.texts_max };
+        let request = ClaimRequest {
+            sender: "+15005550006",
+            chat_numbers: &[],
+            providers: &[TWILIO],
+            limit: self.limit,
+            urgent_only: false,
+            segment_time: self.segment_time,
+            flood,
+            policy: &DeliveryPolicy::default(),
+            now: NOW,
+            default_country: Country::US,
+            prepare: &|_, _, _| NewAttempt {
+                id: AttemptId::mint(&ManualClock::new(NOW)),
+                body: String::new(),
+                stored_body: String::new(),
+                reference: String::new(),
+                segments: 1,
+                link_hash: None,
+                link_expires_at: NOW,
+                chat_number: None,
+            },
+            plan_cap_warning: &|_, _, _| Vec::new(),
+        };
+        let (new, count) = (self.due.iter().map(|delivery| delivery.id).collect(), self.due.len());
+        let mut dispatch = Dispatch::new(&request, &self.company, SenderBudget::unused(), &new);
+        dispatch.alerts(self.due, &self.conversations, RecentTexts::new(flood, &[], &[]));
+        assert_eq!(dispatch.decided().count(), count, "a new notice that is not written is lost");
+        assert!(dispatch.granted.iter().all(|(text, _)| text.delivery.state == DeliveryState::Sending));
+        (
+            dispatch.granted.iter().map(|(text, _)| text.deliveries().count()).collect(),
+            dispatch.others.iter().map(|(delivery, fate)| (*fate, delivery.reason)).collect(),
+        )
+    }
+}
+
+#[test]
+fn each_notice_is_sent_or_has_a_fate() {
+    use DeliveryReason::{Answered, DailyCap, ManyChats, RecipientRemoved, TooOld};
+    use Fate::{GivenUp, HeldBack, Left, Withdrawn};
+    let late = || Scene::of(&[(NEW, HOUR, Duration::ZERO)]);
+    let mut answered = late();
+    answered.conversations.settled.extend(answered.due[0].conversation_id);
+    let mut capped = Scene::fresh(&[NEW, NoticeKind::NewLink]);
+    capped.company.settings.daily_cap_segments = 0;
+    let night = [NEW, URGENT, NEW, URGENT, NEW].map(|kind| (kind, HOUR, HOUR));
+    for (name, scene, texts, fates) in [
+        ("fresh", Scene::fresh(&[NEW, NEW]), vec![1, 1], vec![]),
+        ("late", late(), vec![1], vec![]),
+        ("held back together", Scene::of(&night), vec![3, 2], vec![]),
+        ("too old", Scene::of(&[(NEW, HOUR * 24, Duration::ZERO)]), vec![], vec![(GivenUp, Some(TooOld))]),
+        ("answered", answered, vec![], vec![(Withdrawn, Some(Answered))]),
+        (
+            "removed",
+            Scene { company: Company::default(), ..late() },
+            vec![],
+            vec![(Withdrawn, Some(RecipientRemoved))],
+        ),
+        ("capped", capped, vec![], vec![(HeldBack, Some(DailyCap)), (GivenUp, Some(DailyCap))]),
+        (
+            "flood",
+            Scene { texts_max: 1, ..Scene::fresh(&[NEW, NEW, URGENT]) },
+            vec![1, 1],
+            vec![(HeldBack, Some(ManyChats))],
+        ),
+        ("no slot", Scene { limit: 1, ..Scene::fresh(&[NEW, NEW]) }, vec![1], vec![(Left, None)]),
+        (
+            "slow sender",
+            Scene { segment_time: HOUR, ..Scene::fresh(&[NEW; 3]) },
+            vec![1],
+            vec![(Left, None); 2],
+        ),
+    ] {
+        assert_eq!(scene.dispatch(), (texts, fates), "{name}");
+    }
+}
