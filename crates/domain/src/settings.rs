@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use crate::company::clock::CompanyDay;
+use crate::company::clock::{CompanyClock, CompanyDay};
 use crate::company::money::{Amount, Currency};
 use crate::company::opening_hours::{OpeningHours, QuietHours};
 use crate::company::time_zone::NamedTimeZone;
@@ -146,6 +146,11 @@ impl NotificationSettings {
             return refuse("daily_cap_segments", format!("at most {DAILY_CAP_SEGMENTS_MAX}"));
         }
         self.customer_texts.validate()
+    }
+
+    /// `default_country` applies if the settings have none.
+    pub fn clock(&self, default_country: Country, now: Timestamp) -> CompanyClock {
+        CompanyClock::new(self.local_time_zone(), self.country.unwrap_or(default_country), now)
     }
 
     pub fn day_at(&self, at: Timestamp) -> CompanyDay {

@@ -31,7 +31,7 @@ pub(crate) use show_link::unknown;
 
 async fn company_clock(state: &AppState) -> Result<CompanyClock, Problem> {
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
-    Ok(CompanyClock::new(&settings, state.site.default_country, state.now()))
+    Ok(settings.clock(state.site.default_country, state.now()))
 }
 
 /// Whether a script is reloading an unattended page, in which case nothing is marked as seen.

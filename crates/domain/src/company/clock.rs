@@ -6,7 +6,6 @@ use jiff::civil::date;
 use jiff::tz::TimeZone;
 
 use crate::phone::Country;
-use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
 /// Countries with a 12-hour clock: those whose first choice is `h` in CLDR's `timeData`.
@@ -47,9 +46,8 @@ pub struct CompanyClock {
 }
 
 impl CompanyClock {
-    /// `default_country` applies if the settings have none.
-    pub fn new(settings: &NotificationSettings, default_country: Country, now: Timestamp) -> Self {
-        Self { now, zone: settings.local_time_zone(), country: settings.country.unwrap_or(default_country) }
+    pub const fn new(zone: TimeZone, country: Country, now: Timestamp) -> Self {
+        Self { now, zone, country }
     }
 
     pub fn country(&self) -> Country {

@@ -313,11 +313,8 @@ mod tests {
         let at = |time: &str| format!("2026-03-01T{time}Z").parse::<Timestamp>().unwrap();
         let (ada, ben, nobody) = (facts(Some("Ada"), 0), facts(Some("Ben"), 3_600), facts(None, 0));
         let notices = [(&ada, at("22:00:00")), (&ben, at("22:40:00")), (&nobody, at("23:00:00"))];
-        let clock = CompanyClock::new(
-            &NotificationSettings::default(),
-            "DE".parse().unwrap(),
-            "2026-03-02T07:00:00Z".parse().unwrap(),
-        );
+        let clock = NotificationSettings::default()
+            .clock("DE".parse().unwrap(), "2026-03-02T07:00:00Z".parse().unwrap());
         let summary = Summary::of(&notices, &clock);
         assert_eq!((summary.customers, &*summary.longest_since), (3, "21:40 UTC"));
         assert_eq!(summary.names, ["Ben", "Ada", "\"Hello\""]);

@@ -43,7 +43,7 @@ async fn settle_all(state: &AppState) -> StoreResult<()> {
 async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     let names = Names::look_up(&state.store).await?;
     let settings = state.store.settings().await?.settings;
-    let clock = CompanyClock::new(&settings, state.site.default_country, state.now());
+    let clock = settings.clock(state.site.default_country, state.now());
     let how = SettleAnswer {
         clock: &*state.clock,
         default_country: state.site.default_country,

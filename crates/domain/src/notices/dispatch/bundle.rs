@@ -3,7 +3,6 @@
 use std::collections::HashSet;
 
 use super::ClaimRequest;
-use crate::company::clock::CompanyClock;
 use crate::delivery::Delivery;
 use crate::notices::budget::Reserve;
 use crate::notices::bundling::{Summary, is_shared};
@@ -49,7 +48,7 @@ impl Bundle {
         let one_a_chat =
             self.deliveries().filter(|delivery| delivery.conversation_id.is_none_or(&mut is_first));
         let told: Vec<_> = one_a_chat.map(|delivery| (&delivery.facts, delivery.created_at)).collect();
-        let clock = CompanyClock::new(settings, request.default_country, request.now);
+        let clock = settings.clock(request.default_country, request.now);
         (told.len() > 1).then(|| Summary::of(&told, &clock))
     }
 
