@@ -5,6 +5,7 @@
 
 use std::collections::HashSet;
 
+use super::quiet_hours;
 use crate::company::opening_hours::is_open;
 use crate::delivery::DeliveryReason;
 use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
@@ -108,7 +109,7 @@ pub fn look_again<'a>(
     // An urgent notice may have been planned for a recipient who only wants out-of-hours conversations.
     let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { kind, in_place_of, only: None };
-    let rings_at_night = kind.is_urgent() || facts.is_in_conversation;
+    let rings_at_night = quiet_hours::rings_when_claimed(kind, facts);
     let not_before = match decide(&notice, settings, recipient, now) {
         Disposition::Suppress(reason) => return Err(reason),
         Disposition::Send { .. } if rings_at_night => now,
@@ -152,12 +153,9 @@ fn decide(
         }
         other => other,
     };
-    let quiet = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
-    // Quiet hours do not hold back a reply to the recipient who is talking with the customer.
-    let passes_quiet_hours =
-        kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && notice.only.is_some());
-    let quiet = quiet.filter(|quiet| !passes_quiet_hours && quiet.is_quiet(now));
-    Disposition::Send { kind, not_before: quiet.map_or(now, |quiet| quiet.ends_at(now)) }
+    let rings = quiet_hours::rings_when_planned(kind, notice.only.is_some());
+    let not_before = if rings { now } else { quiet_hours::ends_for(recipient, settings, now) };
+    Disposition::Send { kind, not_before }
 }
 
 /// The type that a recipient is told, if any. A recipient who only wants out-of-hours conversations gets an

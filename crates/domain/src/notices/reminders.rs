@@ -19,6 +19,7 @@ pub mod added;
 
 use std::time::Duration;
 
+use super::quiet_hours::reminders_resume_at;
 use crate::ids::RecipientId;
 use crate::notices::bundling::WINDOW;
 use crate::notices::kind::NoticeType;
@@ -39,9 +40,6 @@ const URGENT_REPEATS: [Duration; 3] = [minutes(3), minutes(10), minutes(30)];
 const URGENT_GAP: Duration = minutes(30);
 /// A conversation is no longer urgent if the customer comes back after this long.
 const URGENT_MAX: Duration = minutes(12 * 60);
-/// Most alternating closed and quiet periods to follow; a pause that outlasts them is ignored.
-const REST_PARTS_MAX: usize = 8;
-
 /// Reminders are aligned to this grid, so that they can be bundled.
 const TOGETHER: Duration = minutes(1);
 
@@ -139,7 +137,7 @@ impl Wait {
         }
         let only = self.taken_by_phone.filter(|_| urgent_from.is_none() && self.is_forgotten(settings));
         let is_urgent = urgent_from.is_some() || only.is_some();
-        let at = settings.after_rest(now);
+        let at = settings.after_pause(now);
         if !is_urgent && at > now {
             return WaitLook::later(at);
         }
@@ -151,7 +149,7 @@ impl Wait {
             settings.urgent_repeats().into_iter().map(|gap| after_gap(from, gap)).find(|at| *at > now)
         });
         let goes_on = self.began_chat && told < REMINDERS_MAX;
-        let reminder = || goes_on.then(|| settings.after_rest(after_gap(now, self.gap(told, settings))));
+        let reminder = || goes_on.then(|| settings.after_pause(after_gap(now, self.gap(told, settings))));
         let notice = WaitNotice { kind: NoticeType::UnassignedChat, only, is_urgent };
         WaitLook { notice: Some(notice), again_at: urgent_repeat.or_else(reminder) }
     }
@@ -226,7 +224,7 @@ impl NotificationSettings {
     pub fn latest_look_at(&self, now: Timestamp) -> Timestamp {
         let gap = self.taken_reminder_interval(u32::MAX);
         let at = now.plus(gap);
-        self.rest_ends_at(at).unwrap_or(at).plus(gap)
+        reminders_resume_at(self, at).unwrap_or(at).plus(gap)
     }
 
     /// Until when reminders are held for a phone told of the customer at `told_at`; `None` if that has passed.
@@ -262,21 +260,10 @@ impl NotificationSettings {
     }
 
     /// `at`, or if reminders are paused then, one interval after they resume (at once if paused again by then).
-    fn after_rest(&self, at: Timestamp) -> Timestamp {
-        let Some(end) = self.rest_ends_at(at) else { return at };
+    fn after_pause(&self, at: Timestamp) -> Timestamp {
+        let Some(end) = reminders_resume_at(self, at) else { return at };
         let later = end.plus(self.unassigned_reminder_interval(0));
-        if self.rest_ends_at(later).is_some() { end } else { later }
-    }
-
-    /// When the company is next open and outside quiet hours; `None` if it already is, or never will be.
-    fn rest_ends_at(&self, at: Timestamp) -> Option<Timestamp> {
-        let next = |at: &Timestamp| {
-            let opening = self.opening_hours.as_ref().filter(|hours| !hours.is_open(*at));
-            let quiet = self.quiet_hours.as_ref().filter(|hours| hours.is_quiet(*at));
-            opening.and_then(|hours| hours.next_change(*at)).max(quiet.map(|hours| hours.ends_at(*at)))
-        };
-        let ends: Vec<_> = std::iter::successors(next(&at), next).take(REST_PARTS_MAX).collect();
-        ends.last().copied().filter(|_| ends.len() < REST_PARTS_MAX)
+        if reminders_resume_at(self, later).is_some() { end } else { later }
     }
 }
 

@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use super::{Wait, WaitNotice, after_gap, minutes};
 use crate::notices::kind::NoticeType;
+use crate::notices::quiet_hours::is_company_quiet;
 use crate::settings::NotificationSettings;
 use crate::time::{CLOCK_SKEW_MAX, Timestamp};
 
@@ -53,8 +54,7 @@ impl Wait {
         if self.is_read || !is_wanted {
             return AddedLook::default();
         }
-        let is_quiet = settings.quiet_hours.as_ref().is_some_and(|hours| hours.is_quiet(now));
-        let taker = self.taken_by_phone.filter(|_| is_urgent || !is_quiet);
+        let taker = self.taken_by_phone.filter(|_| is_urgent || !is_company_quiet(settings, now));
         let is_shared =
             self.answered_by_phone.is_some_and(|(answerer, _)| taker.is_some_and(|taker| taker != answerer));
         let only = self.in_conversation(added.since).or(taker).filter(|_| !is_shared);

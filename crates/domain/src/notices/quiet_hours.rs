@@ -1,0 +1,47 @@
+//! When phones stay silent, and what rings all the same. Urgent notices always do.
+//!
+//! | Who asks | Whose hours | What else rings |
+//! |---|---|---|
+//! | A notice that is planned | the recipient's, or else the company's | a customer's reply to the one who talks with them |
+//! | A delayed notice that is claimed | the same | any notice to somebody in the middle of that conversation |
+//! | Messages added during a wait | the company's | those to somebody in the middle of that conversation |
+//! | Reminders | the company's, and its closing hours | nothing |
+//!
+//! Texts to customers have a night of their own, in `reaching`.
+
+use super::kind::{NoticeFacts, NoticeKind, NoticeType};
+use crate::people::recipient::Recipient;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+/// Most alternating closed and quiet periods to follow; a pause that outlasts them is ignored.
+const PAUSES_MAX: usize = 8;
+
+/// `now`, or the end of the recipient's quiet hours.
+pub(super) fn ends_for(recipient: &Recipient, settings: &NotificationSettings, now: Timestamp) -> Timestamp {
+    let hours = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
+    hours.filter(|hours| hours.is_quiet(now)).map_or(now, |hours| hours.ends_at(now))
+}
+
+pub(super) fn rings_when_planned(kind: NoticeKind, is_to_one: bool) -> bool {
+    kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && is_to_one)
+}
+
+pub(super) const fn rings_when_claimed(kind: NoticeKind, facts: &NoticeFacts) -> bool {
+    kind.is_urgent() || facts.is_in_conversation
+}
+
+pub(super) fn is_company_quiet(settings: &NotificationSettings, now: Timestamp) -> bool {
+    settings.quiet_hours.as_ref().is_some_and(|hours| hours.is_quiet(now))
+}
+
+/// When the company is next open and outside quiet hours; `None` if it already is, or never will be.
+pub(super) fn reminders_resume_at(settings: &NotificationSettings, at: Timestamp) -> Option<Timestamp> {
+    let next = |at: &Timestamp| {
+        let opening = settings.opening_hours.as_ref().filter(|hours| !hours.is_open(*at));
+        let quiet = settings.quiet_hours.as_ref().filter(|hours| hours.is_quiet(*at));
+        opening.and_then(|hours| hours.next_change(*at)).max(quiet.map(|hours| hours.ends_at(*at)))
+    };
+    let ends: Vec<_> = std::iter::successors(next(&at), next).take(PAUSES_MAX).collect();
+    ends.last().copied().filter(|_| ends.len() < PAUSES_MAX)
+}
