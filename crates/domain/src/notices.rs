@@ -3,6 +3,7 @@
 pub mod budget;
 pub mod bundling;
 pub mod dispatch;
+pub mod facts;
 pub mod first_message;
 pub mod hand_over;
 pub mod kind;

@@ -16,7 +16,8 @@ use diesel::sqlite::{Sqlite, SqliteValue};
 use uuid::Uuid;
 
 use crate::ids::*;
-use crate::notices::kind::{NoticeFacts, NoticeKind};
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::NoticeKind;
 use crate::time::Timestamp;
 use crate::{conversations, delivery, people};
 

@@ -8,7 +8,7 @@ mod chat_taken;
 mod link_requested;
 mod test_notification;
 
-use deskbell_domain::notices::kind::NoticeFacts;
+use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use deskbell_events::DecodeError;

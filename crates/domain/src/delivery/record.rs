@@ -2,7 +2,8 @@
 
 use super::{DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
-use crate::notices::kind::{NoticeFacts, NoticeKind};
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::NoticeKind;
 use crate::people::recipient::{Recipient, RecipientRole};
 use crate::reaching::TRIED_FOR;
 use crate::time::Timestamp;

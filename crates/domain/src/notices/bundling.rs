@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use crate::company::clock::CompanyClock;
 use crate::conversations::sms_answer::label;
-use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::network::{EmergencyShare, NetworkHash};
 use crate::text::simplify::simplify_phrase;
 use crate::time::Timestamp;
@@ -30,16 +31,6 @@ pub enum FloodLane {
 }
 
 impl FloodLane {
-    /// `None` for kinds that are exempt from flood control.
-    pub const fn of(kind: NoticeKind) -> Option<Self> {
-        match kind {
-            NoticeKind::Chat(NoticeType::UrgentChat) => Some(Self::Urgent),
-            NoticeKind::Chat(NoticeType::NewChat | NoticeType::OfflineHours) => Some(Self::NewChats),
-            NoticeKind::Chat(NoticeType::UnassignedChat) => Some(Self::Reminders),
-            _ => None,
-        }
-    }
-
     /// The interval between bundles once the limit is exceeded.
     const fn gap(self) -> Duration {
         match self {
@@ -62,7 +53,7 @@ pub struct FloodMark {
 impl FloodMark {
     /// `None` for kinds that are exempt from flood control.
     pub fn of(kind: NoticeKind, facts: &NoticeFacts) -> Option<Self> {
-        let lane = FloodLane::of(kind)?;
+        let lane = kind.rules().lane?;
         Some(Self {
             lane,
             words: simplify_phrase(&facts.preview),

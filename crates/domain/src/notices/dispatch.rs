@@ -268,7 +268,7 @@ impl<'a> Dispatch<'a> {
             Admission::CapReached => {
                 self.is_cap_reached = true;
                 for delivery in text.into_deliveries() {
-                    if kind.is_of_use_tomorrow() && now.since(delivery.created_at) < OVER_CAP_MAX {
+                    if kind.rules().can_wait && now.since(delivery.created_at) < OVER_CAP_MAX {
                         let wait = hold_back(DeliveryReason::DailyCap, rules.today.ends_at, now);
                         self.put_aside(delivery, &wait, Fate::HeldBack);
                     } else {

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use crate::conversations::sms_answer::quoted;
 use crate::delivery::DeliveryReason;
-use crate::notices::kind::{NoticeFacts, NoticeKind};
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::{ChatSince, look_again};
 use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;

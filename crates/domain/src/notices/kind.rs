@@ -1,4 +1,4 @@
-//! The kinds of notice, and the facts a text is composed from.
+//! Every kind of notice, with all that differs between kinds.
 
 use std::collections::BTreeSet;
 use std::str::FromStr;
@@ -6,9 +6,11 @@ use std::time::Duration;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
+use super::bundling::FloodLane;
+use super::facts::NoticeFacts;
+use crate::delivery::DeliveryReason;
 use crate::names::NameError;
 use crate::notices::budget::Reserve;
-use crate::notices::network::{EmergencyShare, NetworkHash};
 
 /// A type of notice that can be switched on and off, for everyone and for each recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -41,52 +43,168 @@ pub fn known_types<'de, D: Deserializer<'de>>(stored: D) -> Result<BTreeSet<Noti
     Ok(names.iter().filter_map(|name| name.parse().ok()).collect())
 }
 
-/// Why someone is notified: one of the switchable types, or a kind that has no switch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
-pub enum NoticeKind {
-    Chat(NoticeType),
-    /// An admin pressed "send a test".
-    Test,
-    /// A recipient asked for a new link because theirs is used or expired.
-    NewLink,
-    /// Someone has taken an urgent conversation that recipients were notified of.
-    ChatTaken,
-    /// The daily limit of texts is nearly or fully used up.
-    DailyLimit,
-    /// Texts do not reach another recipient any more.
-    RecipientUnreachable,
-    /// The outcome of an answer sent by SMS, when it is not obvious.
-    AnswerReceipt,
-    /// An answer, texted to the customer who has not seen it.
-    CustomerAnswer,
-    /// An answer has not reached its customer.
-    CustomerUnreached,
-    /// "We have it", to a customer who has texted the company.
-    CustomerReceipt,
-    /// A colleague has handed the recipient a conversation.
-    HandedOver,
+/// Everything that differs between kinds of notice.
+#[derive(Clone, Copy, Debug)]
+pub struct KindRules {
+    pub(super) headline: Headline,
+    /// Replaces the headline when the customer has been waiting.
+    pub(super) overdue_headline: Option<Headline>,
+    /// Whether the text lists customers to choose from, whose names have to stay readable whatever that costs.
+    pub(super) lists_names: bool,
+    segments: u32,
+    /// How much of the emergency reserve it may use.
+    reserve: Reserve,
+    /// The limit that it counts against in a flood; `None` is exempt.
+    pub lane: Option<FloodLane>,
+    /// Whether it is still worth sending late. Such a notice also heeds the owner's switch and quiet hours.
+    pub can_wait: bool,
+    /// Why it is dropped once what it asks for has been done; `None` is sent all the same.
+    pub(super) when_settled: Option<DeliveryReason>,
+    /// Whether it gives its conversation a number of its own on the recipient's phone.
+    pub opens_thread: bool,
+    /// Path and fragment of the panel's page that its link opens in place of a conversation.
+    pub panel_page: Option<(&'static str, &'static str)>,
+}
+
+/// The first words of a text.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Headline {
+    /// `{wait}` stands for how long the customer has waited.
+    pub(super) words: &'static str,
+    pub(super) before_name: &'static str,
+    /// Leads to the name of the customer's script; `None` if the rest of the text is our own wording.
+    pub(super) before_script: Option<&'static str>,
+}
+
+/// A notice in our own words, sent at once.
+const fn plain(words: &'static str, before_name: &'static str) -> KindRules {
+    KindRules {
+        headline: Headline { words, before_name, before_script: None },
+        overdue_headline: None,
+        lists_names: false,
+        segments: 1,
+        reserve: Reserve::Nothing,
+        lane: None,
+        can_wait: false,
+        when_settled: None,
+        opens_thread: false,
+        panel_page: None,
+    }
+}
+
+/// A notice that quotes a customer who waits.
+const fn chat(words: &'static str, before_name: &'static str, before_script: &'static str) -> KindRules {
+    KindRules {
+        headline: Headline { words, before_name, before_script: Some(before_script) },
+        can_wait: true,
+        when_settled: Some(DeliveryReason::Answered),
+        opens_thread: true,
+        ..plain(words, before_name)
+    }
+}
+
+macro_rules! kinds {
+    (
+        with a switch { $($type:ident => $type_rules:expr,)+ }
+        without { $($(#[$doc:meta])* $kind:ident = $name:literal => $rules:expr,)+ }
+    ) => {
+        /// Why someone is notified: one of the switchable types, or a kind that has no switch.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+        #[serde(try_from = "String", into = "String")]
+        pub enum NoticeKind {
+            Chat(NoticeType),
+            $($(#[$doc])* $kind,)+
+        }
+
+        impl NoticeKind {
+            pub const ALL: [Self; NoticeType::ALL.len() + [$($name),+].len()] =
+                [$(Self::Chat(NoticeType::$type),)+ $(Self::$kind,)+];
+
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    Self::Chat(kind) => kind.as_str(),
+                    $(Self::$kind => $name,)+
+                }
+            }
+
+            pub const fn rules(self) -> KindRules {
+                match self {
+                    $(Self::Chat(NoticeType::$type) => $type_rules,)+
+                    $(Self::$kind => $rules,)+
+                }
+            }
+        }
+    };
+}
+
+kinds! {
+    with a switch {
+        NewChat => KindRules { lane: Some(FloodLane::NewChats), ..chat("New chat", " from ", " in ") },
+        UrgentChat => KindRules {
+            overdue_headline: Some(chat("URGENT, waiting {wait}", ": ", ", in ").headline),
+            // Customers describe the emergency first and give the address last.
+            segments: 2,
+            reserve: Reserve::Whole,
+            lane: Some(FloodLane::Urgent),
+            ..chat("URGENT chat", " from ", " in ")
+        },
+        OfflineHours => KindRules { lane: Some(FloodLane::NewChats), ..chat("Chat while closed", " from ", ", in ") },
+        CustomerReply => chat("New message", " from ", " in "),
+        UnassignedChat => KindRules {
+            lane: Some(FloodLane::Reminders),
+            ..chat("Still waiting ({wait})", ": ", ", in ")
+        },
+    }
+    without {
+        /// An admin pressed "send a test".
+        Test = "test_notification" => KindRules { reserve: Reserve::Whole, ..plain("Test notification", ": ") },
+        /// A recipient asked for a new link because theirs is used or expired.
+        NewLink = "new_link" => plain("Your new link to the chat", " with "),
+        /// Someone has taken an urgent conversation that recipients were notified of.
+        ChatTaken = "chat_taken" => plain("Urgent chat", " with "),
+        /// The daily limit of texts is nearly or fully used up.
+        DailyLimit = "daily_limit" => KindRules {
+            reserve: Reserve::Whole,
+            panel_page: Some(("notifications?", "#limits")),
+            ..plain("Daily limit of texts", ": ")
+        },
+        /// Texts do not reach another recipient any more.
+        RecipientUnreachable = "recipient_unreachable" => KindRules {
+            can_wait: true,
+            panel_page: Some(("notifications?", "")),
+            ..plain("Texts no longer reach", " ")
+        },
+        /// The outcome of an answer sent by SMS, when it is not obvious.
+        AnswerReceipt = "answer_receipt" => KindRules {
+            lists_names: true,
+            segments: 2,
+            reserve: Reserve::Whole,
+            ..plain("Your answer", ": ")
+        },
+        /// An answer, texted to the customer who has not seen it. `CustomerText` words it.
+        CustomerAnswer = "customer_answer" => KindRules { lists_names: true, ..plain("Your answer", ": ") },
+        /// An answer has not reached its customer, who may have an emergency.
+        CustomerUnreached = "customer_unreached" => KindRules {
+            // The customer's number must not be cut off.
+            segments: 2,
+            reserve: Reserve::Half,
+            can_wait: true,
+            when_settled: Some(DeliveryReason::Answered),
+            ..plain("The answer has not reached", " ")
+        },
+        /// "We have it", to a customer who has texted the company. `receipt` words it.
+        CustomerReceipt = "customer_receipt" => Self::CustomerAnswer.rules(),
+        /// A colleague has handed the recipient a conversation.
+        HandedOver = "handed_over" => KindRules {
+            can_wait: true,
+            when_settled: Some(DeliveryReason::TakenUp),
+            opens_thread: true,
+            ..plain("Chat", " with ")
+        },
+    }
 }
 
 impl NoticeKind {
-    pub const ALL: [Self; 15] = [
-        Self::Chat(NoticeType::NewChat),
-        Self::Chat(NoticeType::UrgentChat),
-        Self::Chat(NoticeType::OfflineHours),
-        Self::Chat(NoticeType::CustomerReply),
-        Self::Chat(NoticeType::UnassignedChat),
-        Self::Test,
-        Self::NewLink,
-        Self::ChatTaken,
-        Self::DailyLimit,
-        Self::RecipientUnreachable,
-        Self::AnswerReceipt,
-        Self::CustomerAnswer,
-        Self::CustomerUnreached,
-        Self::CustomerReceipt,
-        Self::HandedOver,
-    ];
-
     pub const TO_CUSTOMERS: [Self; 2] = [Self::CustomerAnswer, Self::CustomerReceipt];
 
     /// Whether it ignores quiet hours and is sent before all other notices.
@@ -94,40 +212,19 @@ impl NoticeKind {
         matches!(self, Self::Chat(NoticeType::UrgentChat))
     }
 
-    /// How much of the emergency reserve it may use. None if only the customer marked it urgent; half for a
-    /// network's repeat emergencies, and for an undelivered answer, which may concern an emergency.
+    /// How much of the emergency reserve it may use. An emergency gets none if only the customer's mark made it
+    /// one, and half if its network has had one before.
     pub const fn reserve(self, facts: &NoticeFacts) -> Reserve {
-        match self {
-            Self::Test | Self::DailyLimit | Self::AnswerReceipt => Reserve::Whole,
-            Self::Chat(NoticeType::UrgentChat) if facts.is_only_marked => Reserve::Nothing,
-            Self::Chat(NoticeType::UrgentChat) if facts.emergency_share.is_untouched() => Reserve::Whole,
-            Self::Chat(NoticeType::UrgentChat) | Self::CustomerUnreached => Reserve::Half,
-            _ => Reserve::Nothing,
+        match self.is_urgent() {
+            true if facts.is_only_marked => Reserve::Nothing,
+            true if !facts.emergency_share.is_untouched() => Reserve::Half,
+            _ => self.rules().reserve,
         }
     }
 
-    /// Whether it is still worth sending late, because a customer is or would be waiting.
-    pub const fn is_of_use_tomorrow(self) -> bool {
-        matches!(
-            self,
-            Self::Chat(_) | Self::RecipientUnreachable | Self::CustomerUnreached | Self::HandedOver
-        )
-    }
-
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Chat(kind) => kind.as_str(),
-            Self::Test => "test_notification",
-            Self::NewLink => "new_link",
-            Self::ChatTaken => "chat_taken",
-            Self::DailyLimit => "daily_limit",
-            Self::RecipientUnreachable => "recipient_unreachable",
-            Self::AnswerReceipt => "answer_receipt",
-            Self::CustomerAnswer => "customer_answer",
-            Self::CustomerUnreached => "customer_unreached",
-            Self::CustomerReceipt => "customer_receipt",
-            Self::HandedOver => "handed_over",
-        }
+    /// How long its text may be. A recipient in mid-conversation may be reading only the texts, and gets more.
+    pub const fn segments(self, facts: &NoticeFacts) -> u32 {
+        if matches!(self, Self::Chat(_)) && facts.is_in_conversation { 3 } else { self.rules().segments }
     }
 }
 
@@ -154,63 +251,6 @@ impl From<NoticeKind> for String {
     }
 }
 
-/// Stored with the delivery, so that composing the text does not read the conversation again.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct NoticeFacts {
-    pub business_name: String,
-    /// The customer's name, if given; for `RecipientUnreachable`, that recipient's name.
-    pub customer_name: Option<String>,
-    /// The beginning of the message.
-    pub preview: String,
-    /// How long the customer had waited when this was planned; 0 for an immediate notice.
-    pub waiting_s: u64,
-    /// Whether it is urgent only because the customer marked it so.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_only_marked: bool,
-    /// Whether it belongs to a conversation that its recipient is in the middle of.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_in_conversation: bool,
-    /// Whether it answers a text sent to a conversation's own number.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_in_thread: bool,
-    /// The customer's network, if known.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub network: Option<NetworkHash>,
-    /// For an emergency: how many its network has raised before.
-    #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
-    pub emergency_share: EmergencyShare,
-    /// For answers that are texted to a customer, or have not reached them.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub answer: Option<AnswerFacts>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AnswerFacts {
-    /// The sequence number of the last answer in its conversation.
-    pub seq: i64,
-    pub locale: Option<String>,
-    /// Whether somebody has texted from the customer's number, or opened a link that was sent there.
-    pub is_confirmed: bool,
-
-    /// Whether it is the chat's first text to that number.
-    pub is_first: bool,
-    /// Whether the answers reply to a text. If so, being shown in a chat window, which may be someone else's,
-    /// does not count as seen.
-    pub answers_a_text: bool,
-}
-
-impl NoticeFacts {
-    /// Whether the customer had been waiting for a while when this was planned: it is a reminder, or late.
-    pub const fn is_overdue(&self) -> bool {
-        self.waiting_s > 0
-    }
-
-    /// The wait including the time the notice was held back; stays 0 for an immediate notice.
-    pub fn waiting_s_after(&self, held_back: Duration) -> u64 {
-        if self.is_overdue() { self.waiting_s.saturating_add(held_back.as_secs()) } else { 0 }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -220,14 +260,5 @@ mod tests {
         assert_eq!("new_chat".parse::<NoticeKind>().unwrap(), NoticeKind::Chat(NoticeType::NewChat));
         assert_eq!("test_notification".parse::<NoticeKind>().unwrap(), NoticeKind::Test);
         assert!("new_chats".parse::<NoticeKind>().is_err());
-    }
-
-    #[test]
-    fn a_reminder_that_was_held_back_tells_the_whole_wait() {
-        let after_an_hour = |waiting_s| {
-            let facts = NoticeFacts { waiting_s, ..NoticeFacts::default() };
-            facts.waiting_s_after(Duration::from_secs(3_600))
-        };
-        assert_eq!([0, 300, u64::MAX].map(after_an_hour), [0, 3_900, u64::MAX]);
     }
 }

@@ -9,7 +9,8 @@
 //!
 //! Texts to customers have a night of their own, in `reaching`.
 
-use super::kind::{NoticeFacts, NoticeKind, NoticeType};
+use super::facts::NoticeFacts;
+use super::kind::{NoticeKind, NoticeType};
 use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;

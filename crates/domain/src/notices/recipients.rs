@@ -8,7 +8,8 @@ use std::collections::HashSet;
 use super::quiet_hours;
 use crate::company::opening_hours::is_open;
 use crate::delivery::DeliveryReason;
-use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -115,11 +116,10 @@ pub fn look_again<'a>(
         Disposition::Send { .. } if rings_at_night => now,
         Disposition::Send { not_before, .. } => not_before,
     };
+    if let Some(reason) = kind.rules().when_settled.filter(|_| chat.is_settled) {
+        return Err(reason);
+    }
     match kind {
-        NoticeKind::Chat(_) | NoticeKind::CustomerUnreached if chat.is_settled => {
-            Err(DeliveryReason::Answered)
-        }
-        NoticeKind::HandedOver if chat.is_settled => Err(DeliveryReason::TakenUp),
         NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_overtaken => {
             Err(DeliveryReason::Overtaken)
         }
@@ -136,7 +136,7 @@ fn decide(
     if recipient.disabled_reason.is_some() {
         return Disposition::Suppress(DeliveryReason::RecipientDisabled);
     }
-    if !notice.kind.is_of_use_tomorrow() {
+    if !notice.kind.rules().can_wait {
         return Disposition::Send { kind: notice.kind, not_before: now };
     }
     if !settings.enabled {

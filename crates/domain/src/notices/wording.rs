@@ -14,7 +14,9 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation as _;
 
-use crate::notices::kind::{NoticeKind, NoticeType};
+use super::bundling::Summary;
+use super::kind::Headline;
+use crate::notices::kind::NoticeKind;
 use crate::sms::direction::{LEFT_TO_RIGHT, is_right_to_left, names_apart};
 use crate::sms::segments::{Encoding, GSM7_PART, GSM7_SINGLE};
 use crate::sms::transliterate::{other_script, readable, to_gsm7};
@@ -31,120 +33,6 @@ const WORTH_SHOWING_SEPTETS: u32 = 8;
 const BUSINESS_KEEPS_SEPTETS: u32 = 24;
 /// The provider refuses bodies of more than 1,600 characters.
 const BUDGET_MAX_SEGMENTS: u32 = 10;
-
-/// The first words of a notice.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Headline<'a> {
-    NewChat,
-    UrgentChat,
-    UrgentUnanswered {
-        waiting_min: u32,
-    },
-    OfflineHours,
-    CustomerReply,
-    UnassignedChat {
-        waiting_min: u32,
-    },
-    Test,
-    NewLink,
-    ChatTaken,
-    DailyLimit,
-    RecipientUnreachable,
-    AnswerReceipt,
-    CustomerUnreached,
-    HandedOver,
-    /// A bundle: several customers are waiting who have not been reported yet.
-    SeveralWaiting {
-        is_urgent: bool,
-        customers: usize,
-        /// When the longest wait began, already formatted.
-        longest_since: &'a str,
-    },
-}
-
-/// "40 min", "16 h".
-fn duration(minutes: u32) -> String {
-    if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) }
-}
-
-impl Headline<'_> {
-    /// `waiting_s` is how long the customer has waited.
-    pub fn of(kind: NoticeKind, waiting_s: u64) -> Self {
-        // To the nearest minute.
-        let waiting_min = u32::try_from((waiting_s.saturating_add(30) / 60).max(1)).unwrap_or(u32::MAX);
-        match kind {
-            NoticeKind::Test => Self::Test,
-            NoticeKind::NewLink => Self::NewLink,
-            NoticeKind::Chat(NoticeType::NewChat) => Self::NewChat,
-            NoticeKind::ChatTaken => Self::ChatTaken,
-            NoticeKind::DailyLimit => Self::DailyLimit,
-            NoticeKind::RecipientUnreachable => Self::RecipientUnreachable,
-            NoticeKind::AnswerReceipt | NoticeKind::CustomerAnswer | NoticeKind::CustomerReceipt => {
-                Self::AnswerReceipt
-            }
-            NoticeKind::CustomerUnreached => Self::CustomerUnreached,
-            NoticeKind::HandedOver => Self::HandedOver,
-            NoticeKind::Chat(NoticeType::UrgentChat) if waiting_s > 0 => {
-                Self::UrgentUnanswered { waiting_min }
-            }
-            NoticeKind::Chat(NoticeType::UrgentChat) => Self::UrgentChat,
-            NoticeKind::Chat(NoticeType::OfflineHours) => Self::OfflineHours,
-            NoticeKind::Chat(NoticeType::CustomerReply) => Self::CustomerReply,
-            NoticeKind::Chat(NoticeType::UnassignedChat) => Self::UnassignedChat { waiting_min },
-        }
-    }
-
-    pub(super) fn words(self) -> Cow<'static, str> {
-        match self {
-            Self::NewChat => "New chat".into(),
-            Self::UrgentChat => "URGENT chat".into(),
-            Self::UrgentUnanswered { waiting_min } => {
-                format!("URGENT, waiting {}", duration(waiting_min)).into()
-            }
-            Self::OfflineHours => "Chat while closed".into(),
-            Self::CustomerReply => "New message".into(),
-            Self::UnassignedChat { waiting_min } => {
-                format!("Still waiting ({})", duration(waiting_min)).into()
-            }
-            Self::Test => "Test notification".into(),
-            Self::NewLink => "Your new link to the chat".into(),
-            Self::ChatTaken => "Urgent chat".into(),
-            Self::DailyLimit => "Daily limit of texts".into(),
-            Self::RecipientUnreachable => "Texts no longer reach".into(),
-            Self::AnswerReceipt => "Your answer".into(),
-            Self::CustomerUnreached => "The answer has not reached".into(),
-            Self::HandedOver => "Chat".into(),
-            Self::SeveralWaiting { is_urgent, customers, longest_since } => {
-                let urgent = if is_urgent { "URGENT, " } else { "" };
-                format!("{urgent}{customers} customers wait, the longest since {longest_since}").into()
-            }
-        }
-    }
-
-    /// The headline that names the script in place of the customer's words. `None` if the preview is our wording.
-    fn in_script(self, script: &str) -> Option<String> {
-        let joint = match self {
-            Self::NewChat | Self::UrgentChat | Self::CustomerReply => " in ",
-            Self::OfflineHours | Self::UrgentUnanswered { .. } | Self::UnassignedChat { .. } => ", in ",
-            _ => return None,
-        };
-        Some(format!("{}{joint}{script}", self.words()))
-    }
-
-    pub(super) const fn joint(self) -> &'static str {
-        match self {
-            Self::NewChat | Self::UrgentChat | Self::OfflineHours | Self::CustomerReply => " from ",
-            Self::UrgentUnanswered { .. }
-            | Self::UnassignedChat { .. }
-            | Self::Test
-            | Self::DailyLimit
-            | Self::AnswerReceipt
-            | Self::SeveralWaiting { .. } => ": ",
-            Self::NewLink | Self::ChatTaken | Self::HandedOver => " with ",
-            Self::RecipientUnreachable | Self::CustomerUnreached => " ",
-        }
-    }
-}
 
 /// How much a notice may cost, in septets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -181,7 +69,11 @@ const OTHER_SCRIPTS_SEGMENTS: u32 = 2;
 #[derive(Clone, Copy)]
 pub struct ComposeInput<'a> {
     pub business_name: &'a str,
-    pub headline: Headline<'a>,
+    pub kind: NoticeKind,
+    /// How long the customer has waited.
+    pub waiting_s: u64,
+    /// Set if the text tells of several customers.
+    pub bundle: Option<&'a Summary>,
     pub customer_name: Option<&'a str>,
     /// The customer's words; as much of them as fits is shown.
     pub preview: &'a str,
@@ -190,6 +82,26 @@ pub struct ComposeInput<'a> {
     /// The length limit for Latin script.
     pub budget: Budget,
     pub other_scripts: OtherScripts,
+}
+
+impl ComposeInput<'_> {
+    fn headline(&self) -> Headline {
+        let rules = self.kind.rules();
+        match self.bundle {
+            Some(_) => Headline { words: "", before_name: ": ", before_script: None },
+            None => rules.overdue_headline.filter(|_| self.waiting_s > 0).unwrap_or(rules.headline),
+        }
+    }
+
+    fn first_words(&self) -> String {
+        if let Some(Summary { customers, longest_since, .. }) = self.bundle {
+            let urgent = if self.kind.is_urgent() { "URGENT, " } else { "" };
+            return format!("{urgent}{customers} customers wait, the longest since {longest_since}");
+        }
+        let minutes = (self.waiting_s.saturating_add(30) / 60).clamp(1, u32::MAX.into());
+        let wait = if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) };
+        self.headline().words.replace("{wait}", &wait)
+    }
 }
 
 #[derive(Clone, PartialEq, Eq)]
@@ -208,17 +120,17 @@ impl SmsText {
         let customer = input.customer_name.unwrap_or_default();
         let words = [input.business_name, customer, input.preview].map(|text| plain(text, input.budget));
         let [business, customer, preview] = words;
-        let is_ours = input.headline.in_script("").is_none();
+        let is_ours = input.headline().before_script.is_none();
         let preview = if is_ours { names_apart(&preview) } else { preview };
         let words = [names_apart(&business), names_apart(&customer), preview];
-        let headline = input.headline.words();
+        let headline = input.first_words();
         if words.iter().all(|text| gsm7::is_gsm7(text)) {
             return Self::fit(input, &headline, &words, Encoding::Gsm7, input.budget.0);
         }
         match input.other_scripts {
             OtherScripts::AsWritten => Self::in_other_script(input, &headline, &words),
             // The recipient has to choose among these names, so they must be readable whatever the cost.
-            OtherScripts::Named if input.headline == Headline::AnswerReceipt => {
+            OtherScripts::Named if input.kind.rules().lists_names => {
                 Self::in_other_script(input, &headline, &words)
             }
             OtherScripts::Named => Self::in_latin(input, &headline, words),
@@ -246,7 +158,9 @@ impl SmsText {
         headline: &str,
         [business, customer, preview]: [String; 3],
     ) -> Self {
-        let naming = |text: &str| other_script(text).and_then(|script| input.headline.in_script(&script));
+        let naming = |text: &str| {
+            Some(format!("{headline}{}{}", input.headline().before_script?, other_script(text)?))
+        };
         let spelt_out = |text: &str| unlink(&to_gsm7(text, usize::MAX));
         let shown = |text: &str| if naming(text).is_some() { String::new() } else { spelt_out(text) };
         // Arabic and Hebrew are written without vowels, so a transliterated company name is unreadable.
@@ -266,7 +180,7 @@ impl SmsText {
         room: u32,
     ) -> Self {
         let mut room = room.saturating_sub(encoding.cost(headline) + 1 + encoding.cost(input.link));
-        let joint = input.headline.joint();
+        let joint = input.headline().before_name;
         let (business, customer) = fit_names(encoding, business, customer, joint, room);
         let mut body = String::with_capacity(input.budget.0 as usize);
         // Phones take a text's direction from its first letter. Ours are English, whatever the company's name.

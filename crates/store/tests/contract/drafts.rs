@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::people::user::UserRole;

@@ -7,7 +7,8 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::notices::dispatch::ClaimRequest;
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;

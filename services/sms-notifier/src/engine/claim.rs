@@ -5,8 +5,8 @@ use std::time::Duration;
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::Summary;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::wording::{Budget, ComposeInput, Headline, MailText, SmsText};
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::wording::{Budget, ComposeInput, MailText, SmsText};
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::Claim;
@@ -83,34 +83,25 @@ impl Engine {
         }
         let secret = token.reveal();
         let opens_chat = delivery.conversation_id.is_some() && delivery.recipient_id.is_some();
-        let (path, anchor) = match delivery.kind {
-            NoticeKind::DailyLimit => ("notifications?", "#limits"),
-            NoticeKind::RecipientUnreachable => ("notifications?", ""),
-            _ if opens_chat => ("r/", ""),
-            _ => ("?test=", ""),
-        };
+        let (path, anchor) =
+            delivery.kind.rules().panel_page.unwrap_or((if opens_chat { "r/" } else { "?test=" }, ""));
         let link = format!("{}/{path}{secret}{anchor}", self.options.admin_url);
         let facts = &delivery.facts;
         let waiting_s = facts.waiting_s_after(self.clock().now().since(delivery.created_at));
+        let knows_it_is_urgent = delivery.kind.is_urgent() && facts.is_in_conversation && waiting_s == 0;
         let about_one = ComposeInput {
             business_name: &facts.business_name,
-            headline: match Headline::of(delivery.kind, waiting_s) {
-                // The recipient is already in this conversation and knows it is urgent.
-                Headline::UrgentChat if facts.is_in_conversation => Headline::CustomerReply,
-                headline => headline,
+            kind: if knows_it_is_urgent {
+                NoticeKind::Chat(NoticeType::CustomerReply)
+            } else {
+                delivery.kind
             },
+            waiting_s,
+            bundle: None,
             customer_name: facts.customer_name.as_deref(),
             preview: &facts.preview,
             link: &link,
-            budget: match delivery.kind {
-                // Truncation would lose a choice or a phone number.
-                NoticeKind::AnswerReceipt | NoticeKind::CustomerUnreached => Budget::segments(2),
-                // A recipient in mid-conversation may be reading only the texts.
-                _ if facts.is_in_conversation => Budget::segments(3),
-                // Customers describe the emergency first and give the address last.
-                kind if kind.is_urgent() => Budget::segments(2),
-                _ => Budget::ONE_SEGMENT,
-            },
+            budget: Budget::segments(delivery.kind.segments(facts)),
             other_scripts: settings.other_scripts,
         };
         let worded = |input: &ComposeInput<'_>| {
@@ -122,13 +113,18 @@ impl Engine {
         };
         let text = match summary {
             None => worded(&about_one),
-            Some(Summary { customers, names, longest_since, latest }) => {
+            Some(Summary { names, latest, .. }) => {
                 let (is_urgent, names) = (delivery.kind.is_urgent(), names.join(", "));
                 // Quote the latest emergency: the earlier ones may be spam meant to hide it.
                 let (customer_name, preview) =
                     if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
-                let headline = Headline::SeveralWaiting { is_urgent, customers: *customers, longest_since };
-                worded(&ComposeInput { headline, customer_name, preview, ..about_one })
+                worded(&ComposeInput {
+                    kind: delivery.kind,
+                    bundle: summary,
+                    customer_name,
+                    preview,
+                    ..about_one
+                })
             }
         };
         self.attempt(text, &token, opens_chat, self.options.link_ttl)

@@ -3,7 +3,8 @@
 use deskbell_domain::EventId;
 use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::budget::CapWarning;
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;

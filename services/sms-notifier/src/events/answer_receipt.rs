@@ -1,6 +1,7 @@
 //! Tells a recipient what happened to the answer they sent by SMS.
 
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::AnswerReceipt;
 

@@ -1,6 +1,7 @@
 //! Events about a conversation. Here they differ only in the kind of notice.
 
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::network::{EmergencyShare, NetworkHash};
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1;

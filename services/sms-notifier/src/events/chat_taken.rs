@@ -1,6 +1,7 @@
 //! Tells an alerted recipient that somebody else has taken or closed the urgent conversation.
 
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::ChatTaken;
 

@@ -1,6 +1,7 @@
 //! Another link to a chat, for the one recipient who asked for it.
 
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::LinkRequested;
 

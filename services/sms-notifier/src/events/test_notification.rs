@@ -1,6 +1,7 @@
 //! An admin's test notice, to one recipient or all, regardless of the kinds they subscribe to.
 
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_events::v1::TestNotification;
 

@@ -32,7 +32,7 @@ impl RecentTexts {
         for delivery in came {
             recent.count(delivery);
         }
-        for (text, at) in texts.iter().filter(|(text, _)| FloodLane::of(text.kind).is_some()) {
+        for (text, at) in texts.iter().filter(|(text, _)| text.kind.rules().lane.is_some()) {
             let is_urgent = text.kind.is_urgent();
             if let Some(recipient) = text.recipient_id.filter(|_| can_be_bundled(text)) {
                 recent.shared_at.insert((recipient, is_urgent), *at);

@@ -1,7 +1,8 @@
 use super::*;
 use crate::delivery::{DeliveryState, TWILIO};
 use crate::ids::{AttemptId, ConversationId, EventId};
-use crate::notices::kind::{NoticeFacts, NoticeKind, NoticeType};
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::tests::{NOW, recipient};
 use crate::people::recipient::RecipientRole;
 use crate::time::ManualClock;

@@ -16,9 +16,9 @@ pub struct MailText {
 impl MailText {
     /// To a recipient. As in a text, only our link can be clicked.
     pub fn notice(input: &ComposeInput<'_>, opens_chat: bool) -> Self {
-        let ComposeInput { headline, customer_name, preview, link, .. } = *input;
+        let ComposeInput { customer_name, preview, link, .. } = *input;
         let plain = |text| unlink(&single_line(text).collect::<String>());
-        let name = customer_name.map(|name| format!("{}{}", headline.joint(), plain(name)));
+        let name = customer_name.map(|name| format!("{}{}", input.headline().before_name, plain(name)));
         let link = if opens_chat {
             &format!(
                 "Open the chat:\n{link}\n\nAnswer there: a reply to this mail does not reach the customer."
@@ -27,7 +27,7 @@ impl MailText {
             link
         };
         Self {
-            subject: format!("{}{}", headline.words(), name.unwrap_or_default()),
+            subject: format!("{}{}", input.first_words(), name.unwrap_or_default()),
             body: format!("{}\n\n{link}", plain(preview)).trim_start().to_owned(),
         }
     }

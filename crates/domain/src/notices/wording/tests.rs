@@ -1,6 +1,8 @@
 use proptest::prelude::*;
 
 use super::*;
+use crate::notices::kind::NoticeKind::Chat;
+use crate::notices::kind::NoticeType::*;
 use crate::sms::unlink::tests::looks_like_a_link;
 
 const LINK: &str = "https://chat.acme.example/r/AbCdEfGhIjKlMnOpQrStUv";
@@ -8,7 +10,9 @@ const LINK: &str = "https://chat.acme.example/r/AbCdEfGhIjKlMnOpQrStUv";
 fn input<'a>(customer_name: Option<&'a str>, preview: &'a str) -> ComposeInput<'a> {
     ComposeInput {
         business_name: "Acme Plumbing",
-        headline: Headline::NewChat,
+        kind: Chat(NewChat),
+        waiting_s: 0,
+        bundle: None,
         customer_name,
         preview,
         link: LINK,
@@ -24,7 +28,7 @@ fn compose(customer_name: Option<&str>, preview: &str) -> String {
 #[test]
 fn whoever_gets_no_texts_any_more_is_named() {
     let input = input(Some("Sam"), "STOP was answered. START undoes it.");
-    let text = SmsText::compose(&ComposeInput { headline: Headline::RecipientUnreachable, ..input });
+    let text = SmsText::compose(&ComposeInput { kind: NoticeKind::RecipientUnreachable, ..input });
     assert_eq!(
         text.body(),
         format!("Acme Plumbing: Texts no longer reach Sam: STOP was answered. START undoes it. {LINK}")
@@ -43,24 +47,33 @@ fn a_notice_has_business_customer_preview_and_link() {
 
 #[test]
 fn every_headline_reads_well() {
-    for (headline, start) in [
-        (Headline::NewChat, "Acme Plumbing: New chat from Maria: Hi "),
-        (Headline::UrgentChat, "Acme Plumbing: URGENT chat from Maria: Hi "),
-        (Headline::OfflineHours, "Acme Plumbing: Chat while closed from Maria: Hi "),
-        (Headline::CustomerReply, "Acme Plumbing: New message from Maria: Hi "),
-        (Headline::UnassignedChat { waiting_min: 12 }, "Acme Plumbing: Still waiting (12 min): Maria: Hi "),
-        (Headline::UrgentUnanswered { waiting_min: 975 }, "Acme Plumbing: URGENT, waiting 16 h: Maria: Hi "),
-        (Headline::Test, "Acme Plumbing: Test notification: Maria: Hi "),
-        (
-            Headline::SeveralWaiting { is_urgent: false, customers: 3, longest_since: "21:40" },
-            "Acme Plumbing: 3 customers wait, the longest since 21:40: Maria: Hi ",
-        ),
-        (Headline::NewLink, "Acme Plumbing: Your new link to the chat with Maria: Hi "),
+    for (kind, minutes, start) in [
+        (Chat(NewChat), 0, "Acme Plumbing: New chat from Maria: Hi "),
+        (Chat(UrgentChat), 0, "Acme Plumbing: URGENT chat from Maria: Hi "),
+        (Chat(OfflineHours), 0, "Acme Plumbing: Chat while closed from Maria: Hi "),
+        (Chat(CustomerReply), 0, "Acme Plumbing: New message from Maria: Hi "),
+        (Chat(UnassignedChat), 12, "Acme Plumbing: Still waiting (12 min): Maria: Hi "),
+        (Chat(UrgentChat), 975, "Acme Plumbing: URGENT, waiting 16 h: Maria: Hi "),
+        (NoticeKind::Test, 0, "Acme Plumbing: Test notification: Maria: Hi "),
+        (NoticeKind::NewLink, 0, "Acme Plumbing: Your new link to the chat with Maria: Hi "),
     ] {
-        let text = SmsText::compose(&ComposeInput { headline, ..input(Some("Maria"), "Hi") });
+        let text =
+            SmsText::compose(&ComposeInput { kind, waiting_s: minutes * 60, ..input(Some("Maria"), "Hi") });
         assert_eq!(text.body(), format!("{start}{LINK}"));
         assert_eq!(text.segments(), 1);
     }
+    let three = Summary {
+        customers: 3,
+        names: Vec::new(),
+        longest_since: "21:40".into(),
+        latest: Default::default(),
+    };
+    let text = SmsText::compose(&ComposeInput { bundle: Some(&three), ..input(Some("Maria"), "Hi") });
+    assert_eq!(
+        text.body(),
+        format!("Acme Plumbing: 3 customers wait, the longest since 21:40: Maria: Hi {LINK}")
+    );
+    assert_eq!(text.segments(), 1);
 }
 
 #[test]
@@ -75,12 +88,12 @@ fn other_scripts_are_sent_as_written_or_named() {
     let named = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..arabic });
     assert_eq!(named.body(), format!("Acme Plumbing: New chat in Arabic {LINK}"));
     assert_eq!(named.segments(), 1);
-    for (headline, start) in [
-        (Headline::OfflineHours, "Chat while closed, in Arabic from Ada"),
-        (Headline::UrgentUnanswered { waiting_min: 10 }, "URGENT, waiting 10 min, in Arabic: Ada"),
-        (Headline::RecipientUnreachable, "Texts no longer reach Ada: lm' ytsrb mn lsqf"),
+    for (kind, minutes, start) in [
+        (Chat(OfflineHours), 0, "Chat while closed, in Arabic from Ada"),
+        (Chat(UrgentChat), 10, "URGENT, waiting 10 min, in Arabic: Ada"),
+        (NoticeKind::RecipientUnreachable, 0, "Texts no longer reach Ada: lm' ytsrb mn lsqf"),
     ] {
-        let input = ComposeInput { headline, customer_name: Some("Ada"), ..arabic };
+        let input = ComposeInput { kind, waiting_s: minutes * 60, customer_name: Some("Ada"), ..arabic };
         let text = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..input });
         assert_eq!(text.body(), format!("Acme Plumbing: {start} {LINK}"));
     }
@@ -92,8 +105,7 @@ fn other_scripts_are_sent_as_written_or_named() {
 #[test]
 fn numbers_stay_beside_their_names() {
     let question = input(None, "to whom? Send the number. 1 أحمد, 2 \"כמה?\", 3 \"كم 5\", 4 Ben");
-    let question =
-        ComposeInput { headline: Headline::AnswerReceipt, budget: Budget::segments(2), ..question };
+    let question = ComposeInput { kind: NoticeKind::AnswerReceipt, budget: Budget::segments(2), ..question };
     let text = SmsText::compose(&question).into_body();
     let names = "1 أحمد\u{200e}, 2 \"כמה?\"\u{200e}, 3 \"كم 5\"\u{200e}, 4 Ben";
     assert!(text.contains(names), "{text}");
@@ -181,17 +193,15 @@ fn words() -> impl Strategy<Value = String> {
     proptest::collection::vec(piece, 0..5).prop_map(|pieces| pieces.concat())
 }
 
-fn headlines() -> impl Strategy<Value = Headline<'static>> {
-    prop_oneof![
-        Just(Headline::NewChat),
-        Just(Headline::UrgentChat),
-        Just(Headline::OfflineHours),
-        Just(Headline::CustomerReply),
-        any::<u32>().prop_map(|waiting_min| Headline::UnassignedChat { waiting_min }),
-        Just(Headline::Test),
-        Just(Headline::NewLink),
-    ]
-}
+const KINDS: [NoticeKind; 7] = [
+    Chat(NewChat),
+    Chat(UrgentChat),
+    Chat(OfflineHours),
+    Chat(CustomerReply),
+    Chat(UnassignedChat),
+    NoticeKind::Test,
+    NoticeKind::NewLink,
+];
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
@@ -201,13 +211,16 @@ proptest! {
         business in words(),
         name in proptest::option::of(words()),
         preview in words(),
-        headline in headlines(),
+        kind in proptest::sample::select(&KINDS[..]),
+        waiting_s in prop_oneof![Just(0), any::<u64>()],
         link in "https://[a-z.]{3,40}/r/[A-Za-z0-9_-]{22}",
         other_scripts in prop_oneof![Just(OtherScripts::AsWritten), Just(OtherScripts::Named)],
     ) {
         let text = SmsText::compose(&ComposeInput {
             business_name: &business,
-            headline,
+            kind,
+            waiting_s,
+            bundle: None,
             customer_name: name.as_deref(),
             preview: &preview,
             link: &link,

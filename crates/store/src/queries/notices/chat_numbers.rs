@@ -44,8 +44,7 @@ pub(crate) async fn assign(
     let unused = request.chat_numbers.iter().find(|listed| used.iter().all(|(used, ..)| used != *listed));
     let rested =
         used.as_slice().first().filter(|(.., at)| request.now.since(*at) >= REST).map(|(rested, ..)| rested);
-    let free =
-        unused.or(rested).filter(|_| matches!(delivery.kind, NoticeKind::Chat(_) | NoticeKind::HandedOver));
+    let free = unused.or(rested).filter(|_| delivery.kind.rules().opens_thread);
     let Some(chosen) = own.or(free) else { return Ok(None) };
 
     let in_use = (conversation_id.eq(chat), used_at.eq(request.now));

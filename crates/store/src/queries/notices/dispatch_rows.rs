@@ -166,7 +166,7 @@ pub(crate) async fn recent_texts(
     request: &ClaimRequest<'_>,
 ) -> QueryResult<RecentTexts> {
     let ClaimRequest { flood, providers, now, .. } = *request;
-    let bounded = due.iter().filter(|delivery| FloodLane::of(delivery.kind).is_some());
+    let bounded = due.iter().filter(|delivery| delivery.kind.rules().lane.is_some());
     let people: BTreeSet<_> = bounded.filter_map(|delivery| delivery.recipient_id).collect();
     let people = Vec::from_iter(people);
     if flood.texts_max == 0 || people.is_empty() {
@@ -188,7 +188,7 @@ async fn came(
     providers: &[&str],
     now: Timestamp,
 ) -> QueryResult<Vec<Delivery>> {
-    let in_floods = NoticeKind::ALL.into_iter().filter(|kind| FloodLane::of(*kind).is_some());
+    let in_floods = NoticeKind::ALL.into_iter().filter(|kind| kind.rules().lane.is_some());
     let most = i64::try_from(people.len() * LOOK_BACK_MAX).unwrap_or(i64::MAX);
     deliveries::table
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))

@@ -2,7 +2,8 @@
 
 use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, MAIL, NewDelivery};
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::Destination;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use deskbell_domain::Clock;
 use deskbell_domain::company::opening_hours::is_open;
-use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::{AnswerFacts, NoticeFacts};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::TRIED_FOR;

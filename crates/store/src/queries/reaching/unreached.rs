@@ -4,7 +4,8 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::thanks::needs_no_answer;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, NewDelivery};
-use deskbell_domain::notices::kind::{NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Texting, Unreached};

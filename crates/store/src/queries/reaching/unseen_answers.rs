@@ -2,7 +2,8 @@
 
 use deskbell_domain::conversations::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::kind::{AnswerFacts, NoticeFacts, NoticeKind};
+use deskbell_domain::notices::facts::{AnswerFacts, NoticeFacts};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Destination, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts};

@@ -2,7 +2,7 @@
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::wording::{Budget, ComposeInput, Headline, OtherScripts, SmsText};
+use deskbell_domain::notices::wording::{Budget, ComposeInput, OtherScripts, SmsText};
 use deskbell_domain::sms::{Encoding, count};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};
@@ -65,7 +65,9 @@ pub(crate) async fn handle(
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };
     let text = SmsText::compose(&ComposeInput {
         business_name: asked.business_name.as_deref().unwrap_or(&settings.business_name),
-        headline: Headline::of(kind, waiting_s),
+        kind,
+        waiting_s,
+        bundle: None,
         customer_name: asked.shown(asked.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
         preview: asked.shown(asked.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default(),
         link: &format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url),

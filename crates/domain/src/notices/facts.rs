@@ -1,0 +1,77 @@
+//! What a text is composed from.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::network::{EmergencyShare, NetworkHash};
+
+/// Stored with the delivery, so that composing the text does not read the conversation again.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NoticeFacts {
+    pub business_name: String,
+    /// The customer's name, if given; for `RecipientUnreachable`, that recipient's name.
+    pub customer_name: Option<String>,
+    /// The beginning of the message.
+    pub preview: String,
+    /// How long the customer had waited when this was planned; 0 for an immediate notice.
+    pub waiting_s: u64,
+    /// Whether it is urgent only because the customer marked it so.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_only_marked: bool,
+    /// Whether it belongs to a conversation that its recipient is in the middle of.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_conversation: bool,
+    /// Whether it answers a text sent to a conversation's own number.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_thread: bool,
+    /// The customer's network, if known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub network: Option<NetworkHash>,
+    /// For an emergency: how many its network has raised before.
+    #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
+    pub emergency_share: EmergencyShare,
+    /// For answers that are texted to a customer, or have not reached them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<AnswerFacts>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AnswerFacts {
+    /// The sequence number of the last answer in its conversation.
+    pub seq: i64,
+    pub locale: Option<String>,
+    /// Whether somebody has texted from the customer's number, or opened a link that was sent there.
+    pub is_confirmed: bool,
+    /// Whether it is the chat's first text to that number.
+    pub is_first: bool,
+    /// Whether the answers reply to a text. If so, being shown in a chat window, which may be someone else's,
+    /// does not count as seen.
+    pub answers_a_text: bool,
+}
+
+impl NoticeFacts {
+    /// Whether the customer had been waiting for a while when this was planned: it is a reminder, or late.
+    pub const fn is_overdue(&self) -> bool {
+        self.waiting_s > 0
+    }
+
+    /// The wait including the time the notice was held back; stays 0 for an immediate notice.
+    pub fn waiting_s_after(&self, held_back: Duration) -> u64 {
+        if self.is_overdue() { self.waiting_s.saturating_add(held_back.as_secs()) } else { 0 }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reminder_that_was_held_back_tells_the_whole_wait() {
+        let after_an_hour = |waiting_s| {
+            let facts = NoticeFacts { waiting_s, ..NoticeFacts::default() };
+            facts.waiting_s_after(Duration::from_secs(3_600))
+        };
+        assert_eq!([0, 300, u64::MAX].map(after_an_hour), [0, 3_900, u64::MAX]);
+    }
+}
