@@ -2,17 +2,15 @@
 //!
 //! Input is untrusted: other programs may publish, and a newer release may send unknown events.
 
-mod answer_receipt;
-mod chat;
-mod chat_taken;
-mod link_requested;
-mod test_notification;
+use std::str::FromStr;
 
 use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::network::{EmergencyShare, NetworkHash};
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use deskbell_events::DecodeError;
-use deskbell_events::v1::{Envelope, Event};
+use deskbell_events::v1::{self, ChatEvent, Envelope, Event, UrgentReason};
 
 #[derive(Clone, Debug)]
 pub struct DecodedEvent {
@@ -61,23 +59,97 @@ pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
     })?;
     let event_id = EventId::from_uuid(envelope.id().expect("a decoded envelope has an id"));
     let event = envelope.event.as_ref().expect("a decoded envelope has an event");
-    let notification = match event {
-        Event::TestNotification(test) => test_notification::notification(test).map(Some),
-        Event::LinkRequested(request) => link_requested::notification(request).map(Some),
-        Event::ChatTaken(taken) => chat_taken::notification(taken).map(Some),
-        Event::AnswerReceipt(receipt) => answer_receipt::notification(receipt).map(Some),
-        Event::SettingsChanged(_) => Ok(None),
-        Event::NewChat(_)
-        | Event::UrgentChat(_)
-        | Event::OfflineHours(_)
-        | Event::CustomerReply(_)
-        | Event::UnassignedChat(_) => chat::notification(event).map(Some),
-    };
-    let notification =
-        notification.map_err(|error| Unreadable { event_id: Some(event_id), reason: error.to_string() })?;
+    let notification = notification(event)
+        .map_err(|error| Unreadable { event_id: Some(event_id), reason: error.to_string() })?;
     Ok(DecodedEvent {
         event_id,
         occurred_at: envelope.occurred_at_micros().map(Timestamp::from_micros),
         notification,
     })
+}
+
+fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
+    let to = |kind, only, conversation_id, facts| Notification {
+        notice: Notice { kind, in_place_of: None, only },
+        conversation_id,
+        facts,
+    };
+    let says = |preview| NoticeFacts { preview, ..NoticeFacts::default() };
+    Ok(Some(match event {
+        Event::SettingsChanged(_) => return Ok(None),
+        Event::NewChat(chat) => of_chat(NoticeType::NewChat, chat)?,
+        Event::UrgentChat(chat) => of_chat(NoticeType::UrgentChat, chat)?,
+        Event::OfflineHours(chat) => of_chat(NoticeType::OfflineHours, chat)?,
+        Event::CustomerReply(chat) => of_chat(NoticeType::CustomerReply, chat)?,
+        Event::UnassignedChat(chat) => of_chat(NoticeType::UnassignedChat, chat)?,
+        Event::TestNotification(test) => {
+            let facts = says("It works. Customers' chats will reach you like this.".to_owned());
+            to(NoticeKind::Test, optional_id(&test.recipient_id, "recipient_id")?, None, facts)
+        }
+        Event::LinkRequested(request) => {
+            let chat = id(&request.conversation_id, "conversation_id")?;
+            let facts = NoticeFacts { customer_name: name(&request.customer_name), ..NoticeFacts::default() };
+            to(NoticeKind::NewLink, id(&request.recipient_id, "recipient_id")?, chat, facts)
+        }
+        Event::ChatTaken(taken) => {
+            let chat = id(&taken.conversation_id, "conversation_id")?;
+            let what =
+                format!("{} {}", kept(&taken.taken_by), if taken.closed { "closed it" } else { "has it" });
+            let facts = NoticeFacts { customer_name: name(&taken.customer_name), ..says(what) };
+            to(NoticeKind::ChatTaken, id(&taken.recipient_id, "recipient_id")?, chat, facts)
+        }
+        Event::AnswerReceipt(receipt) => {
+            let recipient = id(&receipt.recipient_id, "recipient_id")?;
+            let chat = optional_id(&receipt.conversation_id, "conversation_id")?;
+            let facts = NoticeFacts { is_in_thread: receipt.in_thread, ..says(kept(&receipt.receipt)) };
+            to(NoticeKind::AnswerReceipt, recipient, chat, facts)
+        }
+    }))
+}
+
+fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField> {
+    let conversation_id = id(&chat.conversation_id, "conversation_id")?;
+    let only = optional_id(&chat.only_recipient_id, "only_recipient_id")?;
+    let in_place_of = (kind == NoticeType::UrgentChat).then(|| ordinary_type(chat));
+    let facts = NoticeFacts {
+        customer_name: name(&chat.customer_name),
+        preview: kept(&chat.preview),
+        waiting_s: chat.waiting_seconds,
+        is_only_marked: chat.urgent_reason() == UrgentReason::Visitor,
+        is_in_conversation: only.is_some(),
+        network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
+        emergency_share: match chat.emergency_share() {
+            v1::EmergencyShare::Unspecified => EmergencyShare::Untouched,
+            v1::EmergencyShare::Begun => EmergencyShare::Begun,
+            v1::EmergencyShare::UsedUp => EmergencyShare::UsedUp,
+        },
+        ..NoticeFacts::default()
+    };
+    Ok(Notification {
+        notice: Notice { kind: NoticeKind::Chat(kind), in_place_of, only },
+        conversation_id,
+        facts,
+    })
+}
+
+/// What an urgent notice would be if the chat were not urgent.
+const fn ordinary_type(chat: &ChatEvent) -> NoticeType {
+    match (chat.seq, chat.repeat) {
+        (1, 0) => NoticeType::NewChat,
+        (_, 0) => NoticeType::CustomerReply,
+        _ => NoticeType::UnassignedChat,
+    }
+}
+
+/// An id that has to be there; never `Ok(None)`.
+fn id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, BadField> {
+    text.parse().map(Some).map_err(|_| BadField(field))
+}
+
+fn optional_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, BadField> {
+    if text.is_empty() { Ok(None) } else { id(text, field) }
+}
+
+fn name(text: &str) -> Option<String> {
+    Some(kept(text)).filter(|name| !name.is_empty())
 }
