@@ -1,13 +1,16 @@
 //! The steps in a notice's life. Each is one function that reads, decides and commits; none of them loops.
 
+mod ask;
 mod claim;
 mod customers;
+mod expire;
 mod hints;
 mod inbound;
 mod mail;
 mod reconcile;
 mod report;
 mod send;
+mod settle;
 mod take_up;
 mod warnings;
 
