@@ -1,5 +1,6 @@
 //! Actions on a conversation, shared by the panel, the link pages and answers by SMS.
 
+pub(crate) mod answer;
 pub(crate) mod change;
 pub(crate) mod same_customer;
 pub(crate) mod tell_others;

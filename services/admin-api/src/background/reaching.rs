@@ -3,15 +3,14 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::ConversationId;
 use deskbell_domain::reaching::GRACE_MAX;
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
-use serde_json::json;
 
-use crate::audit::{self, Actor};
+use crate::audit;
 use crate::state::AppState;
 
 const BATCH: i64 = 100;
@@ -38,13 +37,4 @@ async fn look(state: &AppState) -> StoreResult<()> {
         text.conversation_id.into_iter().for_each(tell_panels);
     }
     result
-}
-
-/// Sends a chat's unseen answers without waiting for a pause, or for the morning.
-pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
-    let entry =
-        audit::entry(&*state.clock, actor, "conversation.send_now", audit::of_conversation(id), json!({}));
-    state.store.look_at_unseen_answers(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
-    hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
-    Ok(())
 }

@@ -19,7 +19,7 @@ use deskbell_store::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer};
 use serde_json::json;
 
 use crate::audit::Actor;
-use crate::conversations::tell_others::tell_others;
+use crate::conversations::{answer, change};
 use crate::state::AppState;
 use crate::view::user::Names;
 use crate::{audit, events};
@@ -55,23 +55,18 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     if let Some(event) = event {
         state.publish(event);
     }
-    let id = match &answer.settled {
+    let by = Assignee::Recipient(answer.sender.id);
+    match &answer.settled {
         SettledAnswer::Sent { customer, messages, .. } => {
-            for message in messages {
-                let activity = ConversationActivity::Message { seq: message.seq };
-                hint::publish_activity(&state.bus, customer.conversation.id, activity);
-            }
-            customer.conversation.id
+            answer::announce(state, customer.conversation.id, messages, by).await;
         }
         SettledAnswer::Taken { customer, by: None } => {
             let (id, seq) = (customer.conversation.id, customer.conversation.seen_by_agent);
-            hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
             hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
-            id
+            change::announce(state, id, ConversationChange::ClaimByLink(answer.sender.id), by).await;
         }
-        _ => return Ok(()),
-    };
-    tell_others(state, id, Assignee::Recipient(answer.sender.id)).await;
+        _ => {}
+    }
     Ok(())
 }
 

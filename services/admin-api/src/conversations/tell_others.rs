@@ -5,7 +5,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
 use deskbell_http::Problem;
-use deskbell_store::model::conversation::{Assignee, ConversationChange};
+use deskbell_store::model::conversation::Assignee;
 
 use crate::events;
 use crate::problems::{no_such_conversation, store_problem};
@@ -15,21 +15,8 @@ use crate::view::user::Names;
 /// Recipients alerted longer ago are not told: they may be asleep again.
 const RUNG_WITHIN: Duration = Duration::from_secs(60 * 60);
 
-pub(crate) async fn tell_of_change(
-    state: &AppState,
-    id: ConversationId,
-    change: ConversationChange,
-    by: Assignee,
-) {
-    match change {
-        ConversationChange::Release | ConversationChange::Reopen => {}
-        ConversationChange::Assign(to) => tell_others(state, id, to).await,
-        _ => tell_others(state, id, by).await,
-    }
-}
-
 /// The change is already committed, so a failure is only logged.
-pub(crate) async fn tell_others(state: &AppState, id: ConversationId, taker: Assignee) {
+pub(super) async fn tell_others(state: &AppState, id: ConversationId, taker: Assignee) {
     if let Err(problem) = tell(state, id, taker).await {
         tracing::warn!(error = %problem, "the others are not told who has the urgent chat");
     }

@@ -1,3 +1,5 @@
+mod changed;
+
 pub(crate) mod add_note;
 pub(crate) mod assign;
 pub(crate) mod block;

@@ -3,7 +3,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_http::{BoundedBody, Problem};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint;
 use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
 use serde::Deserialize;
 use serde_json::json;
@@ -11,10 +11,8 @@ use serde_json::json;
 use super::layout::{refusal, see_other};
 use super::{address, form};
 use crate::access::LinkHolder;
-use crate::audit;
 use crate::audit::Actor;
-use crate::background::reaching;
-use crate::conversations::tell_others::tell_of_change;
+use crate::conversations::{answer, change};
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 
@@ -53,7 +51,7 @@ pub(crate) async fn reopen(state: Data<AppState>, holder: LinkHolder) -> HttpRes
 pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
     let id = holder.conversation_id;
     let sent =
-        async { reaching::send_now(&state, &actor(&state, holder).await?, id).await.map_err(store_problem) };
+        async { answer::send_now(&state, &actor(&state, holder).await?, id).await.map_err(store_problem) };
     sent.await.map_or_else(|problem| refusal(&problem), |()| see_other(&address(id)))
 }
 
@@ -72,16 +70,9 @@ async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange
 
 /// Conflicts (someone else has the chat, or a message is unread) are not errors: the page shows them.
 async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange) -> Result<(), Problem> {
-    let id = holder.conversation_id;
-    let actor = actor(state, holder).await?;
-    let entry = audit::conversation_entry(&*state.clock, &actor, id, change, json!({}));
-    match state.store.change_conversation(id, change, &entry).await.map_err(store_problem)? {
-        Changed::Done(_) => {
-            hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
-            tell_of_change(state, id, change, Assignee::Recipient(holder.recipient_id)).await;
-            Ok(())
-        }
-        Changed::TakenBy(_) | Changed::Unread => Ok(()),
+    let by = (Assignee::Recipient(holder.recipient_id), &actor(state, holder).await?);
+    match change::change(state, holder.conversation_id, change, by, json!({})).await? {
+        Changed::Done(_) | Changed::TakenBy(_) | Changed::Unread => Ok(()),
         Changed::NotFound => Err(no_such_conversation()),
     }
 }

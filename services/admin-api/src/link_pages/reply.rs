@@ -3,20 +3,18 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
+use deskbell_domain::ClientMessageId;
 use deskbell_domain::conversations::body::MessageBody;
-use deskbell_domain::{ClientMessageId, MessageId};
 use deskbell_http::{BoundedBody, Problem};
-use deskbell_live::hint;
-use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::conversation::{Assignee, NewReply, Replied};
+use deskbell_store::model::conversation::{Assignee, Replied};
 use serde::Deserialize;
 
 use super::chat_view::{Draft, show};
 use super::layout::{refusal, see_other};
 use super::{address, form};
 use crate::access::LinkHolder;
-use crate::conversations::tell_others::tell_others;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::conversations::answer;
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
 #[derive(Deserialize)]
@@ -48,27 +46,9 @@ async fn answer(state: &AppState, holder: LinkHolder, body: &BoundedBody) -> Res
             return show(state, holder, StatusCode::UNPROCESSABLE_ENTITY, draft, true).await;
         }
     };
-    let reply = NewReply {
-        conversation_id: holder.conversation_id,
-        id: MessageId::mint(&*state.clock),
-        client_message_id: answer.client_message_id,
-        author_id: None,
-        recipient_id: Some(holder.recipient_id),
-        body: message.into_string(),
-        now: state.now(),
-    };
-    let answered = format!("{}#body", address(holder.conversation_id));
-    match state.store.reply(&reply).await.map_err(store_problem)? {
-        Replied::Created(message) => {
-            hint::publish_activity(
-                &state.bus,
-                holder.conversation_id,
-                ConversationActivity::Message { seq: message.seq },
-            );
-            tell_others(state, holder.conversation_id, Assignee::Recipient(holder.recipient_id)).await;
-            Ok(see_other(&answered))
-        }
-        Replied::Repeated(_) => Ok(see_other(&answered)),
+    let (id, by) = (holder.conversation_id, Assignee::Recipient(holder.recipient_id));
+    match answer::answer(state, id, by, answer.client_message_id, message).await? {
+        Replied::Created(_) | Replied::Repeated(_) => Ok(see_other(&format!("{}#body", address(id)))),
         Replied::Conflict => {
             let wrong =
                 "This form has sent another text already. If this is to be sent as well, send it now.";

@@ -7,6 +7,7 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
+use super::changed;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::conversations::change;
@@ -46,18 +47,19 @@ pub(crate) async fn handle(
 ) -> Result<Json<ConversationView>, Problem> {
     let (id, me) = (*id, Assignee::User(user.id));
     let Some((to, name)) = body.assignee(&state).await? else {
-        return change::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null })).await;
+        return changed::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null })).await;
     };
     let (change, detail) = (ConversationChange::Assign(to), json!({ "to": name }));
     if to == me {
-        return change::apply(&state, &user, id, change, detail).await;
+        return changed::apply(&state, &user, id, change, detail).await;
     }
     let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
     let is_at_desk = matches!(to, Assignee::User(to) if state.live.is_at_desk(to));
     let given = HandOver { by: (user.id, &user.name), to, is_at_desk };
     let handed = state.store.hand_over(id, given, &entry, &*state.clock, state.site.default_country).await;
     let conversation = handed.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
-    change::tell(&state, conversation, change, me).await
+    change::announce(&state, id, change, me).await;
+    ConversationView::one(&state, conversation).await.map(Json)
 }
 
 impl Assign {

@@ -4,8 +4,8 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::ConversationChange;
 use serde_json::json;
 
+use super::changed;
 use crate::access::CurrentUser;
-use crate::conversations::change;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -21,5 +21,5 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<ConversationId>,
 ) -> Result<Json<ConversationView>, Problem> {
-    change::apply(&state, &user, *id, ConversationChange::Block, json!({})).await
+    changed::apply(&state, &user, *id, ConversationChange::Block, json!({})).await
 }

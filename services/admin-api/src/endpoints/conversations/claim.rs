@@ -6,8 +6,8 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::ConversationChange;
 use serde_json::json;
 
+use super::changed;
 use crate::access::CurrentUser;
-use crate::conversations::change;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -24,5 +24,5 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<ConversationId>,
 ) -> Result<Json<ConversationView>, Problem> {
-    change::apply(&state, &user, *id, ConversationChange::Claim(user.id), json!({})).await
+    changed::apply(&state, &user, *id, ConversationChange::Claim(user.id), json!({})).await
 }

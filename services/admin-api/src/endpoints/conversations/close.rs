@@ -9,8 +9,8 @@ use serde_json::json;
 use utoipa::IntoParams;
 use validator::Validate;
 
+use super::changed;
 use crate::access::CurrentUser;
-use crate::conversations::change;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -33,5 +33,5 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     QueryParams(Close { seen }): QueryParams<Close>,
 ) -> Result<Json<ConversationView>, Problem> {
-    change::apply(&state, &user, *id, ConversationChange::Close { seen }, json!({})).await
+    changed::apply(&state, &user, *id, ConversationChange::Close { seen }, json!({})).await
 }

@@ -9,8 +9,8 @@ use serde_json::json;
 use utoipa::IntoParams;
 use validator::Validate;
 
+use super::changed;
 use crate::access::CurrentUser;
-use crate::conversations::change;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -34,5 +34,5 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     QueryParams(EndWait { seen }): QueryParams<EndWait>,
 ) -> Result<Json<ConversationView>, Problem> {
-    change::apply(&state, &user, *id, ConversationChange::EndWait { seen }, json!({})).await
+    changed::apply(&state, &user, *id, ConversationChange::EndWait { seen }, json!({})).await
 }

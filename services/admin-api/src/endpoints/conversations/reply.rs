@@ -3,18 +3,16 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::conversations::body::MessageBody;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
+use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_live::hint;
-use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::conversation::{Assignee, NewReply, Replied};
+use deskbell_store::model::conversation::{Assignee, Replied};
 use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::conversations::tell_others::tell_others;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::conversations::answer::answer;
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
@@ -45,24 +43,10 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let text = MessageBody::parse(&body.body)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
-    let reply = NewReply {
-        conversation_id: *id,
-        id: MessageId::mint(&*state.clock),
-        client_message_id: body.client_message_id,
-        author_id: Some(user.id),
-        recipient_id: None,
-        body: text.into_string(),
-        now: state.now(),
-    };
-    let replied = state.store.reply(&reply).await.map_err(store_problem)?;
+    let replied = answer(&state, *id, Assignee::User(user.id), body.client_message_id, text).await?;
     let names = Names::read(&state.store).await?;
     match replied {
-        Replied::Created(message) => {
-            state.live.rooms.publish(&message);
-            hint::publish_activity(&state.bus, *id, ConversationActivity::Message { seq: message.seq });
-            tell_others(&state, *id, Assignee::User(user.id)).await;
-            Ok(HttpResponse::Created().json(MessageView::new(&message, &names)))
-        }
+        Replied::Created(message) => Ok(HttpResponse::Created().json(MessageView::new(&message, &names))),
         Replied::Repeated(message) => Ok(HttpResponse::Ok().json(MessageView::new(&message, &names))),
         Replied::Conflict => Err(Problem::conflict(
             "client_message_id_conflict",

@@ -1,0 +1,60 @@
+//! Answering a customer.
+
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
+use deskbell_http::Problem;
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_store::StoreResult;
+use deskbell_store::model::conversation::{Assignee, Message, NewReply, Replied};
+use serde_json::json;
+
+use super::tell_others::tell_others;
+use crate::audit::{self, Actor};
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Stores an answer and announces it. Idempotent on `client_message_id`.
+pub(crate) async fn answer(
+    state: &AppState,
+    id: ConversationId,
+    by: Assignee,
+    client_message_id: ClientMessageId,
+    body: MessageBody,
+) -> Result<Replied, Problem> {
+    let (author_id, recipient_id) = match by {
+        Assignee::User(user) => (Some(user), None),
+        Assignee::Recipient(recipient) => (None, Some(recipient)),
+    };
+    let reply = NewReply {
+        conversation_id: id,
+        id: MessageId::mint(&*state.clock),
+        client_message_id,
+        author_id,
+        recipient_id,
+        body: body.into_string(),
+        now: state.now(),
+    };
+    let replied = state.store.reply(&reply).await.map_err(store_problem)?;
+    if let Replied::Created(message) = &replied {
+        announce(state, id, std::slice::from_ref(message), by).await;
+    }
+    Ok(replied)
+}
+
+/// Shows committed answers in open panels and windows, and tells the recipients who were alerted.
+pub(crate) async fn announce(state: &AppState, id: ConversationId, answers: &[Message], by: Assignee) {
+    for message in answers {
+        state.live.rooms.publish(message);
+        hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
+    }
+    tell_others(state, id, by).await;
+}
+
+/// Sends a chat's unseen answers without waiting for a pause, or for the morning.
+pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
+    let entry =
+        audit::entry(&*state.clock, actor, "conversation.send_now", audit::of_conversation(id), json!({}));
+    state.store.look_at_unseen_answers(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
+    hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    Ok(())
+}

@@ -1,0 +1,39 @@
+//! The response that the endpoints share which change a conversation.
+
+use actix_web::web::Json;
+use deskbell_domain::ConversationId;
+use deskbell_http::Problem;
+use deskbell_live::hint;
+use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
+use serde_json::Value;
+
+use crate::access::CurrentUser;
+use crate::conversations::change;
+use crate::problems::no_such_conversation;
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+use crate::view::user::Names;
+
+pub(super) async fn apply(
+    state: &AppState,
+    user: &CurrentUser,
+    id: ConversationId,
+    change: ConversationChange,
+    detail: Value,
+) -> Result<Json<ConversationView>, Problem> {
+    match change::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
+        Changed::Done(conversation) => ConversationView::one(state, *conversation).await.map(Json),
+        Changed::TakenBy(other) => {
+            let names = Names::read(&state.store).await?;
+            Err(Problem::conflict(
+                "already_claimed",
+                format!("{} has this conversation", names.assignee(other)),
+            ))
+        }
+        Changed::Unread => Err(Problem::conflict(
+            "unread_message",
+            "the customer has written again meanwhile: read it first",
+        )),
+        Changed::NotFound => Err(no_such_conversation()),
+    }
+}
