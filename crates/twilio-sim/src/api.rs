@@ -1,253 +1,167 @@
-//! The Messages API as Twilio documents it, and the faults that strike it.
+//! Twilio's REST API: authentication, routes and errors.
 
-mod auth;
 mod create;
-mod create_params;
-mod error;
-mod faulty;
-mod list;
-mod messages;
-mod numbers;
-mod view;
+mod read;
 
+use std::collections::HashMap;
 use std::sync::Arc;
+use std::time::Duration;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD as BASE64;
 use bytes::Bytes;
-use http_body_util::{BodyExt as _, Limited};
-use hyper::body::Incoming;
-use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
-use hyper::http::request::Parts;
-use hyper::{Method, Request, StatusCode};
-use serde::Serialize;
+use deskbell_domain::{Clock as _, SystemClock};
+use hyper::header::AUTHORIZATION;
+use hyper::{Request, StatusCode};
+use secrecy::ExposeSecret as _;
+use serde_json::json;
 
-use crate::faults::{FaultKind, Operation};
-use crate::sim::Sim;
-use crate::state::RequestRecord;
-use crate::wire::{Answer, document};
+use crate::faults::Operation;
+use crate::server::{Answer, Reply, has_content_type, json_reply, whole};
+use crate::sim::{RequestRecord, Sim};
 
-pub(crate) use create::accept_reply;
-pub(crate) use create_params::is_phone_number;
-use error::ApiError;
+pub(crate) const VERSION: &str = "2010-04-01";
+pub(crate) const ROOT: &str = "/2010-04-01/Accounts/";
 
-/// What every path of the API begins with.
-pub(crate) const ROOT: &str = "/2010-04-01";
+/// The secret of every API key.
+const API_KEY_SECRET: &str = "sim-api-key-secret";
 
-/// Decoded parameters of a form or a query, in their order.
-pub(crate) type Params = Vec<(String, String)>;
+/// Twilio's magic number for "not one of this account's". The account owns every other number.
+const FOREIGN_NUMBER: &str = "+15005550007";
 
-/// The first value of a parameter, if it is not empty.
-fn param<'a>(params: &'a Params, name: &str) -> Option<&'a str> {
-    params.iter().find(|(key, _)| key == name).map(|(_, value)| &**value).filter(|value| !value.is_empty())
-}
-
-/// A whole answer that a fault may still tamper with.
-struct Reply {
+pub(crate) struct ApiError {
     status: StatusCode,
-    header: Option<(HeaderName, HeaderValue)>,
-    body: Bytes,
-    /// The message that the request created.
-    created_sid: Option<String>,
+    code: u32,
+    message: &'static str,
 }
 
-impl Reply {
-    fn json<T: Serialize>(status: StatusCode, content: &T) -> Self {
-        let body = serde_json::to_vec(content).expect("maps of plain strings and numbers always serialise");
-        Self { status, header: None, body: Bytes::from(body), created_sid: None }
+impl ApiError {
+    pub const UNAUTHORIZED: Self = Self::new(StatusCode::UNAUTHORIZED, 20003, "Authenticate");
+    const NOT_FOUND: Self = Self::new(StatusCode::NOT_FOUND, 20404, "The requested resource was not found");
+
+    pub const fn new(status: StatusCode, code: u32, message: &'static str) -> Self {
+        Self { status, code, message }
     }
 
-    fn into_answer(self) -> Answer {
-        let mut response = document(self.status, "application/json", self.body);
-        if let Some((name, value)) = self.header {
-            response.headers_mut().insert(name, value);
-        }
-        Answer::Reply(response)
+    const fn bad(code: u32, message: &'static str) -> Self {
+        Self::new(StatusCode::BAD_REQUEST, code, message)
+    }
+
+    pub fn into_reply(self) -> Reply {
+        let content = json!({
+            "code": self.code,
+            "message": self.message,
+            "more_info": format!("https://www.twilio.com/docs/errors/{}", self.code),
+            "status": self.status.as_u16(),
+        });
+        json_reply(self.status, &content)
     }
 }
 
-/// A request that has been read.
 struct Call<'a> {
-    number: u64,
-    method: &'a Method,
-    /// The path's segments after `/2010-04-01/Accounts`.
-    path: Vec<&'a str>,
-    full_path: &'a str,
-    headers: &'a HeaderMap,
-    query: Params,
-    form: Params,
+    account: &'a str,
+    /// The path after the account's id.
+    resource: &'a str,
+    /// From the form of a POST, otherwise from the query. Empty ones are left out.
+    params: HashMap<String, String>,
 }
 
-/// Answers one request to the API.
-pub(crate) async fn answer(sim: &Arc<Sim>, request: Request<Incoming>) -> Answer {
-    let (parts, body) = request.into_parts();
-    let operation = operation(&parts);
-    let unread_fault = {
-        let state = &mut *sim.state();
-        state.faults.strike_unread(operation, &mut state.rng)
-    };
-    if let Some(fault) = unread_fault {
-        let number = record(sim, &parts, &Bytes::new());
-        strike(sim, number, fault.kind);
-        finish(sim, number, &Answer::Reset, None);
-        return Answer::Reset;
+impl<'a> Call<'a> {
+    fn new(path: &'a str, request: &Request<Bytes>) -> Self {
+        let (account, resource) = path.split_at(path.find(['/', '.']).unwrap_or(path.len()));
+        let encoded: &[u8] = match request.method().as_str() {
+            "POST" if has_content_type(request, "application/x-www-form-urlencoded") => request.body(),
+            "POST" => &[],
+            _ => request.uri().query().unwrap_or_default().as_bytes(),
+        };
+        let params = form_urlencoded::parse(encoded).into_owned().filter(|(_, value)| !value.is_empty());
+        Self { account, resource, params: params.collect() }
     }
-    let Ok(body) = Limited::new(body, sim.settings.limits.body_bytes_max).collect().await else {
-        return ApiError::new(StatusCode::PAYLOAD_TOO_LARGE, 20422, "Request entity too large")
-            .into_reply()
-            .into_answer();
-    };
-    let body = body.to_bytes();
-    let number = record(sim, &parts, &body);
-    let call = Call {
-        number,
-        method: &parts.method,
-        path: segments(parts.uri.path()),
-        full_path: parts.uri.path(),
-        headers: &parts.headers,
-        query: form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes())
-            .into_owned()
-            .collect(),
-        form: form(&parts.headers, &body),
-    };
-    answer_read(sim, &call, operation).await
+
+    fn param(&self, name: &str) -> Option<&str> {
+        self.params.get(name).map(String::as_str)
+    }
 }
 
-async fn answer_read(sim: &Arc<Sim>, call: &Call<'_>, operation: Operation) -> Answer {
-    let params = if operation == Operation::Create { &call.form } else { &call.query };
-    let fault = {
-        let state = &mut *sim.state();
-        state.faults.strike_read(operation, param(params, "To"), &mut state.rng)
+pub(crate) async fn answer(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> Answer {
+    let (call, method) = (Call::new(path, request), request.method().as_str());
+    let (index, fault) = {
+        let mut state = sim.state();
+        let index = state.requests.len();
+        state.requests.push(RequestRecord {
+            number: index + 1,
+            at: SystemClock.now(),
+            method: method.to_owned(),
+            answer: "pending".to_owned(),
+        });
+        let fault = match (method, call.resource) {
+            ("POST", "/Messages.json") => state.faults.strike(Operation::Create, call.param("To")),
+            ("GET", "/Messages.json") => state.faults.strike(Operation::List, call.param("To")),
+            _ => None,
+        };
+        (index, fault)
     };
-    let Some(fault) = fault else {
-        let reply = reply(sim, call).await;
-        let sid = reply.created_sid.clone();
-        let answer = reply.into_answer();
-        finish(sim, call.number, &answer, sid);
-        return answer;
+    let process = async {
+        let reply = route(sim, &call, request).await.unwrap_or_else(ApiError::into_reply);
+        let latency = Duration::from_millis(sim.state().behaviour.latency_ms);
+        if !latency.is_zero() {
+            tokio::time::sleep(latency).await;
+        }
+        reply
     };
-    strike(sim, call.number, fault.kind);
-    let (answer, sid) = faulty::answer(sim, call, &fault).await;
-    finish(sim, call.number, &answer, sid);
+    let answer = match fault {
+        Some(fault) => fault.answer(process).await,
+        None => whole(process.await),
+    };
+    sim.state().requests[index].answer = answer
+        .as_ref()
+        .map_or_else(|_| "dropped".to_owned(), |response| response.status().as_u16().to_string());
     answer
 }
 
-/// The answer without any fault, after the latency.
-async fn reply(sim: &Arc<Sim>, call: &Call<'_>) -> Reply {
-    let reply = route(sim, call).await.unwrap_or_else(|error| {
-        if operation_of(call.method, &call.path) == Operation::Create {
-            sim.state().counts.refused += 1;
-        }
-        error.into_reply()
-    });
-    latency(sim).await;
-    reply
-}
-
-async fn route(sim: &Arc<Sim>, call: &Call<'_>) -> Result<Reply, ApiError> {
-    let account = auth::check(sim, call)?;
-    match (call.method, &call.path[1..]) {
-        (&Method::GET, []) => Ok(messages::account(account)),
-        (&Method::GET, ["IncomingPhoneNumbers.json"]) => Ok(numbers::list(sim, account, call)),
-        (&Method::POST, ["Messages.json"]) => create::create(sim, account, &call.form).await,
-        (&Method::GET, ["Messages.json"]) => list::list(sim, account, call),
-        (method, ["Messages", file]) => match (method, file.strip_suffix(".json")) {
-            (&Method::GET, Some(sid)) => messages::fetch(sim, account, sid, call),
-            (&Method::POST, Some(sid)) => messages::update(sim, account, sid, call),
-            (&Method::DELETE, Some(sid)) => messages::delete(sim, account, sid, call),
-            _ => Err(ApiError::not_found(call.full_path)),
-        },
-        _ => Err(ApiError::not_found(call.full_path)),
-    }
-}
-
-async fn latency(sim: &Sim) {
-    let pause_ms = {
-        let state = &mut *sim.state();
-        let jitter_ms = match state.behaviour.latency_jitter_ms {
-            0 => 0,
-            max => rand::RngExt::random_range(&mut state.rng, 0..=max),
-        };
-        state.behaviour.latency_ms + jitter_ms
+async fn route(sim: &Arc<Sim>, call: &Call<'_>, request: &Request<Bytes>) -> Result<Reply, ApiError> {
+    authenticate(sim, call.account, request)?;
+    let content = match (request.method().as_str(), call.resource) {
+        ("POST", "/Messages.json") => return create::create(sim, call).await,
+        ("GET", "/Messages.json") => read::list(&sim.state(), call)?,
+        ("GET", "/IncomingPhoneNumbers.json") => read::numbers(&sim.state(), call),
+        ("GET", ".json") => read::account(call),
+        ("GET", _) => read::message(&sim.state(), call).ok_or(ApiError::NOT_FOUND)?,
+        _ => return Err(ApiError::NOT_FOUND),
     };
-    if pause_ms > 0 {
-        tokio::time::sleep(std::time::Duration::from_millis(pause_ms)).await;
-    }
+    Ok(json_reply(StatusCode::OK, &content))
 }
 
-fn operation(parts: &Parts) -> Operation {
-    operation_of(&parts.method, &segments(parts.uri.path()))
-}
-
-fn operation_of(method: &Method, path: &[&str]) -> Operation {
-    match (method, path) {
-        (&Method::POST, [_, "Messages.json"]) => Operation::Create,
-        (&Method::GET, [_, "Messages.json"]) => Operation::List,
-        _ => Operation::Fetch,
-    }
-}
-
-/// The segments after `/2010-04-01/Accounts`; at least one, and the account without `.json`.
-fn segments(path: &str) -> Vec<&str> {
-    let rest = path.strip_prefix(ROOT).and_then(|rest| rest.strip_prefix("/Accounts/")).unwrap_or_default();
-    let mut segments: Vec<&str> = rest.split('/').collect();
-    if let [account] = &mut segments[..] {
-        *account = account.strip_suffix(".json").unwrap_or_default();
-    }
-    segments
-}
-
-fn form(headers: &HeaderMap, body: &[u8]) -> Params {
-    let content_type =
-        headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    if content_type.starts_with("application/x-www-form-urlencoded") {
-        form_urlencoded::parse(body).into_owned().collect()
+fn authenticate(sim: &Sim, account: &str, request: &Request<Bytes>) -> Result<(), ApiError> {
+    let exists = |sid: &str| is_sid(sid, "AC") && sim.account_sid.as_deref().is_none_or(|only| only == sid);
+    let (user, password) = basic_credentials(request).ok_or(ApiError::UNAUTHORIZED)?;
+    let is_own_account = if exists(&user) && password == sim.auth_token.expose_secret() {
+        user == account
+    } else if is_sid(&user, "SK") && password == API_KEY_SECRET {
+        exists(account)
     } else {
-        Params::new()
-    }
+        return Err(ApiError::UNAUTHORIZED);
+    };
+    if is_own_account { Ok(()) } else { Err(ApiError::NOT_FOUND) }
 }
 
-fn record(sim: &Sim, parts: &Parts, body: &Bytes) -> u64 {
-    let headers = parts.headers.iter().map(|(name, value)| {
-        let value = if name == header::AUTHORIZATION { auth::without_password(value) } else { lossy(value) };
-        (name.as_str().to_owned(), value)
-    });
-    let headers = headers.collect();
-    let at = sim.now();
-    let mut state = sim.state();
-    state.counts.requests += 1;
-    state.requests.push(|number| RequestRecord {
-        number,
-        at,
-        method: parts.method.to_string(),
-        path: parts.uri.path().to_owned(),
-        query: parts.uri.query().map(str::to_owned),
-        headers,
-        body: String::from_utf8_lossy(body).into_owned(),
-        answer: "pending".to_owned(),
-        fault: None,
-        message_sid: None,
+fn basic_credentials(request: &Request<Bytes>) -> Option<(String, String)> {
+    let encoded = request.headers().get(AUTHORIZATION)?.to_str().ok()?.strip_prefix("Basic ")?;
+    let decoded = String::from_utf8(BASE64.decode(encoded).ok()?).ok()?;
+    let (user, password) = decoded.split_once(':')?;
+    Some((user.to_owned(), password.to_owned()))
+}
+
+fn is_sid(text: &str, prefix: &str) -> bool {
+    text.strip_prefix(prefix)
+        .is_some_and(|hex| hex.len() == 32 && hex.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
+/// Checks the form of E.164 only.
+pub(crate) fn is_phone_number(text: &str) -> bool {
+    text.strip_prefix('+').is_some_and(|digits| {
+        (7..=15).contains(&digits.len())
+            && digits.bytes().all(|byte| byte.is_ascii_digit())
+            && !digits.starts_with('0')
     })
-}
-
-fn lossy(value: &HeaderValue) -> String {
-    String::from_utf8_lossy(value.as_bytes()).into_owned()
-}
-
-/// Puts a fault on record, at once: the answer may never come.
-fn strike(sim: &Sim, number: u64, fault: FaultKind) {
-    let mut state = sim.state();
-    state.counts.faults += 1;
-    if let Some(record) = state.requests.get_mut(number) {
-        record.fault = Some(fault);
-    }
-}
-
-fn finish(sim: &Sim, number: u64, answer: &Answer, created_sid: Option<String>) {
-    if let Some(record) = sim.state().requests.get_mut(number) {
-        record.answer = match answer {
-            Answer::Reply(response) => response.status().as_str().to_owned(),
-            Answer::Drop => "dropped".to_owned(),
-            Answer::Reset => "reset".to_owned(),
-        };
-        record.message_sid = created_sid;
-    }
 }

@@ -1,29 +1,22 @@
-//! A faithful stand-in for Twilio's Messages API: for tests, for benchmarks and for anyone without an account.
+//! A stand-in for Twilio, for tests and for trying Deskbell without an account.
 //!
-//! Owns: the API's paths, types and error codes, a timed status machine with signed callbacks, scripted faults on the
-//! wire, a control API over everything it saw, and a page that shows the phones. It never deduplicates creates, because
-//! Twilio does not. Refuses: texting anybody, speaking to anything but loopback unless told so, and remembering without
-//! bound.
+//! It serves the part of the Messages API that `deskbell-twilio` uses, posts signed webhooks, fails in scripted ways
+//! and shows the phones on a web page. It texts nobody, and stays on loopback unless told otherwise. Everything is
+//! kept in memory until it stops.
 
 mod api;
-mod behaviour;
-mod callbacks;
 mod control;
 mod faults;
 mod inbound;
-mod journey;
+mod message;
 mod page;
 mod server;
 mod settings;
 mod sim;
-mod state;
-mod twiml;
-mod wire;
+mod webhooks;
 
-pub use behaviour::{Behaviour, CallbackMode, Outcome, RecipientRule};
 pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
-pub use server::{SimHandle, TwilioSim};
-pub use settings::{Limits, SettingsError, SimSettings};
-pub use sim::StartError;
-pub use state::{AcceptedMessage, CallbackRecord, Counts, RequestRecord};
+pub use message::AcceptedMessage;
+pub use settings::{Behaviour, CallbackMode, Outcome, RecipientRule, SimSettings};
+pub use sim::{CallbackRecord, Counts, RequestRecord, SimHandle, TwilioSim};

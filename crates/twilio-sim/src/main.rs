@@ -1,7 +1,8 @@
-//! `twilio-sim`: the stand-in as a process. Settings come from `TWILIO_SIM_…` variables.
+//! The stand-in as a program, configured by `TWILIO_SIM_…` variables.
 
-use anyhow::{Context as _, anyhow};
+use anyhow::anyhow;
 use deskbell_twilio_sim::{SimSettings, TwilioSim};
+use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 #[tokio::main]
@@ -12,19 +13,12 @@ async fn main() -> anyhow::Result<()> {
         .init();
     let provider = rustls::crypto::ring::default_provider();
     provider.install_default().map_err(|_| anyhow!("a TLS provider is installed already"))?;
-    let settings = SimSettings::from_variables(std::env::vars()).context("wrong settings")?;
-    let sim = TwilioSim::start(settings).await?;
-    tracing::info!(url = %sim.url, control.url = %sim.control_url, "the stand-in for Twilio listens; open it in a browser to see the phones");
-    sim.run_until(shutdown()).await;
-    Ok(())
-}
-
-/// Ends on Ctrl-C and on SIGTERM.
-async fn shutdown() {
-    use tokio::signal::unix::{SignalKind, signal};
-    let mut terminate = signal(SignalKind::terminate()).expect("handlers can be installed at the start");
+    let sim = TwilioSim::start(SimSettings::from_variables(std::env::vars())?).await?;
+    tracing::info!(url = %sim.url, "the stand-in for Twilio listens; open it in a browser to see the phones");
+    let mut terminate = signal(SignalKind::terminate())?;
     tokio::select! {
         _ = tokio::signal::ctrl_c() => {}
         _ = terminate.recv() => {}
     }
+    Ok(())
 }

@@ -1,41 +1,184 @@
-//! The page that shows the phones and their SMS: rendered here, refreshed by a small script, usable with a thumb.
+//! The page that shows the phones. It is rendered here; a small script refreshes it and sends answers.
 
-mod phones;
+use std::fmt::Write as _;
 
-use std::sync::Arc;
+use hyper::StatusCode;
+use hyper::header::{
+    CACHE_CONTROL, CONTENT_SECURITY_POLICY, HeaderValue, REFERRER_POLICY, X_CONTENT_TYPE_OPTIONS,
+};
 
-use hyper::body::Incoming;
-use hyper::header::{CACHE_CONTROL, HeaderName, HeaderValue};
-use hyper::{Method, Request, Response, StatusCode};
+use crate::message::{Direction, Message, strftime};
+use crate::server::{Reply, reply};
+use crate::sim::{Sim, State};
 
-use crate::sim::Sim;
-use crate::wire::{Body, document};
+const PHONES_MAX: usize = 24;
+const MESSAGES_PER_PHONE_MAX: usize = 30;
 
-/// Nothing but the stand-in's own script and styles, and no framing.
-const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
-                                       form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
-
-const SCRIPT: &str = include_str!("page/sim.js");
-const STYLE: &str = include_str!("page/sim.css");
 const HTML: &str = "text/html; charset=utf-8";
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
+                      form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
 
-/// Answers a request for the page or a part of it.
-pub(crate) fn answer(sim: &Arc<Sim>, request: &Request<Incoming>) -> Response<Body> {
-    let mut response = match (request.method(), request.uri().path()) {
-        (&Method::GET, "/") => document(StatusCode::OK, HTML, phones::page(sim)),
-        (&Method::GET, "/phones") => document(StatusCode::OK, HTML, phones::fragment(sim)),
-        (&Method::GET, "/sim.js") => document(StatusCode::OK, "text/javascript; charset=utf-8", SCRIPT),
-        (&Method::GET, "/sim.css") => document(StatusCode::OK, "text/css; charset=utf-8", STYLE),
-        (&Method::GET, "/healthz") => document(StatusCode::OK, "text/plain", "ok"),
-        _ => document(StatusCode::NOT_FOUND, "text/plain", "There is nothing here.\n"),
+pub(crate) fn answer(sim: &Sim, path: &str) -> Reply {
+    let mut reply = match path {
+        "/" => reply(
+            StatusCode::OK,
+            HTML,
+            include_str!("page/index.html").replace("<main></main>", &fragment(sim)),
+        ),
+        "/phones" => reply(StatusCode::OK, HTML, fragment(sim)),
+        "/sim.js" => reply(StatusCode::OK, "text/javascript; charset=utf-8", include_str!("page/sim.js")),
+        "/sim.css" => reply(StatusCode::OK, "text/css; charset=utf-8", include_str!("page/sim.css")),
+        _ => reply(StatusCode::NOT_FOUND, "text/plain", "There is nothing here.\n"),
     };
-    let headers = response.headers_mut();
-    headers.insert(
-        HeaderName::from_static("content-security-policy"),
-        HeaderValue::from_static(CONTENT_SECURITY_POLICY),
+    for (name, value) in [
+        (CONTENT_SECURITY_POLICY, POLICY),
+        (X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        (REFERRER_POLICY, "no-referrer"),
+        (CACHE_CONTROL, "no-store"),
+    ] {
+        reply.headers_mut().insert(name, HeaderValue::from_static(value));
+    }
+    reply
+}
+
+/// A phone's thread with one of the company's numbers, newest message first.
+struct Phone<'a> {
+    number: &'a str,
+    company: &'a str,
+    messages: Vec<&'a Message>,
+}
+
+/// The part that the script refreshes.
+fn fragment(sim: &Sim) -> String {
+    let state = sim.state();
+    let phones = phones(&state);
+    let first = state.messages.iter().map(|message| ends(message).1).find(|company| company.starts_with('+'));
+    let first = escape(first.unwrap_or_default());
+    let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
+    if phones.is_empty() {
+        html.push_str("<p class=\"none\">No SMS yet. The first one will appear here by itself.</p>");
+    }
+    for phone in &phones {
+        push_phone(&mut html, phone);
+    }
+    html.push_str("</main>");
+    html
+}
+
+/// The phones with the newest messages, newest first.
+fn phones(state: &State) -> Vec<Phone<'_>> {
+    let mut phones: Vec<Phone<'_>> = Vec::new();
+    for message in state.messages.iter().rev() {
+        let (number, company) = ends(message);
+        match phones.iter().position(|phone| phone.number == number && phone.company == company) {
+            Some(known) if phones[known].messages.len() < MESSAGES_PER_PHONE_MAX => {
+                phones[known].messages.push(message);
+            }
+            None if phones.len() < PHONES_MAX => {
+                phones.push(Phone { number, company, messages: vec![message] });
+            }
+            Some(_) | None => {}
+        }
+    }
+    phones
+}
+
+/// The phone's number, and the company's number or sender name.
+fn ends(message: &Message) -> (&str, &str) {
+    match message.direction {
+        Direction::Inbound => (&message.from, &message.to),
+        Direction::Outbound | Direction::Reply => (&message.to, &message.from),
+    }
+}
+
+fn push_phone(html: &mut String, phone: &Phone<'_>) {
+    let number = escape(phone.number);
+    let company = escape(phone.company);
+    let _ = write!(
+        html,
+        "<section class=\"phone\" data-number=\"{number}\" data-company=\"{company}\"><h2>{number} \
+         <small>with {company}</small></h2><ol>"
     );
-    headers.insert(HeaderName::from_static("x-content-type-options"), HeaderValue::from_static("nosniff"));
-    headers.insert(HeaderName::from_static("referrer-policy"), HeaderValue::from_static("no-referrer"));
-    headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    response
+    for message in phone.messages.iter().rev() {
+        push_message(html, message);
+    }
+    let _ = write!(
+        html,
+        "</ol><form><label><span>Answer as {number}</span><input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" \
+         required placeholder=\"Answer\"></label><button>Send</button></form></section>"
+    );
+}
+
+fn push_message(html: &mut String, message: &Message) {
+    let step = message.current_step();
+    let side = if message.direction == Direction::Inbound { "mine" } else { "theirs" };
+    let body = with_links(&message.body);
+    let status = escape(step.status.as_str());
+    let code = step.error_code.map(|code| format!(" · {code}")).unwrap_or_default();
+    let segments = match message.segments() {
+        1 => "1 segment".to_owned(),
+        count => format!("{count} segments"),
+    };
+    let at = message.created_at;
+    let clock_time = strftime(at, "%H:%M:%S");
+    let _ = write!(
+        html,
+        "<li class=\"{side}\"><p>{body}</p><small><time datetime=\"{at}\">{clock_time} UTC</time> · {segments} · \
+         <b class=\"{status}\">{status}</b>{code}</small></li>"
+    );
+}
+
+/// Escapes a text and makes its http and https links tappable.
+fn with_links(text: &str) -> String {
+    let mut html = String::with_capacity(text.len() + 64);
+    let mut rest = text;
+    while let Some(start) = find_link(rest) {
+        let (before, link_on) = rest.split_at(start);
+        let end = link_on
+            .find(|c: char| c.is_whitespace() || matches!(c, '<' | '>' | '"'))
+            .unwrap_or(link_on.len());
+        let link = link_on[..end].trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '\'']);
+        html.push_str(&escape(before));
+        let escaped = escape(link);
+        let _ =
+            write!(html, "<a href=\"{escaped}\" target=\"_blank\" rel=\"noopener noreferrer\">{escaped}</a>");
+        rest = &link_on[link.len()..];
+    }
+    html.push_str(&escape(rest));
+    html
+}
+
+fn find_link(text: &str) -> Option<usize> {
+    text.match_indices("http").map(|(start, _)| start).find(|&start| {
+        let rest = &text[start..];
+        let host = rest.strip_prefix("https://").or_else(|| rest.strip_prefix("http://"));
+        host.is_some_and(|host| host.starts_with(|c: char| c.is_alphanumeric() || c == '['))
+    })
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
+        .replace('"', "&quot;")
+        .replace('\'', "&#39;")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_can_be_tapped_and_nothing_else_is_markup() {
+        assert_eq!(
+            with_links("<b>\"Hi\" https://a.example/r/x?y=1&z. Bye"),
+            "&lt;b&gt;&quot;Hi&quot; <a href=\"https://a.example/r/x?y=1&amp;z\" target=\"_blank\" rel=\"noopener \
+             noreferrer\">https://a.example/r/x?y=1&amp;z</a>. Bye"
+        );
+        assert_eq!(
+            with_links("javascript:alert(1) http:// https://"),
+            "javascript:alert(1) http:// https://"
+        );
+        assert!(with_links("https://x\" onclick=\"y").starts_with("<a href=\"https://x\" target"));
+    }
 }

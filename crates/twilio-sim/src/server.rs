@@ -1,68 +1,90 @@
-//! The listener and the handle of a running stand-in.
+//! HTTP/1.1 over sockets that a fault can close or reset.
 
-mod connection;
-mod handle;
-
-use std::net::SocketAddr;
+use std::error::Error as _;
+use std::io;
 use std::sync::Arc;
 
-use deskbell_domain::{Clock, SystemClock};
-use tokio::net::TcpListener;
-use tokio::task::JoinSet;
+use bytes::Bytes;
+use http_body_util::combinators::UnsyncBoxBody;
+use http_body_util::{BodyExt as _, Full, Limited};
+use hyper::body::Incoming;
+use hyper::header::{CONTENT_TYPE, HeaderValue};
+use hyper::server::conn::http1;
+use hyper::service::service_fn;
+use hyper::{Request, Response, StatusCode};
+use hyper_util::rt::TokioIo;
+use serde_json::Value;
+use tokio::net::{TcpListener, TcpStream};
 
-pub use handle::SimHandle;
+use crate::sim::Sim;
+use crate::{api, control, page};
 
-use crate::settings::SimSettings;
-use crate::sim::{Sim, StartError};
+const BODY_BYTES_MAX: usize = 64 * 1024;
 
-/// Starts stand-ins.
-#[derive(Clone, Copy, Debug)]
-pub struct TwilioSim;
+/// A complete response, which a fault may still tamper with.
+pub(crate) type Reply = Response<Bytes>;
 
-impl TwilioSim {
-    /// Starts a stand-in in this process. The process must have installed a rustls crypto provider.
-    ///
-    /// # Errors
-    /// [`StartError`] when it may not or cannot listen there.
-    pub async fn start(settings: SimSettings) -> Result<SimHandle, StartError> {
-        Self::start_with_clock(settings, Arc::new(SystemClock)).await
-    }
+/// What goes on the wire. An error closes the connection instead; `ConnectionReset` resets it.
+pub(crate) type Answer = io::Result<Response<UnsyncBoxBody<Bytes, io::Error>>>;
 
-    /// As [`Self::start`], with a clock for the dates that it shows; statuses advance by tokio's time.
-    ///
-    /// # Errors
-    /// [`StartError`] when it may not or cannot listen there.
-    pub async fn start_with_clock(
-        settings: SimSettings,
-        clock: Arc<dyn Clock>,
-    ) -> Result<SimHandle, StartError> {
-        let address = settings.bind;
-        if !address.ip().is_loopback() && !settings.allow_non_loopback {
-            return Err(StartError::NotLoopback(address));
+pub(crate) async fn accept(listener: TcpListener, sim: Arc<Sim>) {
+    loop {
+        match listener.accept().await {
+            Ok((stream, _)) => sim.spawn(serve(stream, Arc::clone(&sim))),
+            Err(error) => {
+                // Probably out of file descriptors: let other connections finish.
+                tracing::warn!(%error, "cannot accept a connection");
+                tokio::task::yield_now().await;
+            }
         }
-        let listen_error = |source| StartError::Listen { address, source };
-        let listener = TcpListener::bind(address).await.map_err(listen_error)?;
-        let address: SocketAddr = listener.local_addr().map_err(listen_error)?;
-        let sim = Arc::new(Sim::new(settings, clock)?);
-        tokio::spawn(sim.stop.clone().run_until_cancelled_owned(accept(listener, Arc::clone(&sim))));
-        Ok(SimHandle::new(address, sim))
     }
 }
 
-/// Serves connections until it is dropped, and all of them with it.
-async fn accept(listener: TcpListener, sim: Arc<Sim>) {
-    let mut connections = JoinSet::new();
-    loop {
-        tokio::select! {
-            accepted = listener.accept() => match accepted {
-                Ok((stream, _)) => drop(connections.spawn(connection::serve(stream, Arc::clone(&sim)))),
-                Err(error) => {
-                    // Out of descriptors, most likely: connections that end make room.
-                    tracing::warn!(%error, "cannot accept a connection");
-                    tokio::task::yield_now().await;
-                }
-            },
-            Some(_) = connections.join_next() => {}
-        }
+async fn serve(mut stream: TcpStream, sim: Arc<Sim>) {
+    // Otherwise small answers wait for the peer's delayed ACK.
+    let _ = stream.set_nodelay(true);
+    let service = service_fn(move |request| route(Arc::clone(&sim), request));
+    let served = http1::Builder::new().serve_connection(TokioIo::new(&mut stream), service).await;
+    if let Err(error) = served
+        && let Some(cause) = error.source().and_then(|cause| cause.downcast_ref::<io::Error>())
+        && cause.kind() == io::ErrorKind::ConnectionReset
+    {
+        // Closing now sends RST instead of FIN.
+        let _ = stream.set_zero_linger();
     }
+}
+
+async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> Answer {
+    let (parts, body) = request.into_parts();
+    let Ok(body) = Limited::new(body, BODY_BYTES_MAX).collect().await else {
+        return whole(reply(StatusCode::PAYLOAD_TOO_LARGE, "text/plain", "The request is too large.\n"));
+    };
+    let request = Request::from_parts(parts, body.to_bytes());
+    let path = request.uri().path();
+    if let Some(path) = path.strip_prefix(api::ROOT) {
+        api::answer(&sim, path, &request).await
+    } else if let Some(path) = path.strip_prefix("/control/") {
+        whole(control::answer(&sim, path, &request).await)
+    } else {
+        whole(page::answer(&sim, path))
+    }
+}
+
+pub(crate) fn has_content_type(request: &Request<Bytes>, expected: &str) -> bool {
+    request.headers().get(CONTENT_TYPE).is_some_and(|value| value.as_bytes().starts_with(expected.as_bytes()))
+}
+
+pub(crate) fn reply(status: StatusCode, content_type: &'static str, body: impl Into<Bytes>) -> Reply {
+    let mut reply = Response::new(body.into());
+    *reply.status_mut() = status;
+    reply.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(content_type));
+    reply
+}
+
+pub(crate) fn json_reply(status: StatusCode, content: &Value) -> Reply {
+    reply(status, "application/json", content.to_string())
+}
+
+pub(crate) fn whole(reply: Reply) -> Answer {
+    Ok(reply.map(|body| Full::new(body).map_err(|never| match never {}).boxed_unsync()))
 }

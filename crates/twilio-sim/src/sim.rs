@@ -1,74 +1,207 @@
-//! The stand-in itself: its memory and what works on it, shared by the API, the control API, the page and the handle.
+//! The state that all parts share, and the handle through which tests steer and inspect it.
 
+use std::collections::{HashMap, HashSet};
+use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use deskbell_domain::{Clock, Timestamp};
-use tokio::sync::{Semaphore, watch};
+use anyhow::{Context as _, ensure};
+use deskbell_domain::Timestamp;
+use rand::rngs::StdRng;
+use rand::{RngExt as _, SeedableRng as _};
+use secrecy::SecretString;
+use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-use crate::callbacks;
-use crate::settings::SimSettings;
-use crate::state::State;
+use crate::faults::{FaultSpec, Faults};
+use crate::inbound::{self, InboundReceipt, NewInbound};
+use crate::message::{AcceptedMessage, Direction, Message};
+use crate::server;
+use crate::settings::{Behaviour, RecipientRule, SimSettings};
+use crate::webhooks::Webhooks;
 
-/// The stand-in could not start.
-#[derive(Debug, thiserror::Error)]
-pub enum StartError {
-    /// It may only listen on this machine's own addresses.
-    #[error(
-        "{0} is not a loopback address: set TWILIO_SIM_ALLOW_NON_LOOPBACK=true to listen there all the same"
-    )]
-    NotLoopback(std::net::SocketAddr),
-    /// The address cannot be listened on.
-    #[error("cannot listen on {address}")]
-    Listen {
-        /// The address.
-        address: std::net::SocketAddr,
-        /// Why.
-        source: std::io::Error,
-    },
-    /// The client that sends callbacks could not be built.
-    #[error("cannot build the HTTP client for callbacks")]
-    HttpClient(#[from] reqwest::Error),
-}
-
-/// The shared part.
-#[derive(Debug)]
 pub(crate) struct Sim {
-    pub(crate) settings: SimSettings,
-    pub(crate) clock: Arc<dyn Clock>,
-    pub(crate) http: reqwest::Client,
-    pub(crate) stop: CancellationToken,
-    pub(crate) callback_slots: Semaphore,
-    /// How many messages were accepted, for those who wait for them.
-    pub(crate) accepted: watch::Sender<u64>,
+    pub account_sid: Option<String>,
+    pub auth_token: SecretString,
+    pub webhooks: Webhooks,
+    stop: CancellationToken,
     state: Mutex<State>,
 }
 
 impl Sim {
-    pub(crate) fn new(settings: SimSettings, clock: Arc<dyn Clock>) -> Result<Self, StartError> {
-        Ok(Self {
-            http: callbacks::http_client()?,
+    pub fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().expect("nothing panics while it holds the state")
+    }
+
+    /// The task ends when the handle is dropped.
+    pub fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        tokio::spawn(self.stop.clone().run_until_cancelled_owned(task));
+    }
+}
+
+pub(crate) struct State {
+    pub behaviour: Behaviour,
+    pub faults: Faults,
+    pub rules: HashMap<String, RecipientRule>,
+    /// Pairs of a phone and the number or Messaging Service to which it has sent STOP.
+    pub opt_outs: HashSet<(String, String)>,
+    pub messages: Vec<Message>,
+    pub requests: Vec<RequestRecord>,
+    pub callbacks: Vec<CallbackRecord>,
+    sids: StdRng,
+}
+
+impl State {
+    fn new(behaviour: Behaviour) -> Self {
+        Self {
+            behaviour,
+            faults: Faults::default(),
+            rules: HashMap::new(),
+            opt_outs: HashSet::new(),
+            messages: Vec::new(),
+            requests: Vec::new(),
+            callbacks: Vec::new(),
+            // Ids have no order, like Twilio's, but are the same in every run.
+            sids: StdRng::seed_from_u64(1),
+        }
+    }
+
+    pub fn new_sid(&mut self) -> String {
+        format!("SM{:032x}", self.sids.random::<u128>())
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct RequestRecord {
+    /// Counted from 1.
+    pub number: usize,
+    pub at: Timestamp,
+    pub method: String,
+    /// The HTTP status, `pending`, or `dropped` if the connection was ended instead.
+    pub answer: String,
+}
+
+#[derive(Clone, Debug)]
+pub struct CallbackRecord {
+    pub forged: bool,
+    /// The receiver's HTTP status, if it answered.
+    pub answer: Option<u16>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Counts {
+    pub requests: usize,
+    /// Messages created through the API.
+    pub accepted: usize,
+    /// Requests that a fault struck.
+    pub faults: usize,
+    /// Status callbacks answered with 2xx.
+    pub callbacks_delivered: usize,
+    pub callbacks_failed: usize,
+}
+
+pub struct TwilioSim;
+
+impl TwilioSim {
+    /// The process must have installed a rustls crypto provider.
+    pub async fn start(settings: SimSettings) -> anyhow::Result<SimHandle> {
+        let bind = settings.bind;
+        ensure!(
+            bind.ip().is_loopback() || settings.allow_non_loopback,
+            "{bind} is not a loopback address: set TWILIO_SIM_ALLOW_NON_LOOPBACK=true to listen there"
+        );
+        let listener = TcpListener::bind(bind).await.with_context(|| format!("cannot listen on {bind}"))?;
+        let url = format!("http://{}", listener.local_addr()?);
+        let sim = Arc::new(Sim {
+            webhooks: Webhooks::new(&settings)?,
+            account_sid: settings.account_sid,
+            auth_token: settings.auth_token,
             stop: CancellationToken::new(),
-            callback_slots: Semaphore::new(settings.limits.callbacks_in_flight_max.max(1)),
-            accepted: watch::Sender::new(0),
-            state: Mutex::new(State::new(&settings)),
-            settings,
-            clock,
-        })
+            state: Mutex::new(State::new(settings.behaviour)),
+        });
+        sim.spawn(server::accept(listener, Arc::clone(&sim)));
+        Ok(SimHandle { url, sim })
+    }
+}
+
+/// Dropping it stops the stand-in. Its lists begin with the oldest entry.
+pub struct SimHandle {
+    /// The value for `TWILIO_API_BASE_URL`, and the address of the page.
+    pub url: String,
+    sim: Arc<Sim>,
+}
+
+impl SimHandle {
+    /// Includes inbound messages.
+    pub fn messages(&self) -> Vec<AcceptedMessage> {
+        self.sim.state().messages.iter().map(AcceptedMessage::from).collect()
     }
 
-    /// The memory. Not to be held across an await.
-    pub(crate) fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().expect("nothing panics while it holds the memory")
+    pub fn requests(&self) -> Vec<RequestRecord> {
+        self.sim.state().requests.clone()
     }
 
-    pub(crate) fn now(&self) -> Timestamp {
-        self.clock.now()
+    pub fn callbacks(&self) -> Vec<CallbackRecord> {
+        self.sim.state().callbacks.clone()
     }
 
-    /// Forgets all; callbacks that are still due are not sent any more.
-    pub(crate) fn reset(&self) {
-        self.state().reset(&self.settings);
-        self.accepted.send_replace(0);
+    pub fn counts(&self) -> Counts {
+        let state = self.sim.state();
+        let delivered = state.callbacks.iter().filter(|sent| matches!(sent.answer, Some(200..=299))).count();
+        Counts {
+            requests: state.requests.len(),
+            accepted: state
+                .messages
+                .iter()
+                .filter(|message| message.direction == Direction::Outbound)
+                .count(),
+            faults: state.faults.strikes,
+            callbacks_delivered: delivered,
+            callbacks_failed: state.callbacks.len() - delivered,
+        }
+    }
+
+    pub fn script_fault(&self, fault: FaultSpec) {
+        self.sim.state().faults.add(fault);
+    }
+
+    pub fn clear_faults(&self) {
+        self.sim.state().faults.clear();
+    }
+
+    pub fn update_behaviour(&self, change: impl FnOnce(&mut Behaviour)) {
+        change(&mut self.sim.state().behaviour);
+    }
+
+    pub fn set_rule(&self, number: &str, rule: Option<RecipientRule>) {
+        self.sim.state().rules.insert(number.to_owned(), rule.unwrap_or_default());
+    }
+
+    /// Returns once the webhook has answered or failed.
+    pub async fn receive(&self, sms: NewInbound) -> Result<InboundReceipt, &'static str> {
+        inbound::receive(&self.sim, sms).await
+    }
+}
+
+impl fmt::Debug for SimHandle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("SimHandle").field("url", &self.url).finish_non_exhaustive()
+    }
+}
+
+impl Drop for SimHandle {
+    fn drop(&mut self) {
+        self.sim.stop.cancel();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn it_listens_only_on_loopback_unless_allowed() {
+        let everywhere = SimSettings { bind: "0.0.0.0:0".parse().unwrap(), ..SimSettings::default() };
+        let refusal = TwilioSim::start(everywhere).await.err().unwrap();
+        assert!(refusal.to_string().contains("TWILIO_SIM_ALLOW_NON_LOOPBACK"));
     }
 }

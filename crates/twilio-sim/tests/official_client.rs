@@ -29,9 +29,17 @@ async fn twilios_own_client_finds_what_it_expects() {
     rustls::crypto::ring::default_provider().install_default().unwrap();
     let folder = folder();
     install(&folder).await;
-    let sim = TwilioSim::start(SimSettings::default()).await.unwrap();
-    let node =
-        Command::new("node").arg("client.mjs").env("SIM_URL", &sim.url).current_dir(&folder).output().await;
+    let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let mut settings = SimSettings::default();
+    settings.behaviour.inbound_url = Some(format!("http://127.0.0.1:{port}/twilio/inbound"));
+    let sim = TwilioSim::start(settings).await.unwrap();
+    let node = Command::new("node")
+        .arg("client.mjs")
+        .env("SIM_URL", &sim.url)
+        .env("INBOUND_PORT", port.to_string())
+        .current_dir(&folder)
+        .output()
+        .await;
     let output = node.expect("node is installed");
     let (stdout, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert!(output.status.success(), "{stdout}\n{stderr}");

@@ -1,111 +1,86 @@
-//! `POST …/Messages.json`. Each request that passes makes a message; none is ever taken for a repeat of another.
+//! Creating a message. Like Twilio, the stand-in never deduplicates: every valid request makes a new one.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::sms;
+use deskbell_twilio::MessageStatus::{Accepted, Queued};
 use hyper::StatusCode;
-use tokio::time::Instant;
+use url::Url;
 
-use super::create_params::{CreateParams, Sender, opted_out};
-use super::error::ApiError;
-use super::view::MessageView;
-use super::{Params, Reply};
-use crate::behaviour::CallbackMode;
-use crate::callbacks;
-use crate::journey::{Journey, SendOptions};
-use crate::sim::Sim;
-use crate::state::{Direction, Message, State};
+use super::{ApiError, Call, FOREIGN_NUMBER, is_phone_number, is_sid, read};
+use crate::message::{Direction, Message, plan};
+use crate::server::{Reply, json_reply};
+use crate::settings::CallbackMode;
+use crate::sim::{Sim, State};
+use crate::webhooks;
 
-/// What a trial account's texts begin with.
-const TRIAL_PREFIX: &str = "Sent from your Twilio trial account - ";
-
-/// The number that Messaging Services send from.
+/// The number that every Messaging Service sends from.
 const SERVICE_NUMBER: &str = "+15005550006";
 
-pub(super) async fn create(sim: &Arc<Sim>, account: &str, form: &Params) -> Result<Reply, ApiError> {
-    let now = sim.now();
-    let (reply, message, mode) = {
-        let mut state = sim.state();
-        let params = CreateParams::parse(form, now, state.behaviour.test_credentials)?;
-        if state.has_opted_out(&params.to, params.sender.as_str()) {
-            return Err(opted_out());
-        }
-        let (message, mode) = build(&mut state, account, params, now);
-        let mut reply = Reply::json(StatusCode::CREATED, &MessageView::created(&message));
-        reply.created_sid = Some(message.sid.clone());
-        let reported =
-            (message.status_callback.is_some() && mode != CallbackMode::Off).then(|| message.clone());
-        state.messages.push(message);
-        state.counts.accepted += 1;
-        sim.accepted.send_replace(state.counts.accepted);
-        (reply, reported, mode)
-    };
-    if let Some(message) = message {
-        callbacks::start(sim, message, mode).await;
+pub(super) async fn create(sim: &Arc<Sim>, call: &Call<'_>) -> Result<Reply, ApiError> {
+    let (message, mode) = accept(&mut sim.state(), call)?;
+    let content = read::view(&message, &message.steps[0], None);
+    webhooks::report_statuses(sim, message, mode).await;
+    Ok(json_reply(StatusCode::CREATED, &content))
+}
+
+fn accept(state: &mut State, call: &Call<'_>) -> Result<(Message, CallbackMode), ApiError> {
+    let to = call.param("To").ok_or(ApiError::bad(21604, "A 'To' phone number is required."))?;
+    require(is_phone_number(to), 21211, "The 'To' number is not a valid phone number.")?;
+    let service = call.param("MessagingServiceSid");
+    require(service.is_none_or(|sid| is_sid(sid, "MG")), 21701, "The Messaging Service does not exist.")?;
+    let from = service.map(|_| SERVICE_NUMBER).or(call.param("From"));
+    let from =
+        from.ok_or(ApiError::bad(21603, "A 'From' or 'MessagingServiceSid' parameter is required."))?;
+    require(is_sender(from), 21212, "The 'From' number is not a valid phone number.")?;
+    require(from != FOREIGN_NUMBER, 21606, "The 'From' number is not a message-capable Twilio number.")?;
+    let body = call.param("Body").ok_or(ApiError::bad(21602, "Message body is required."))?;
+    require(body.chars().count() <= 1_600, 21617, "The message body exceeds the 1600 character limit.")?;
+    require(call.param("ValidityPeriod").is_none_or(is_validity), 21624, "The validity period is invalid.")?;
+    let status_callback = call.param("StatusCallback");
+    require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
+    let has_opted_out = state.opt_outs.contains(&(to.to_owned(), service.unwrap_or(from).to_owned()));
+    require(!has_opted_out, 21610, "Attempt to send to unsubscribed recipient")?;
+
+    let rule = state.rules.get(to).cloned().unwrap_or_default();
+    let mode = rule.callbacks.unwrap_or(state.behaviour.callbacks);
+    let interval = Duration::from_millis(state.behaviour.step_ms);
+    let start = if service.is_some() { vec![Accepted, Queued] } else { vec![Queued] };
+    let mut steps = plan(&start, &rule.outcome.unwrap_or_default(), interval);
+    if mode == CallbackMode::Early {
+        steps.iter_mut().for_each(|step| step.after = step.after.saturating_sub(interval));
     }
-    Ok(reply)
-}
-
-fn build(
-    state: &mut State,
-    account: &str,
-    params: CreateParams,
-    now: deskbell_domain::Timestamp,
-) -> (Message, CallbackMode) {
-    let mode =
-        if state.behaviour.test_credentials { CallbackMode::Off } else { state.callback_mode(&params.to) };
-    let departure = SendOptions {
-        through_service: matches!(params.sender, Sender::Service(_)),
-        scheduled_in: params.scheduled_in,
-        first_step_at_once: mode == CallbackMode::Early,
-    };
-    let journey = Journey::plan(departure, &state.outcome(&params.to), state.behaviour.step());
-    let (from, service_sid) = match params.sender {
-        Sender::Number(number) => (number, None),
-        Sender::Service(sid) => (SERVICE_NUMBER.to_owned(), Some(sid)),
-    };
-    let body = if state.behaviour.trial { format!("{TRIAL_PREFIX}{}", params.body) } else { params.body };
     let message = Message {
-        number: 0,
-        sid: state.mint("SM"),
-        account_sid: account.to_owned(),
         direction: Direction::Outbound,
-        to: params.to,
-        from: Some(from),
-        service_sid,
-        segments: sms::count(&body).segments,
-        media: 0,
-        body,
-        created_at: now,
-        born: Instant::now(),
-        visible_after: Duration::from_millis(state.behaviour.list_visibility_delay_ms),
-        journey,
-        status_callback: params.status_callback,
-        deleted: false,
+        service_sid: service.map(str::to_owned),
+        status_callback: status_callback.map(str::to_owned),
+        listed_after: Duration::from_millis(state.behaviour.list_visibility_delay_ms),
+        steps,
+        ..Message::new(state.new_sid(), call.account, from, to, body)
     };
-    (message, mode)
+    state.messages.push(message.clone());
+    Ok((message, mode))
 }
 
-/// Records a message that the answer to an inbound message's webhook asked for.
-pub(crate) fn accept_reply(sim: &Sim, to_inbound: &Message, text: String) {
-    let now = sim.now();
-    let mut state = sim.state();
-    let plain = SendOptions { through_service: false, scheduled_in: None, first_step_at_once: false };
-    let message = Message {
-        number: 0,
-        sid: state.mint("SM"),
-        direction: Direction::Reply,
-        to: to_inbound.from.clone().unwrap_or_default(),
-        from: Some(to_inbound.to.clone()),
-        segments: sms::count(&text).segments,
-        media: 0,
-        body: text,
-        created_at: now,
-        born: Instant::now(),
-        journey: Journey::plan(plain, &Default::default(), state.behaviour.step()),
-        status_callback: None,
-        ..to_inbound.clone()
-    };
-    state.messages.push(message);
+fn require(holds: bool, code: u32, message: &'static str) -> Result<(), ApiError> {
+    if holds { Ok(()) } else { Err(ApiError::bad(code, message)) }
+}
+
+fn is_sender(from: &str) -> bool {
+    let is_short_code = (3..=8).contains(&from.len()) && from.bytes().all(|byte| byte.is_ascii_digit());
+    let is_name = from.len() <= 11
+        && from.bytes().any(|byte| byte.is_ascii_alphabetic())
+        && from.bytes().all(|byte| byte.is_ascii_alphanumeric() || b" +-_&".contains(&byte));
+    is_phone_number(from) || is_short_code || is_name
+}
+
+fn is_validity(text: &str) -> bool {
+    text.parse().is_ok_and(|seconds: u32| (1..=36_000).contains(&seconds))
+}
+
+/// Twilio refuses host names with an underscore.
+fn is_callback_url(text: &str) -> bool {
+    text.parse().is_ok_and(|url: Url| {
+        matches!(url.scheme(), "http" | "https") && url.host_str().is_some_and(|host| !host.contains('_'))
+    })
 }

@@ -1,34 +1,28 @@
 //! Each fault does on the wire what it says, and Deskbell's client judges it rightly.
 
-use std::io::{Read as _, Write as _};
+use std::io::ErrorKind;
 use std::time::Duration;
 
-use deskbell_twilio::{ErrorClass, ListFilter, NewMessage, ReadError, SendError, Sender};
-use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation, SimHandle};
+use deskbell_twilio::{Auth, ErrorClass, ListFilter, ReadError, SendError};
+use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation};
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpStream;
 
-use crate::setup::{ACCOUNT, DEADLINE, FROM, TO, client, send, start};
+use crate::setup::{ACCOUNT, DEADLINE, OTHER, TO, TOKEN, client, client_with, send, start, text};
 
-/// Shorter than what hangs, longer than anything that does not.
-const TIMEOUT: Duration = Duration::from_millis(400);
-
-/// One create request under the fault: what the client says, and how many messages were accepted.
-async fn strike(sim: &SimHandle, fault: FaultSpec) -> (Result<(), SendError>, u64) {
-    sim.reset();
-    sim.script_fault(FaultSpec { times: Some(1), ..fault });
-    let message = NewMessage {
-        to: TO.to_owned(),
-        sender: Sender::From(FROM.to_owned()),
-        body: "Hi".to_owned(),
-        status_callback: None,
-        validity_period_s: None,
-    };
-    let result = client(sim, TIMEOUT).create_message(&message).await.map(drop);
-    (result, sim.counts().accepted)
+/// Sends one message under the fault. Returns the client's result, the count of accepted messages and the recorded
+/// answer.
+async fn strike(fault: FaultSpec, timeout: Duration) -> (Result<(), SendError>, usize, String) {
+    let sim = start().await;
+    sim.script_fault(fault);
+    let client = client_with(&sim, ACCOUNT, Auth::AuthToken(TOKEN.into()), timeout);
+    let result = client.create_message(&text(TO, "Hi")).await.map(drop);
+    assert_eq!((sim.counts().requests, sim.counts().faults), (1, 1));
+    (result, sim.counts().accepted, sim.requests().remove(0).answer)
 }
 
 #[tokio::test]
-async fn faults_whose_outcome_nobody_can_know_are_ambiguous() {
-    let sim = start().await;
+async fn faults_whose_outcome_the_client_cannot_know_are_ambiguous() {
     let plain = FaultSpec::new;
     for (fault, accepted, answer) in [
         (plain(FaultKind::AcceptThenDrop), 1, "dropped"),
@@ -41,114 +35,69 @@ async fn faults_whose_outcome_nobody_can_know_are_ambiguous() {
         (plain(FaultKind::TruncatedJson), 1, "201"),
         (plain(FaultKind::Html502), 0, "502"),
         (FaultSpec { accept: true, ..plain(FaultKind::Html502) }, 1, "502"),
-        (plain(FaultKind::ResetBeforeReading), 0, "reset"),
-        (FaultSpec { to: Some(TO.to_owned()), ..plain(FaultKind::ResetBeforeReading) }, 0, "reset"),
+        (plain(FaultKind::ResetBeforeReading), 0, "dropped"),
     ] {
-        let (result, seen) = strike(&sim, fault.clone()).await;
+        let (result, count, recorded) = strike(fault.clone(), Duration::from_millis(400)).await;
         assert!(matches!(result, Err(SendError::Ambiguous { .. })), "{fault:?}: {result:?}");
-        assert_eq!(seen, accepted, "{fault:?}");
-        let requests = sim.requests();
-        assert_eq!(
-            (requests.len(), requests[0].fault, &*requests[0].answer),
-            (1, Some(fault.kind), answer),
-            "{fault:?}"
-        );
-        assert_eq!(sim.counts().faults, 1);
-        send(&sim, TO, None).await.unwrap();
+        assert_eq!((count, &*recorded), (accepted, answer), "{fault:?}");
     }
 }
 
 #[tokio::test]
 async fn a_body_that_is_only_slow_arrives_whole() {
-    let sim = start().await;
     let fault = FaultSpec { delay_ms: Some(40), ..FaultSpec::new(FaultKind::SlowBody) };
-    assert_eq!(strike(&sim, fault).await, (Ok(()), 1));
+    assert_eq!(strike(fault, DEADLINE).await.0, Ok(()));
 }
 
 #[tokio::test]
-async fn rate_limits_were_not_processed() {
-    let sim = start().await;
-    let limited = FaultSpec::new(FaultKind::RateLimited);
-    let backoff = ErrorClass::Backoff;
-    let seconds = Some(Duration::from_secs(2));
-    for (fault, retry_after, code, class) in [
-        (limited.clone(), None, 20429, backoff),
-        (FaultSpec { retry_after: Some("2".into()), ..limited.clone() }, seconds, 20429, backoff),
+async fn refusals_carry_their_code_and_accept_nothing() {
+    for (fault, status, code) in [
+        (FaultSpec::new(FaultKind::Unauthorized), "401", 20003),
         (
-            FaultSpec { retry_after: Some("Thu, 01 Jan 2037 00:00:00 GMT".into()), ..limited },
-            Some(Duration::from_hours(1)),
-            20429,
-            backoff,
+            FaultSpec { status: Some(403), code: Some(20005), ..FaultSpec::new(FaultKind::ApiError) },
+            "403",
+            20005,
         ),
-        (FaultSpec::new(FaultKind::DailyLimit), None, 63038, ErrorClass::Later),
-        (FaultSpec::new(FaultKind::QueueFull), None, 21611, ErrorClass::Later),
     ] {
-        let expected = SendError::RateLimited { retry_after, code: Some(code), class };
-        assert_eq!(strike(&sim, fault).await, (Err(expected), 0));
+        let (result, accepted, answer) = strike(fault, DEADLINE).await;
+        assert_eq!((result.unwrap_err().code(), accepted, &*answer), (Some(code), 0, status));
+    }
+    let limited = FaultSpec { retry_after: Some("2".to_owned()), ..FaultSpec::new(FaultKind::RateLimited) };
+    let retry_after = Some(Duration::from_secs(2));
+    let expected = SendError::RateLimited { retry_after, code: Some(20429), class: ErrorClass::Backoff };
+    assert_eq!(strike(limited, DEADLINE).await, (Err(expected), 0, "429".to_owned()));
+}
+
+#[tokio::test]
+async fn a_drop_closes_the_connection_and_a_reset_breaks_it() {
+    for (kind, expected) in
+        [(FaultKind::AcceptThenDrop, Ok(0)), (FaultKind::ResetBeforeReading, Err(ErrorKind::ConnectionReset))]
+    {
+        let sim = start().await;
+        sim.script_fault(FaultSpec::new(kind));
+        let mut stream = TcpStream::connect(sim.url.trim_start_matches("http://")).await.unwrap();
+        let request =
+            format!("POST /2010-04-01/Accounts/{ACCOUNT}/Messages.json HTTP/1.1\r\nHost: x\r\n\r\n");
+        stream.write_all(request.as_bytes()).await.unwrap();
+        assert_eq!(stream.read(&mut [0; 10]).await.map_err(|error| error.kind()), expected);
     }
 }
 
 #[tokio::test]
-async fn refusals_carry_their_code() {
+async fn a_fault_strikes_only_the_requests_that_it_names() {
     let sim = start().await;
-    let other = FaultSpec { status: Some(400), code: Some(21608), ..FaultSpec::new(FaultKind::ApiError) };
-    for (fault, status, code, class) in [
-        (FaultSpec::new(FaultKind::Unauthorized), 401, 20003, ErrorClass::Config),
-        (other, 400, 21608, ErrorClass::NotAllowed),
-    ] {
-        let (result, accepted) = strike(&sim, fault).await;
-        let error = result.unwrap_err();
-        assert!(matches!(error, SendError::Rejected { status: seen, .. } if seen == status), "{error:?}");
-        assert_eq!((error.code(), error.class(), accepted), (Some(code), class, 0));
+    let error = FaultSpec::new(FaultKind::Error500);
+    sim.script_fault(FaultSpec { on: Operation::List, ..error.clone() });
+    sim.script_fault(FaultSpec { to: Some(TO.to_owned()), every: Some(2), times: Some(2), ..error });
+    let mut struck = Vec::new();
+    for number in 1..=6 {
+        send(&sim, OTHER).await.unwrap();
+        struck.extend(send(&sim, TO).await.err().map(|_| number));
     }
-}
+    assert_eq!(struck, [2, 4]);
 
-#[tokio::test]
-async fn a_drop_ends_the_connection_and_a_reset_breaks_it() {
-    let sim = start().await;
-    let address = sim.url.trim_start_matches("http://").to_owned();
-    let talk = async || {
-        let address = address.clone();
-        let talking = tokio::task::spawn_blocking(move || {
-            let mut stream = std::net::TcpStream::connect(address).unwrap();
-            stream.set_read_timeout(Some(DEADLINE)).unwrap();
-            let head = format!(
-                "POST /2010-04-01/Accounts/{ACCOUNT}/Messages.json HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"
-            );
-            stream.write_all(head.as_bytes()).unwrap();
-            stream.read(&mut [0; 10])
-        });
-        talking.await.unwrap()
-    };
-    sim.script_fault(FaultSpec::new(FaultKind::AcceptThenDrop));
-    assert_eq!(talk().await.unwrap(), 0);
+    let list = async || client(&sim).list_messages(&ListFilter::default(), 1).await;
+    assert!(matches!(list().await, Err(ReadError::Api { status: 500, .. })));
     sim.clear_faults();
-    sim.script_fault(FaultSpec::new(FaultKind::ResetBeforeReading));
-    assert_eq!(talk().await.unwrap_err().kind(), std::io::ErrorKind::ConnectionReset);
-}
-
-#[tokio::test]
-async fn a_fault_strikes_the_recipient_and_the_request_that_it_names() {
-    let sim = start().await;
-    sim.script_fault(FaultSpec { to: Some("+15558675399".into()), ..FaultSpec::new(FaultKind::Error500) });
-    sim.script_fault(FaultSpec { nth: Some(2), ..FaultSpec::new(FaultKind::Unauthorized) });
-    assert!(send(&sim, TO, None).await.is_ok());
-    assert_eq!(send(&sim, TO, None).await.unwrap_err().code(), Some(20003));
-    assert!(send(&sim, TO, None).await.is_ok());
-    let error = send(&sim, "+15558675399", None).await.unwrap_err();
-    assert!(matches!(error, SendError::Ambiguous { .. }));
-}
-
-#[tokio::test]
-async fn faults_can_strike_lists_alone() {
-    let sim = start().await;
-    let error = FaultSpec { on: Operation::List, ..FaultSpec::new(FaultKind::Error500) };
-    sim.script_fault(error);
-    send(&sim, TO, None).await.unwrap();
-    let listed = client(&sim, DEADLINE).list_messages(&ListFilter::default(), 1).await;
-    assert!(matches!(listed, Err(ReadError::Api { status: 500, .. })));
-    sim.clear_faults();
-    sim.script_fault(FaultSpec { on: Operation::Any, ..FaultSpec::new(FaultKind::TruncatedJson) });
-    let listed = client(&sim, DEADLINE).list_messages(&ListFilter::default(), 1).await;
-    assert!(matches!(listed, Err(ReadError::Transport(_))));
+    assert_eq!(list().await.unwrap().len(), 10);
 }

@@ -1,13 +1,10 @@
-//! The stand-in from outside: over HTTP, as an application and as a test script use it.
+//! The stand-in from outside, mostly through Deskbell's own client.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
 
 mod api;
-mod callbacks;
 mod control;
 mod faults;
-mod inbound;
-mod lists;
 mod page;
-mod receiver;
 mod setup;
+mod webhooks;

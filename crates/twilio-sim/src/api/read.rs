@@ -1,0 +1,99 @@
+//! The API's JSON: messages, lists of them, the account and its numbers.
+
+use deskbell_domain::Timestamp;
+use deskbell_twilio::MessageStatus;
+use serde_json::{Value, json};
+
+use super::{ApiError, Call, FOREIGN_NUMBER, ROOT, is_phone_number};
+use crate::message::{Message, Step, strftime};
+use crate::sim::State;
+
+const INVALID_PARAMETER: ApiError = ApiError::bad(20422, "Invalid Parameter");
+
+/// Any other is refused, so that a filter which the stand-in lacks cannot seem to work.
+const LIST_PARAMS: [&str; 5] = ["To", "From", "DateSent>", "PageSize", "PageToken"];
+
+pub(super) fn account(call: &Call<'_>) -> Value {
+    json!({ "sid": call.account, "friendly_name": "Stand-in", "status": "active", "type": "Full" })
+}
+
+pub(super) fn numbers(state: &State, call: &Call<'_>) -> Value {
+    let sms_url = state.behaviour.inbound_url.as_deref().unwrap_or_default();
+    let owned =
+        call.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != FOREIGN_NUMBER);
+    let found = owned
+        .map(|number| json!({ "phone_number": number, "sms_url": sms_url, "capabilities": { "sms": true } }));
+    json!({ "incoming_phone_numbers": found.as_slice() })
+}
+
+pub(super) fn message(state: &State, call: &Call<'_>) -> Option<Value> {
+    let sid = call.resource.strip_prefix("/Messages/")?.strip_suffix(".json")?;
+    state
+        .messages
+        .iter()
+        .rfind(|message| message.sid == sid && message.account_sid == call.account)
+        .map(current_view)
+}
+
+/// Newest first. The page token is the id of the previous page's last message, so new messages shift nothing.
+pub(super) fn list(state: &State, call: &Call<'_>) -> Result<Value, ApiError> {
+    if call.params.keys().any(|name| !LIST_PARAMS.contains(&name.as_str())) {
+        return Err(INVALID_PARAMETER);
+    }
+    let page_size: usize = call.param("PageSize").unwrap_or("50").parse().map_err(|_| INVALID_PARAMETER)?;
+    let page_size = page_size.clamp(1, 1_000);
+    let since = call.param("DateSent>").map(|day| format!("{day}T00:00:00Z").parse::<Timestamp>());
+    let since = since.transpose().map_err(|_| INVALID_PARAMETER)?;
+    let end = match call.param("PageToken") {
+        Some(sid) => {
+            state.messages.iter().rposition(|message| message.sid == sid).ok_or(INVALID_PARAMETER)?
+        }
+        None => state.messages.len(),
+    };
+    let mut matching = state.messages[..end].iter().rev().filter(|message| {
+        message.account_sid == call.account
+            && call.param("To").is_none_or(|to| to == message.to)
+            && call.param("From").is_none_or(|from| from == message.from)
+            && since.is_none_or(|since| message.sent_at().is_some_and(|sent| sent >= since))
+            && message.born.elapsed() >= message.listed_after
+    });
+    let page: Vec<&Message> = matching.by_ref().take(page_size).collect();
+    let next_page_uri = matching.next().and(page.last()).map(|last| {
+        let query = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs(call.params.iter().filter(|(name, _)| *name != "PageToken"))
+            .append_pair("PageToken", &last.sid)
+            .finish();
+        format!("{ROOT}{}/Messages.json?{query}", call.account)
+    });
+    let messages: Vec<Value> = page.into_iter().map(current_view).collect();
+    Ok(json!({ "messages": messages, "page_size": page_size, "next_page_uri": next_page_uri }))
+}
+
+fn current_view(message: &Message) -> Value {
+    view(message, message.current_step(), message.sent_at())
+}
+
+pub(super) fn view(message: &Message, step: &Step, sent_at: Option<Timestamp>) -> Value {
+    let date = |at| strftime(at, "%a, %d %b %Y %H:%M:%S +0000");
+    // A Messaging Service picks the sender and counts the segments only when it queues the message.
+    let is_queued = step.status != MessageStatus::Accepted;
+    let segments = if is_queued { message.segments() } else { 0 };
+    json!({
+        "sid": message.sid,
+        "account_sid": message.account_sid,
+        "messaging_service_sid": message.service_sid,
+        "direction": message.direction.as_str(),
+        "from": is_queued.then_some(&message.from),
+        "to": message.to,
+        "body": message.body,
+        "num_media": u8::from(message.has_picture).to_string(),
+        "num_segments": segments.to_string(),
+        "status": step.status.as_str(),
+        "error_code": step.error_code,
+        "error_message": step.error_code.map(|code| deskbell_twilio::explain(code).title),
+        "date_created": date(message.created_at),
+        "date_sent": sent_at.map(date),
+        "price": sent_at.map(|_| format!("-{:.5}", 0.0075 * f64::from(segments))),
+        "price_unit": "USD",
+    })
+}
