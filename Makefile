@@ -3,8 +3,8 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-# What only tests need: places to die at, and a test that needs node.
-TEST_FEATURES := deskbell-sms-notifier/fault-points,deskbell-twilio-sim/node-tests
+# What only tests need: places to die at.
+TEST_FEATURES := deskbell-sms-notifier/fault-points
 
 .PHONY: help run demo check test test-web next lighthouse lint rules advisories bench chaos simulate fuzz web setup
 

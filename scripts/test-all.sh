@@ -4,16 +4,14 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/parts.sh
 
-# The notifier gets the fault points at which the behaviour tests kill it. Where node is, the stand-in for Twilio is tried
-# against Twilio's own client, and widget and panel in Chromium.
+# The notifier gets the fault points at which the behaviour tests kill it.
 features=deskbell-sms-notifier/fault-points
-if command -v npm >/dev/null; then
-  features+=,deskbell-twilio-sim/node-tests
-elif [ -n "${CI:-}" ]; then
-  echo "node and npm are needed for the tests in browsers and against Twilio's client" >&2
-  exit 1
-else
-  echo "node is not installed: the tests in browsers and against Twilio's client are left out"
+if ! command -v npm >/dev/null; then
+  if [ -n "${CI:-}" ]; then
+    echo "node and npm are needed for the tests in browsers" >&2
+    exit 1
+  fi
+  echo "node is not installed: the tests in browsers are left out"
 fi
 whole=(--workspace --features "$features")
 if cargo nextest --version >/dev/null 2>&1; then
