@@ -1,6 +1,6 @@
 //! Server-rendered pages for the chats that links in texts open, and their error pages.
 //!
-//! They work without JavaScript, on a narrow screen and with a screen reader; the scripts in `web/link` add live
+//! They work without JavaScript, on a narrow screen and with a screen reader; the scripts in `web/link-pages` add live
 //! updates. All customer input is escaped by the templates, and each page's CSP forbids any other script.
 
 use actix_web::HttpRequest;

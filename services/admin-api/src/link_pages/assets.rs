@@ -3,10 +3,12 @@
 use actix_web::HttpResponse;
 use actix_web::http::header;
 
-const STYLESHEET: &str =
-    concat!(include_str!("../../../../web/tokens/tokens.css"), include_str!("../../../../web/link/page.css"));
-const CHAT_SCRIPT: &str = include_str!("../../../../web/link/page.js");
-const LIST_SCRIPT: &str = include_str!("../../../../web/link/chats.js");
+const STYLESHEET: &str = concat!(
+    include_str!("../../../../web/tokens/tokens.css"),
+    include_str!("../../../../web/link-pages/page.css")
+);
+const CHAT_SCRIPT: &str = include_str!("../../../../web/link-pages/page.js");
+const LIST_SCRIPT: &str = include_str!("../../../../web/link-pages/chats.js");
 
 pub(crate) async fn stylesheet() -> HttpResponse {
     asset("text/css; charset=utf-8", STYLESHEET)
