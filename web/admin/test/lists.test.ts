@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Conversation } from "../src/api/types.ts";
-import { type Filter, flat, needsLook, placed, sectionsOf } from "../src/features/inbox/lists.ts";
+import { type Filter, flat, needsLook, placed, sectionsOf } from "../src/conversations/lists.ts";
 
 const at = (minute: number) => `2026-03-01T10:${String(minute).padStart(2, "0")}:00Z`;
 

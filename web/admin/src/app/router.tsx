@@ -7,9 +7,9 @@ import {
   Outlet,
   redirect,
 } from "@tanstack/react-router";
+import { quickRepliesQuery } from "../conversations/queries.ts";
 import { auditQuery } from "../features/audit/queries.ts";
 import { healthQuery } from "../features/health/queries.ts";
-import { quickRepliesQuery } from "../features/inbox/data.ts";
 import { inboxSearch } from "../features/inbox/search.ts";
 import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/data.ts";
 import { notificationsSearch } from "../features/notifications/search.ts";

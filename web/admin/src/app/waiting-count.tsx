@@ -1,7 +1,7 @@
 /** How many chats need an answer: beside "Live Chat", in the browser's tab, and on the icon of the installed app. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { countsQuery } from "../features/inbox/data.ts";
+import { countsQuery } from "../conversations/queries.ts";
 import { useTitleCount } from "../ui/page-title.ts";
 import styles from "./waiting-count.module.css";
 

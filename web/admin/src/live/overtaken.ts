@@ -5,7 +5,7 @@
  */
 import type { InfiniteData, Query, QueryClient, QueryKey } from "@tanstack/react-query";
 import type { Conversation, ConversationPage } from "../api/types.ts";
-import { continued, type Filter, folded, placed } from "../features/inbox/lists.ts";
+import { continued, type Filter, folded, placed } from "../conversations/lists.ts";
 
 type Pages = InfiniteData<ConversationPage>;
 type Heard = Map<Conversation["id"], Conversation>;

@@ -6,10 +6,10 @@ import { Problem } from "../../api/problem.ts";
 import type { Assign, Conversation, EditContact } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { holdTyping } from "../../app/shortcuts.ts";
+import { nextToAnswer, type Pages } from "../../conversations/lists.ts";
+import { nameOf } from "../../conversations/name.ts";
 import { forget, learn } from "../../live/news.ts";
 import { toast, toastError } from "../../ui/toast.tsx";
-import { nextToAnswer, type Pages } from "./lists.ts";
-import { nameOf } from "./words.ts";
 
 const UNDO_MS = 10_000;
 

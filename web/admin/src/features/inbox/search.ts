@@ -1,5 +1,5 @@
 /** What the inbox's address says beyond its path. */
-import { VIEWS, type View } from "./lists.ts";
+import { VIEWS, type View } from "../../conversations/lists.ts";
 
 export interface InboxSearch {
   view?: View;

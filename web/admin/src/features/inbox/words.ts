@@ -4,10 +4,6 @@ import { goesOutAt } from "../notifications/waiting.ts";
 import { isForCustomer, isMail } from "../notifications/way.ts";
 import { exactTime, time } from "./time.ts";
 
-export function nameOf({ name, email, phone }: Conversation): string {
-  return name?.trim() || email?.trim() || phone?.trim() || "Visitor";
-}
-
 /** Who looks after a chat: a colleague, or whoever took it by the link in a text. */
 export function keeperOf({ assignee, taker }: Conversation): string | null {
   return assignee?.name ?? taker ?? null;

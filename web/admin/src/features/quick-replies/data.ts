@@ -3,7 +3,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import type { QuickReplies } from "../../api/types.ts";
-import { quickRepliesQuery } from "../inbox/data.ts";
+import { quickRepliesQuery } from "../../conversations/queries.ts";
 import type { Change } from "./changes.ts";
 
 const TRIES_MAX = 4;

@@ -1,6 +1,7 @@
 /** Says that the customer has left the website, and how an answer gets to them: by text or mail from here, or by hand. */
 import type { Conversation } from "../../../api/types.ts";
-import { nameOf, nextWay, notReached } from "../words.ts";
+import { nameOf } from "../../../conversations/name.ts";
+import { nextWay, notReached } from "../words.ts";
 import styles from "./composer.module.css";
 
 interface Props {

@@ -1,8 +1,8 @@
 /** Asks before a chat is blocked. */
 import type { Conversation } from "../../../api/types.ts";
+import { nameOf } from "../../../conversations/name.ts";
 import { Confirm } from "../../../ui/confirm.tsx";
 import type { Actions } from "../actions.ts";
-import { nameOf } from "../words.ts";
 
 interface Props {
   conversation: Conversation;

@@ -1,8 +1,9 @@
 /** Asks before a chat is closed whose customer waits. */
 import type { Conversation } from "../../../api/types.ts";
+import { nameOf } from "../../../conversations/name.ts";
 import { Confirm } from "../../../ui/confirm.tsx";
 import type { Actions } from "../actions.ts";
-import { nameOf, notReached } from "../words.ts";
+import { notReached } from "../words.ts";
 
 interface Props {
   conversation: Conversation;

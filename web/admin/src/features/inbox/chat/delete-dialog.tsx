@@ -2,13 +2,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
+import { nameOf } from "../../../conversations/name.ts";
+import { sameCustomerQuery } from "../../../conversations/queries.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { Confirm } from "../../../ui/confirm.tsx";
 import type { Actions } from "../actions.ts";
 import { useNow } from "../clock.ts";
-import { sameCustomerQuery } from "../data.ts";
 import { when } from "../time.ts";
-import { nameOf } from "../words.ts";
 
 /** Most other chats that are named. */
 const NAMED = 8;

@@ -2,6 +2,7 @@
 import { lazy, type ReactNode, useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
+import { nameOf } from "../../../conversations/name.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -11,7 +12,7 @@ import { toastMissing } from "../../../ui/toast.tsx";
 import type { Actions } from "../actions.ts";
 import { useNow } from "../clock.ts";
 import { time, waited, when } from "../time.ts";
-import { nameOf, webAddress } from "../words.ts";
+import { webAddress } from "../words.ts";
 import styles from "./details.module.css";
 
 const ContactDialog = lazy(

@@ -4,6 +4,8 @@ import { Link } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
+import { nameOf } from "../../../conversations/name.ts";
+import { usersQuery } from "../../../conversations/queries.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Badge } from "../../../ui/badge.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -14,10 +16,9 @@ import { recipientsQuery } from "../../notifications/data.ts";
 import { isTexted } from "../../notifications/way.ts";
 import type { Actions } from "../actions.ts";
 import { useNow } from "../clock.ts";
-import { usersQuery } from "../data.ts";
 import { isFocusLost } from "../focus.ts";
 import { waited } from "../time.ts";
-import { keeperOf, nameOf, webAddress } from "../words.ts";
+import { keeperOf, webAddress } from "../words.ts";
 import styles from "./header.module.css";
 
 interface Props {

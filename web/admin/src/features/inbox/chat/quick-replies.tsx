@@ -3,8 +3,8 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../../app/session.ts";
 import { useShortcuts } from "../../../app/shortcuts.ts";
+import { quickRepliesQuery } from "../../../conversations/queries.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { quickRepliesQuery } from "../data.ts";
 import styles from "./quick-replies.module.css";
 
 export function QuickReplyBar({ onPick }: { onPick: (body: string) => void }) {

@@ -4,6 +4,7 @@ import { Link } from "@tanstack/react-router";
 import { memo } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
+import { nameOf } from "../../../conversations/name.ts";
 import { useLive } from "../../../live/provider.tsx";
 import type { Pending } from "../../../live/state.ts";
 import { Avatar } from "../../../ui/avatar.tsx";
@@ -12,7 +13,7 @@ import { settingsQuery } from "../../notifications/data.ts";
 import { useNow } from "../clock.ts";
 import { useHasDraft } from "../drafts.ts";
 import { waited, when } from "../time.ts";
-import { handedTo, keeperOf, nameOf, notReached } from "../words.ts";
+import { handedTo, keeperOf, notReached } from "../words.ts";
 import styles from "./chat-row.module.css";
 import { rowOf } from "./use-way-back.ts";
 

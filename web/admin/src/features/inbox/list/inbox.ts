@@ -2,8 +2,8 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { useSearch } from "@tanstack/react-router";
 import type { Conversation } from "../../../api/types.ts";
-import { countsQuery, listQuery } from "../data.ts";
-import { flat, type Section, sectionsOf, type View } from "../lists.ts";
+import { flat, type Section, sectionsOf, type View } from "../../../conversations/lists.ts";
+import { countsQuery, listQuery } from "../../../conversations/queries.ts";
 
 export interface Part extends Section {
   conversations: readonly Conversation[];

@@ -1,6 +1,6 @@
 /** The lists of the inbox: which conversations stand in them, and in which order. Pure. */
 import type { InfiniteData } from "@tanstack/react-query";
-import type { Conversation, ConversationPage, ConversationStatus } from "../../api/types.ts";
+import type { Conversation, ConversationPage, ConversationStatus } from "../api/types.ts";
 
 export interface Filter {
   status?: ConversationStatus;

@@ -1,7 +1,7 @@
 /** What the inbox reads from the server. */
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
-import { api, the } from "../../api/client.ts";
-import type { Conversation, ConversationPage, Counts, QuickReplies, TimelineEntry } from "../../api/types.ts";
+import { api, the } from "../api/client.ts";
+import type { Conversation, ConversationPage, Counts, QuickReplies, TimelineEntry } from "../api/types.ts";
 import type { Filter } from "./lists.ts";
 
 const PAGE = 50;
