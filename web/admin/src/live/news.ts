@@ -4,7 +4,7 @@ import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation } from "../api/types.ts";
 import { leave } from "../app/expiry.ts";
 import type { News } from "./engine.ts";
-import { outdate, show } from "./overtaken.ts";
+import { outdate, show } from "./late-answers.ts";
 
 interface World {
   queries: QueryClient;

@@ -4,8 +4,8 @@ import { useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { announce, waitingQuery } from "./announce.ts";
 import { Engine } from "./engine.ts";
+import { mendLateAnswers } from "./late-answers.ts";
 import { spread } from "./news.ts";
-import { mendOvertaken } from "./overtaken.ts";
 import { browserPorts } from "./ports.ts";
 import type { LiveState } from "./state.ts";
 
@@ -36,7 +36,7 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
     };
   }, [engine]);
 
-  useEffect(() => mendOvertaken(queries, userId), [queries, userId]);
+  useEffect(() => mendLateAnswers(queries, userId), [queries, userId]);
   // Whoever is known to wait is not announced again.
   useInfiniteQuery({ ...waitingQuery, notifyOnChangeProps: [] });
 

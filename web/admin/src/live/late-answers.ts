@@ -69,8 +69,8 @@ function complete(queries: QueryClient, query: Query): void {
   );
 }
 
-/** Mends answers that were overtaken, for as long as it is not stopped by what it returns. */
-export function mendOvertaken(queries: QueryClient, userId: string): () => void {
+/** Mends late answers, for as long as it is not stopped by what it returns. */
+export function mendLateAnswers(queries: QueryClient, userId: string): () => void {
   return queries.getQueryCache().subscribe((event) => {
     if (event.type !== "updated") return;
     const { query, action } = event;

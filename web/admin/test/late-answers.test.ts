@@ -1,8 +1,8 @@
 import { InfiniteQueryObserver, QueryClient, QueryObserver } from "@tanstack/react-query";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { Conversation, ConversationPage } from "../src/api/types.ts";
+import { mendLateAnswers, outdate } from "../src/live/late-answers.ts";
 import { learn } from "../src/live/news.ts";
-import { mendOvertaken, outdate } from "../src/live/overtaken.ts";
 
 const ME = "018f0000-0000-7000-8000-0000000000aa";
 
@@ -23,7 +23,7 @@ const ask = () => new Promise<unknown>((resolve) => asked.push(resolve));
 beforeEach(() => {
   asked = [];
   queries = new QueryClient({ defaultOptions: { queries: { retry: false } } });
-  stop = mendOvertaken(queries, ME);
+  stop = mendLateAnswers(queries, ME);
 });
 
 afterEach(() => {
