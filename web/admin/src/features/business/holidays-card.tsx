@@ -5,8 +5,8 @@ import { Card } from "../../ui/card.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useNow } from "../../ui/time.tsx";
 import type { Hours } from "./hours.ts";
+import { local } from "./open-now.ts";
 import styles from "./page.module.css";
-import { local } from "./standing.ts";
 
 interface Props {
   hours: Hours;

@@ -17,8 +17,8 @@ import { CountryField } from "./country-field.tsx";
 import { useDraft } from "./draft.ts";
 import { HolidaysCard } from "./holidays-card.tsx";
 import { fromWire, type Hours, mistakes } from "./hours.ts";
+import { OpenNowBadge } from "./open-now-badge.tsx";
 import styles from "./page.module.css";
-import { StandingNow } from "./standing-now.tsx";
 import { WeekEditor } from "./week-editor.tsx";
 import { ZoneField } from "./zone-field.tsx";
 
@@ -77,7 +77,7 @@ function BusinessForm({ settings }: { settings: Settings }) {
             />
           </div>
         </Card>
-        <Card title="Opening hours" badge={<StandingNow hours={draft.always ? null : draft.hours} />}>
+        <Card title="Opening hours" badge={<OpenNowBadge hours={draft.always ? null : draft.hours} />}>
           <Choice
             label="When somebody is there"
             options={[

@@ -1,7 +1,7 @@
 /** Whether the company is open at an instant, and when that changes: the answer to "did I set this right?". */
 import { DAYS, type Day, type Hours, span } from "./hours.ts";
 
-export interface Standing {
+export interface OpenNow {
   open: boolean;
   /** When it changes, as local time: `{ day: "monday", time: "08:00", inDays: 1 }`. */
   next: { day: Day; time: string; inDays: number } | null;
@@ -10,7 +10,7 @@ export interface Standing {
 const DAY_MIN = 24 * 60;
 const LOOK_AHEAD_DAYS = 15;
 
-export function standing(hours: Hours, at: Date): Standing {
+export function openNow(hours: Hours, at: Date): OpenNow {
   const { date, weekday, minute } = local(at, hours.timeZone);
   const spans = spansAround(hours, date, weekday);
   const current = spans.find(({ begin, end }) => begin <= minute && minute < end);
@@ -36,7 +36,7 @@ function spansAround(hours: Hours, today: string, weekday: number): { begin: num
   return spans.sort((a, b) => a.begin - b.begin);
 }
 
-function placeOf(minute: number, weekday: number): Standing["next"] {
+function placeOf(minute: number, weekday: number): OpenNow["next"] {
   if (!Number.isFinite(minute) || minute >= LOOK_AHEAD_DAYS * DAY_MIN) return null;
   const inDays = Math.floor(minute / DAY_MIN);
   const rest = minute - inDays * DAY_MIN;
@@ -70,7 +70,7 @@ export function local(at: Date, timeZone: string): { date: string; weekday: numb
 }
 
 /** "Open now, until 18:00", "Closed now. Opens tomorrow at 08:00"; `clock` writes a time as people there do. */
-export function inWords({ open, next }: Standing, clock: (time: string) => string = localClock): string {
+export function inWords({ open, next }: OpenNow, clock: (time: string) => string = localClock): string {
   if (!next) return open ? "Open now, round the clock" : "Closed now, for the next two weeks";
   const time = clock(next.time);
   return open
@@ -84,7 +84,7 @@ function localClock(time: string): string {
   return at.toLocaleTimeString(undefined, { hour: "numeric", minute: "2-digit", timeZone: "UTC" });
 }
 
-function dayWord({ day, inDays }: NonNullable<Standing["next"]>, today: string): string {
+function dayWord({ day, inDays }: NonNullable<OpenNow["next"]>, today: string): string {
   if (inDays === 0) return today;
   if (inDays === 1) return "tomorrow at ";
   return `${day.charAt(0).toUpperCase()}${day.slice(1)} at `;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Hours, usualHours } from "../src/features/business/hours.ts";
-import { inWords, standing } from "../src/features/business/standing.ts";
+import { inWords, openNow } from "../src/features/business/open-now.ts";
 
 const plain = (time: string) => time;
 /** Monday to Friday from 9 to 17, on Friday night until 2, in New York (five hours behind in winter). */
@@ -9,7 +9,7 @@ const hours: Hours = {
   ...usual,
   week: { ...usual.week, friday: [...usual.week.friday, { from: "22:00", to: "02:00" }] },
 };
-const words = (at: string, of: Hours = hours) => inWords(standing(of, new Date(at)), plain);
+const words = (at: string, of: Hours = hours) => inWords(openNow(of, new Date(at)), plain);
 
 test.each([
   ["during the day", "2026-11-23T15:00:00Z", "Open now, until 17:00"],
