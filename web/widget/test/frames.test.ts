@@ -59,8 +59,8 @@ test("no frame, however odd, stops the chat or leaves it out of order", () => {
       for (const value of frames) {
         const parsed = parseFrame(JSON.stringify(value));
         if (parsed) ({ state } = step(state, { type: "frame", frame: parsed }, env));
-        if (state.link !== "live")
-          ({ state } = step({ ...state, link: "connecting" }, { type: "socket_opened" }, env));
+        if (state.connection !== "live")
+          ({ state } = step({ ...state, connection: "connecting" }, { type: "socket_opened" }, env));
         const numbers = state.timeline.messages.map(({ seq }) => seq);
         expect(numbers).toEqual([...new Set(numbers)].sort((a, b) => a - b));
       }

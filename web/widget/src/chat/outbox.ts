@@ -50,7 +50,7 @@ export function resend(step: Step): void {
 
 /** Sends the next message if none is on its way. */
 export function pump(step: Step): void {
-  const { identity, outbox, link } = step.state;
+  const { identity, outbox, connection } = step.state;
   if (!identity || outbox.some((pending) => pending.phase === "sending")) return;
   const next = outbox.filter((pending) => pending.phase === "queued")[0];
   if (!next || next.foreign) return;
@@ -59,7 +59,7 @@ export function pump(step: Step): void {
   const { conversationId, token } = identity;
   if (conversationId === null) {
     step.effects.push({ type: "start", identity, pending: next });
-  } else if (link === "live" && next.attempts === 0) {
+  } else if (connection === "live" && next.attempts === 0) {
     const frame = { type: "send", client_message_id: next.clientId, body: next.body } as const;
     step.effects.push({ type: "send", frame: next.urgent ? { ...frame, urgent: true } : frame });
     step.effects.push({ type: "timer", name: "ack", ms: ACK_TIMEOUT_MS });

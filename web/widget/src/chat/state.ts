@@ -39,7 +39,7 @@ export interface Pending {
   foreign: boolean;
 }
 
-export type LinkPhase = "off" | "connecting" | "live" | "waiting";
+export type ConnectionPhase = "off" | "connecting" | "live" | "waiting";
 
 export interface Presence {
   open: boolean;
@@ -54,7 +54,7 @@ export interface ChatState {
   identity: Identity | null;
   timeline: Timeline;
   outbox: readonly Pending[];
-  link: LinkPhase;
+  connection: ConnectionPhase;
   /** Failed connections in a row, or `REACHED`. */
   failures: number;
   epoch: string | null;

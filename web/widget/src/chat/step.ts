@@ -1,5 +1,5 @@
 /** What happens to the state, and what is to be done, when something happens. Pure: time and chance are passed in. */
-import { contactAnswered, contactGiven, exchangeContact, NO_CONTACT, sendGiven } from "./contact.ts";
+
 import {
   again,
   closed,
@@ -12,7 +12,8 @@ import {
   received,
   tellSeen,
   watchGap,
-} from "./link.ts";
+} from "./connection.ts";
+import { contactAnswered, contactGiven, exchangeContact, NO_CONTACT, sendGiven } from "./contact.ts";
 import {
   ADOPT_AFTER_MS,
   amend,
@@ -36,7 +37,7 @@ export const INITIAL: ChatState = {
   identity: null,
   timeline: EMPTY_TIMELINE,
   outbox: [],
-  link: "off",
+  connection: "off",
   failures: 0,
   epoch: null,
   historyUpTo: null,
@@ -86,7 +87,7 @@ function handle(current: Step, event: ChatEvent): void {
     case "left":
       return left(current);
     case "typed":
-      if (state.link !== "live" || current.now - state.typingToldAt < TYPING_TOLD_EVERY_MS) return;
+      if (state.connection !== "live" || current.now - state.typingToldAt < TYPING_TOLD_EVERY_MS) return;
       state.typingToldAt = current.now;
       current.effects.push({ type: "send", frame: { type: "typing" } });
       return;
@@ -97,7 +98,7 @@ function handle(current: Step, event: ChatEvent): void {
     case "socket_opened":
       return opened(current);
     case "socket_closed":
-      if (state.link === "connecting" || state.link === "live") closed(current, event.code);
+      if (state.connection === "connecting" || state.connection === "live") closed(current, event.code);
       return;
     case "frame":
       return received(current, event.frame);
@@ -114,7 +115,7 @@ function handle(current: Step, event: ChatEvent): void {
       for (const message of event.messages) settle(current, message);
       if (event.hasMore && event.messages.length > 0) poll(current);
       else state.historyUpTo ??= state.timeline.upTo;
-      if (state.link !== "live") state.failures = REACHED;
+      if (state.connection !== "live") state.failures = REACHED;
       return;
     case "woke":
       return woke(current);
@@ -171,7 +172,7 @@ function submitted(current: Step, event: Extract<ChatEvent, { type: "submitted" 
   amend(current, () => true, { foreign: false });
   const { clientId, body, urgent } = event;
   enqueue(current, pendingFrom({ clientId, body, urgent, writtenAt: current.now }, false));
-  if (state.link === "off") connect(current);
+  if (state.connection === "off") connect(current);
   pump(current);
 }
 
@@ -231,8 +232,8 @@ function expired(current: Step, name: TimerName): void {
 
 /** The network came back or the computer woke up: the connection may be dead without knowing it. */
 function woke(current: Step): void {
-  if (current.state.link === "live") disconnect(current);
-  if (current.state.link === "waiting") current.state.link = "off";
+  if (current.state.connection === "live") disconnect(current);
+  if (current.state.connection === "waiting") current.state.connection = "off";
   sendGiven(current);
   connect(current);
   requeue(current);

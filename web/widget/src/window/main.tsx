@@ -132,7 +132,7 @@ export function start(launcher: Launcher): ChatWindow {
       memory.saveDraft(draft);
     }
     // The server was out of reach when the window was opened, and is back.
-    if (state.unreachable && state.link === "live") inform();
+    if (state.unreachable && state.connection === "live") inform();
     if (isStranger) recognise();
     const count = unread(state);
     if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();

@@ -40,11 +40,11 @@ export interface Actions {
 const QUIET_FAILURES = 3;
 
 /** Why messages do not get through, as a word to say; nothing while they do. */
-export function troubleOf({ unreachable, busy, gone, link, failures, outbox }: ChatState) {
-  if (unreachable && link !== "live") return "down";
+export function troubleOf({ unreachable, busy, gone, connection, failures, outbox }: ChatState) {
+  if (unreachable && connection !== "live") return "down";
   if (busy) return "busy";
   const isStuck = !gone && outbox.some(({ phase }) => phase === "unsent");
-  return isStuck || (link !== "live" && failures >= QUIET_FAILURES) ? "offline" : undefined;
+  return isStuck || (connection !== "live" && failures >= QUIET_FAILURES) ? "offline" : undefined;
 }
 
 /** Most characters of a message. */

@@ -26,18 +26,18 @@ const PASSING = ["rate_limited", "too_many_requests", "storage_unavailable", "ov
 export const LOCAL_CLOSE = 4000;
 
 export function connect(step: Step): void {
-  const { identity, link, paused } = step.state;
-  if (paused || !identity?.conversationId || link === "connecting" || link === "live") return;
-  step.state.link = "connecting";
+  const { identity, connection, paused } = step.state;
+  if (paused || !identity?.conversationId || connection === "connecting" || connection === "live") return;
+  step.state.connection = "connecting";
   step.effects.push({ type: "cancel", name: "reconnect" });
   step.effects.push({ type: "connect", conversationId: identity.conversationId });
   step.effects.push({ type: "timer", name: "welcome", ms: WELCOME_TIMEOUT_MS });
 }
 
 export function disconnect(step: Step): void {
-  const { link } = step.state;
-  if (link === "connecting" || link === "live") step.effects.push({ type: "disconnect" });
-  step.state.link = "off";
+  const { connection } = step.state;
+  if (connection === "connecting" || connection === "live") step.effects.push({ type: "disconnect" });
+  step.state.connection = "off";
   for (const name of ["reconnect", "welcome", "stable", "gap"] as const) {
     step.effects.push({ type: "cancel", name });
   }
@@ -52,8 +52,8 @@ export function again(step: Step): void {
 
 /** Says hello; from here on the server sends what is missing. */
 export function opened(step: Step): void {
-  const { identity, timeline, epoch, link } = step.state;
-  if (!identity || link !== "connecting") return;
+  const { identity, timeline, epoch, connection } = step.state;
+  if (!identity || connection !== "connecting") return;
   step.effects.push({
     type: "send",
     frame: { type: "hello", token: identity.token, after_seq: timeline.upTo, epoch },
@@ -64,7 +64,7 @@ export function closed(step: Step, code: number): void {
   disconnect(step);
   if (code === CLOSE.notAllowed) return forget(step);
   step.state.failures += 1;
-  step.state.link = "waiting";
+  step.state.connection = "waiting";
   const { failures } = step.state;
   const ms = Math.max(failures ? 0 : POLL_EVERY_MS, waitAfter(code, failures, step.random));
   step.effects.push({ type: "timer", name: "reconnect", ms });
@@ -92,7 +92,7 @@ export function forget(step: Step): void {
 }
 
 export function received(step: Step, frame: ServerFrame): void {
-  if (step.state.link === "connecting" && frame.type !== "welcome") return;
+  if (step.state.connection === "connecting" && frame.type !== "welcome") return;
   switch (frame.type) {
     case "welcome":
       return welcomed(step, frame);
@@ -130,7 +130,7 @@ function welcomed(step: Step, frame: Extract<ServerFrame, { type: "welcome" }>):
     if (held > 0) return again(step);
   }
   state.epoch = frame.epoch;
-  state.link = "live";
+  state.connection = "live";
   state.historyUpTo ??= frame.last_seq;
   state.seenByAgent = Math.max(state.seenByAgent, frame.seen_by_agent);
   step.effects.push({ type: "cancel", name: "welcome" });
@@ -176,8 +176,8 @@ export function watchGap(step: Step): void {
 }
 
 export function tellSeen(step: Step): void {
-  const { link, seenByVisitor: seq } = step.state;
-  if (link === "live") step.effects.push({ type: "send", frame: { type: "seen", seq } });
+  const { connection, seenByVisitor: seq } = step.state;
+  if (connection === "live") step.effects.push({ type: "send", frame: { type: "seen", seq } });
 }
 
 function typing(step: Step, types: boolean): void {
