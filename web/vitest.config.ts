@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 export default defineConfig({
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   test: {
-    include: ["{api-client,widget,react,admin}/test/**/*.test.{ts,tsx}"],
+    include: ["{widget,react,admin}/test/**/*.test.{ts,tsx}"],
     restoreMocks: true,
   },
 });

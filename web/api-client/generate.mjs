@@ -1,21 +1,13 @@
-// Writes the types of both APIs from their OpenAPI documents; `generated()` is what the staleness test compares with.
-import { readFile, writeFile } from "node:fs/promises";
-import { fileURLToPath, pathToFileURL } from "node:url";
+// Writes the types of both APIs from their OpenAPI documents.
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import openapiTypescript, { astToString } from "openapi-typescript";
 
-export const APIS = ["chat-api", "admin-api"];
+const here = (path) => new URL(path, import.meta.url);
 
-export const target = (api) => new URL(`src/${api}.ts`, import.meta.url);
-
-export async function generated(api) {
-  const schema = JSON.parse(await readFile(new URL(`openapi/${api}.json`, import.meta.url), "utf8"));
-  const notice = `// @generated from openapi/${api}.json by \`npm run generate\`. Do not edit.\n\n`;
-  return notice + astToString(await openapiTypescript(schema, { alphabetize: true }));
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
-  for (const api of APIS) {
-    await writeFile(target(api), await generated(api));
-    console.log(fileURLToPath(target(api)));
-  }
+await mkdir(here("dist"), { recursive: true });
+for (const api of ["chat-api", "admin-api"]) {
+  const schema = JSON.parse(await readFile(here(`openapi/${api}.json`), "utf8"));
+  const notice = `// @generated from openapi/${api}.json by \`npm run build\`. Do not edit.\n\n`;
+  const types = astToString(await openapiTypescript(schema, { alphabetize: true }));
+  await writeFile(here(`dist/${api}.ts`), notice + types);
 }

@@ -20,7 +20,7 @@ pub fn check_openapi(file: &Path, document: &str) {
     let written = std::fs::read_to_string(file).unwrap_or_default();
     assert!(
         written == document,
-        "{} is stale: run this test with UPDATE_OPENAPI=1, then `npm run generate` in web/api-client",
+        "{} is stale: run this test with UPDATE_OPENAPI=1, then `make web`",
         file.display()
     );
 }

@@ -1,5 +1,5 @@
 /** The names that clients of chat-api use; everything else stands in the generated file. */
-import type { components } from "./chat-api.ts";
+import type { components } from "../dist/chat-api.ts";
 
 type Schemas = components["schemas"];
 
