@@ -6,7 +6,7 @@ SHELL := /bin/bash
 # What only tests need: places to die at.
 TEST_FEATURES := deskbell-sms-notifier/fault-points
 
-.PHONY: help run demo check test test-web next lighthouse lint rules advisories bench chaos simulate fuzz web setup
+.PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup
 
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -25,12 +25,6 @@ test: ## Everything that must pass: checks, then all tests on all databases and 
 
 test-web: ## Only what runs in browsers, on the servers that `make test` has built (ARGS for Playwright)
 	@scripts/test-web.sh $(ARGS)
-
-next: ## Put the React component into a real Next.js app and chat in it (downloads Next.js)
-	@scripts/next.sh
-
-lighthouse: ## Measure the panel, and what the widget costs the page it stands on (downloads Lighthouse)
-	@scripts/lighthouse.sh
 
 lint: rules ## Format, house rules, clippy
 	cargo clippy --workspace --all-targets --features $(TEST_FEATURES) --quiet -- -D warnings

@@ -29,9 +29,6 @@ export default defineConfig({
     { name: "widget", testDir: "tests" },
     // Without what the panel keeps for times without a network: it would be fetched anew for each test.
     { name: "panel", testDir: "panel", use: { serviceWorkers: "block" } },
-    // Only where `make next` has built and started the app, or `make lighthouse` has fetched the tool.
-    ...(process.env.SITE_PORT ? [{ name: "next", testDir: "next" }] : []),
-    ...(process.env.LIGHTHOUSE ? [{ name: "lighthouse", testDir: "lighthouse" }] : []),
     { name: "embedded", testDir: "stories", fullyParallel: false, metadata: { mode: "embedded" } },
     { name: "services", testDir: "stories", fullyParallel: false, metadata: { mode: "services" } },
   ],

@@ -59,9 +59,9 @@ export class FakeServer {
   #server = createServer((request, response) => void this.#answer(request, response));
   #connections = new Set<Socket>();
 
-  static async listen(port = 0): Promise<FakeServer> {
+  static async listen(): Promise<FakeServer> {
     const fake = new FakeServer();
-    await new Promise<void>((resolve) => fake.#server.listen(port, "127.0.0.1", resolve));
+    await new Promise<void>((resolve) => fake.#server.listen(0, "127.0.0.1", resolve));
     return fake;
   }
 

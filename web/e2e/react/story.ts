@@ -1,4 +1,4 @@
-/** What has to hold on every site that is built with React: told on a small page of its own, and on a Next.js app. */
+/** What has to hold on every site that is built with React. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, type Visitor } from "../fixtures.ts";
