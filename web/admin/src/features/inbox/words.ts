@@ -1,5 +1,6 @@
 /** What happened, in plain words. */
 import type { Conversation, Delivery } from "../../api/types.ts";
+import { kindNamed } from "../notifications/kinds.ts";
 import { goesOutAt } from "../notifications/waiting.ts";
 import { isForCustomer, isMail } from "../notifications/way.ts";
 import { exactTime, time } from "./time.ts";
@@ -59,28 +60,10 @@ export function webAddress(text: string | null | undefined): string | null {
   return protocol === "http:" || protocol === "https:" ? href : null;
 }
 
-/** Goes on after "Text" or "Mail". */
-const KINDS: Record<string, string> = {
-  new_chat: " about the new chat",
-  urgent_chat: " about the urgent chat",
-  offline_hours: " about a chat out of hours",
-  customer_reply: ": the customer wrote again",
-  unassigned_chat: ": nobody had taken the chat",
-  new_link: " with a new link",
-  chat_taken: ": somebody has the urgent chat, or has closed it",
-  handed_over: ": the chat was handed to them",
-  answer_receipt: ": what became of an answer by SMS",
-  daily_limit: ": the daily limit runs out",
-  recipient_unreachable: ": somebody gets no texts any more",
-  customer_answer: " to the customer",
-  customer_receipt: " to the customer: “We have it”",
-  customer_unreached: ": the answer did not reach the customer",
-};
-
 /** The heading over deliveries of one kind. */
 export function kindOf(...deliveries: readonly Delivery[]): string {
   const way = deliveries.every(isMail) ? "Mail" : deliveries.some(isMail) ? "Text and mail" : "Text";
-  return `${way}${KINDS[deliveries[0]?.kind ?? ""] ?? ""}`;
+  return `${way}${kindNamed(deliveries[0]?.kind)?.inChat ?? ""}`;
 }
 
 export interface Outcome {

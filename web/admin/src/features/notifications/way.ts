@@ -1,15 +1,14 @@
 /** Which way a delivery goes, and to whom. */
-import type { Delivery } from "./types.ts";
+import { kindNamed } from "./kinds.ts";
+import type { Delivery, Recipient } from "./types.ts";
 
 /** A mail has an address for a number, no segments, and ends with "sent". */
 export function isMail({ provider }: Delivery): boolean {
   return provider === "mail";
 }
 
-import type { Recipient } from "./types.ts";
-
 export function isForCustomer({ kind }: Delivery): boolean {
-  return kind === "customer_answer" || kind === "customer_receipt";
+  return kindNamed(kind)?.forCustomer === true;
 }
 
 /** Whether their number takes more than tests. */

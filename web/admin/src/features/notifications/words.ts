@@ -1,87 +1,7 @@
-/** Types, steps and reasons in words for people. */
+/** Steps, reasons and prices in words for people. */
 import type { Tone } from "../../ui/badge.tsx";
-import type { Attempt, DisabledReason, Money, NoticeKind, NoticeType, RecipientRole, Step } from "./types.ts";
-
-interface TypeWords {
-  title: string;
-  /** In a list of several. */
-  short: string;
-  meaning: string;
-}
-
-export const TYPES: readonly NoticeType[] = [
-  "new_chat",
-  "urgent_chat",
-  "offline_hours",
-  "customer_reply",
-  "unassigned_chat",
-];
-
-export const TYPE_WORDS: Record<NoticeType, TypeWords> = {
-  new_chat: {
-    title: "New chat",
-    short: "New",
-    meaning:
-      "A customer begins a chat. One text for each chat, however much they write; when many begin at once, one for all of them.",
-  },
-  urgent_chat: {
-    title: "Urgent chat",
-    short: "Urgent",
-    meaning:
-      "A message has one of your urgent words, or the customer marked it. At night too, and again after 3, 10 and 30 minutes until somebody answers.",
-  },
-  offline_hours: {
-    title: "Chat while closed",
-    short: "While closed",
-    meaning: "A customer writes outside your opening hours.",
-  },
-  customer_reply: {
-    title: "Customer writes again",
-    short: "Replies",
-    meaning:
-      "A customer goes on after your answer, and nobody has read it. Whoever answered last from their phone is told at once.",
-  },
-  unassigned_chat: {
-    title: "Nobody answered",
-    short: "Unanswered",
-    meaning:
-      "A customer still waits for an answer. Repeated at growing distances while you are open, until somebody takes the chat.",
-  },
-};
-
-/** Texts that recipients do not choose. */
-const OTHER_KINDS = {
-  test_notification: "Test",
-  new_link: "New link",
-  chat_taken: "Who has it",
-  handed_over: "Handed over",
-  answer_receipt: "Answer by SMS",
-  daily_limit: "Daily limit",
-  recipient_unreachable: "Who gets no texts",
-  customer_answer: "Answer to a customer",
-  customer_receipt: "“We have it”",
-  customer_unreached: "Customer not reached",
-} as const;
-
-export const KINDS: readonly NoticeKind[] = [
-  ...TYPES,
-  "test_notification",
-  "new_link",
-  "chat_taken",
-  "handed_over",
-  "answer_receipt",
-  "daily_limit",
-  "recipient_unreachable",
-  "customer_answer",
-  "customer_receipt",
-  "customer_unreached",
-];
-
-export function kindTitle(kind: NoticeKind): string {
-  return kind in OTHER_KINDS
-    ? OTHER_KINDS[kind as keyof typeof OTHER_KINDS]
-    : TYPE_WORDS[kind as NoticeType].title;
-}
+import { KINDS, TYPES } from "./kinds.ts";
+import type { Attempt, DisabledReason, Money, NoticeType, RecipientRole, Step } from "./types.ts";
 
 export const ROLE_WORDS: Record<RecipientRole, string> = { owner: "Owner", manager: "Manager" };
 
@@ -138,7 +58,7 @@ export function wishes(types: readonly NoticeType[] | null | undefined): string 
   if (!types || types.length === TYPES.length) return "Every kind";
   if (types.length === 0) return "Nothing but tests";
   return TYPES.filter((type) => types.includes(type))
-    .map((type) => TYPE_WORDS[type].short)
+    .map((type) => KINDS[type].short)
     .join(", ");
 }
 

@@ -1,6 +1,7 @@
 /** All that is shown of a chat in the order of time: messages, notes, who was told, who did what. Pure. */
 import type { Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
 import type { Pending } from "../../../live/state.ts";
+import { kindNamed } from "../../notifications/kinds.ts";
 import { isForCustomer } from "../../notifications/way.ts";
 import { sameDay } from "../time.ts";
 
@@ -74,7 +75,7 @@ function follows(before: Item | undefined, { author, agent, by_link, created_at 
 }
 
 function standsAlone(delivery: Delivery): boolean {
-  return isForCustomer(delivery) || delivery.kind === "handed_over";
+  return isForCustomer(delivery) || kindNamed(delivery.kind)?.standsAlone === true;
 }
 
 interface Placed {

@@ -5,10 +5,11 @@ import { Badge } from "../../../ui/badge.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { exactly } from "../../../ui/when.ts";
 import { Explained } from "../explained.tsx";
+import { KINDS } from "../kinds.ts";
 import type { Delivery } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
 import { isForCustomer, isMail } from "../way.ts";
-import { ATTEMPT_WORDS, counted, kindTitle, readable, STEP_WORDS } from "../words.ts";
+import { ATTEMPT_WORDS, counted, readable, STEP_WORDS } from "../words.ts";
 import styles from "./entry.module.css";
 import { Settle } from "./settle.tsx";
 import { resent, when } from "./when.ts";
@@ -40,7 +41,7 @@ export function Entry({ delivery, open, onToggle }: Props) {
         <span className={styles.who}>
           <bdi>{whoOf(delivery)}</bdi>
           <span className={styles.kind}>
-            {kindTitle(kind)}
+            {KINDS[kind].title}
             {isMail(delivery) && ", by mail"}
           </span>
         </span>

@@ -6,8 +6,9 @@ import { SelectField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import { deliveriesQuery, type LogFilter, recipientsQuery } from "../data.ts";
+import { KIND_NAMES, KINDS } from "../kinds.ts";
 import type { Step } from "../types.ts";
-import { KINDS, kindTitle, STEP_WORDS, STEPS } from "../words.ts";
+import { STEP_WORDS, STEPS } from "../words.ts";
 import { LogList } from "./list.tsx";
 import styles from "./panel.module.css";
 
@@ -94,9 +95,9 @@ function Filters({ filter, onFilter }: Pick<Props, "filter" | "onFilter">) {
         onChange={({ target }) => set("kind", target.value)}
       >
         <option value="">All</option>
-        {KINDS.map((kind) => (
+        {KIND_NAMES.map((kind) => (
           <option key={kind} value={kind}>
-            {kindTitle(kind)}
+            {KINDS[kind].title}
           </option>
         ))}
       </SelectField>

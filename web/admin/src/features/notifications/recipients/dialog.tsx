@@ -12,8 +12,8 @@ import { Notice } from "../../../ui/notice.tsx";
 import { toast } from "../../../ui/toast.tsx";
 import { teamQuery } from "../../team/queries.ts";
 import { sendersQuery } from "../data.ts";
+import { KINDS, TYPES } from "../kinds.ts";
 import type { MailWhen, NoticeType, Recipient, RecipientRole } from "../types.ts";
-import { TYPE_WORDS, TYPES } from "../words.ts";
 import { useAdd, useEdit } from "./changes.ts";
 import styles from "./dialog.module.css";
 import { OwnHoursField, useOwnHours } from "./own-hours.tsx";
@@ -175,7 +175,7 @@ function RecipientForm({ recipient, suggestOwner, onClose }: FormProps) {
           {TYPES.map((type) => (
             <Checkbox
               key={type}
-              label={TYPE_WORDS[type].title}
+              label={KINDS[type].title}
               checked={types.includes(type)}
               onChange={(on) =>
                 setTypes(TYPES.filter((other) => (other === type ? on : types.includes(other))))

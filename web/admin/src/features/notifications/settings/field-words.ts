@@ -1,6 +1,8 @@
 /** A setting in words, for whoever has to choose between two. */
+
+import { KINDS } from "../kinds.ts";
 import type { CustomerTexts } from "../types.ts";
-import { counted, countryName, price, TYPE_WORDS } from "../words.ts";
+import { counted, countryName, price } from "../words.ts";
 import type { Change, Field } from "./merge.ts";
 import { summary } from "./nights.ts";
 
@@ -39,7 +41,7 @@ export function inWords(field: Field, settings: Change): string {
     case "other_scripts":
       return settings.other_scripts === "named" ? "Off" : "On";
     case "types":
-      return settings.types?.map((type) => TYPE_WORDS[type].title).join(", ") || "Nothing";
+      return settings.types?.map((type) => KINDS[type].title).join(", ") || "Nothing";
     case "customer_reply_after_s":
       return counted(settings.customer_reply_after_s ?? 0, "second");
     case "unassigned_after_s":

@@ -6,8 +6,8 @@ import { TextField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { SaveBar } from "../../../ui/save-bar.tsx";
 import { Switch } from "../../../ui/switch.tsx";
+import { KINDS, TYPES } from "../kinds.ts";
 import type { NoticeType, Settings } from "../types.ts";
-import { TYPE_WORDS, TYPES } from "../words.ts";
 import { useDraft } from "./draft.ts";
 import styles from "./kinds.module.css";
 import { useSaving } from "./saving.tsx";
@@ -18,6 +18,24 @@ export function Kinds({ settings, readOnly }: { settings: Settings; readOnly: bo
   const marked = saving.pending?.visitor_may_mark_urgent ?? settings.visitor_may_mark_urgent;
   const turn = (type: NoticeType, on: boolean) =>
     saving.save({ types: TYPES.filter((other) => (other === type ? on : chosen.includes(other))) });
+  const more = (type: NoticeType) => {
+    const { setting } = KINDS[type];
+    if (!setting) return null;
+    return (
+      <div className={styles.more}>
+        {setting === "visitor_may_mark_urgent" ? (
+          <Switch
+            label="Customers may mark a message as urgent"
+            checked={marked}
+            disabled={readOnly}
+            onChange={(on) => saving.save({ visitor_may_mark_urgent: on })}
+          />
+        ) : (
+          <Delay field={setting} settings={settings} readOnly={readOnly} />
+        )}
+      </div>
+    );
+  };
   return (
     <Card title="What is texted" text="Each recipient can take fewer kinds; nobody gets more than these.">
       {saving.trouble && <Notice kind="bad">{saving.trouble}</Notice>}
@@ -25,32 +43,13 @@ export function Kinds({ settings, readOnly }: { settings: Settings; readOnly: bo
         {TYPES.map((type) => (
           <div key={type} className={styles.kind}>
             <Switch
-              label={TYPE_WORDS[type].title}
-              hint={TYPE_WORDS[type].meaning}
+              label={KINDS[type].title}
+              hint={KINDS[type].meaning}
               checked={chosen.includes(type)}
               disabled={readOnly}
               onChange={(on) => turn(type, on)}
             />
-            {type === "urgent_chat" && chosen.includes(type) && (
-              <div className={styles.more}>
-                <Switch
-                  label="Customers may mark a message as urgent"
-                  checked={marked}
-                  disabled={readOnly}
-                  onChange={(on) => saving.save({ visitor_may_mark_urgent: on })}
-                />
-              </div>
-            )}
-            {type === "customer_reply" && chosen.includes(type) && (
-              <div className={styles.more}>
-                <Delay field="customer_reply_after_s" settings={settings} readOnly={readOnly} />
-              </div>
-            )}
-            {type === "unassigned_chat" && chosen.includes(type) && (
-              <div className={styles.more}>
-                <Delay field="unassigned_after_s" settings={settings} readOnly={readOnly} />
-              </div>
-            )}
+            {chosen.includes(type) && more(type)}
           </div>
         ))}
       </div>

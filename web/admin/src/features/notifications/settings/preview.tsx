@@ -5,8 +5,9 @@ import { api, the } from "../../../api/client.ts";
 import { SelectField, TextArea, TextField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Switch } from "../../../ui/switch.tsx";
+import { KINDS, TYPES } from "../kinds.ts";
 import type { NoticeType, Recipient, Settings, Preview as Shown } from "../types.ts";
-import { counted, price, TYPE_WORDS, TYPES, times } from "../words.ts";
+import { counted, price, times } from "../words.ts";
 import { useDraft } from "./draft.ts";
 import { reached } from "./master.tsx";
 import styles from "./preview.module.css";
@@ -71,7 +72,7 @@ export function Preview({ settings, recipients, readOnly }: Props) {
             >
               {TYPES.map((one) => (
                 <option key={one} value={one}>
-                  {TYPE_WORDS[one].title}
+                  {KINDS[one].title}
                 </option>
               ))}
             </SelectField>
