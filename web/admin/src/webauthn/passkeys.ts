@@ -1,11 +1,10 @@
-/** The device's part of passkeys. */
+/** The device's part of passkeys. A library turns JSON into bytes and back: Safari before 18.4 does not do it itself. */
 import {
-  type CreationJson,
-  creationOptions,
-  credentialJson,
-  type RequestJson,
-  requestOptions,
-} from "./json.ts";
+  type PublicKeyCredentialCreationOptionsJSON,
+  type PublicKeyCredentialRequestOptionsJSON,
+  startAuthentication,
+  startRegistration,
+} from "@simplewebauthn/browser";
 
 /** The person closed the device's question; nothing to complain about. */
 export class PasskeyCancelled extends Error {}
@@ -16,24 +15,19 @@ export function havePasskeys(): boolean {
 
 /** Makes a passkey on this device. The options are the server's, of which its document only says that WebAuthn defines them. */
 export async function createPasskey(options: object): Promise<object> {
-  const publicKey = creationOptions(options as CreationJson);
-  return answered(navigator.credentials.create({ publicKey }));
+  return startRegistration({ optionsJSON: options as PublicKeyCredentialCreationOptionsJSON }).catch(refused);
 }
 
 /** Proves with a passkey who this is; the options are the server's. */
 export async function askPasskey(options: object): Promise<object> {
-  const publicKey = requestOptions(options as RequestJson);
-  return answered(navigator.credentials.get({ publicKey }));
+  return startAuthentication({ optionsJSON: options as PublicKeyCredentialRequestOptionsJSON }).catch(
+    refused,
+  );
 }
 
-async function answered(asked: Promise<Credential | null>): Promise<object> {
-  const credential = await asked.catch(refused);
-  if (!(credential instanceof PublicKeyCredential)) throw new PasskeyCancelled();
-  return credentialJson(credential);
-}
-
+/** The library's errors bear the names of the browser's. */
 function refused(error: unknown): never {
-  const name = error instanceof DOMException ? error.name : "";
+  const name = error instanceof Error ? error.name : "";
   if (name === "NotAllowedError" || name === "AbortError") throw new PasskeyCancelled();
   if (name === "InvalidStateError") throw new Error("This device has a passkey for this account already.");
   if (name === "SecurityError")
