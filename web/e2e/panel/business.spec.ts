@@ -1,7 +1,5 @@
 import { officeOf } from "../fake/admin/office.ts";
-import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
 
 test("hours are changed: a break, a night, a holiday", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/hours`);
@@ -141,41 +139,4 @@ test("what somebody else saves meanwhile is kept; only the same thing is asked a
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("both are kept")).toBeVisible();
   expect(office.settings).toMatchObject({ version: 9, enabled: false, business_name: "Harbor & Sons" });
-});
-
-test("what is edited while it is saved stays", async ({ page, server, desk }) => {
-  const office = officeOf(desk);
-  await page.goto(`${server.url}/hours`);
-  const name = page.getByLabel("Name", { exact: true });
-  await name.fill("Harbor & Sons");
-  const open = server.hold();
-  await page.getByRole("button", { name: "Save" }).click();
-  // Back to what it was: that is a change by then.
-  await name.fill("Harbor Plumbing");
-  open();
-  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
-  expect(office.settings.business_name).toBe("Harbor & Sons");
-  await expect(name).toHaveValue("Harbor Plumbing");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => office.settings.business_name).toBe("Harbor Plumbing");
-});
-
-test("an agent reads and changes nothing", async ({ page, server, desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/hours`);
-  await expect(page.getByText("Administrators can change this.")).toBeVisible();
-  await expect(page.getByLabel("Monday from").first()).toBeDisabled();
-});
-
-test("no axe violation, with and without mistakes", async ({ page, server, desk }) => {
-  test.slow();
-  officeOf(desk).settings.business_name = PAYLOADS[1];
-  await page.goto(`${server.url}/hours`);
-  await expect(page.getByLabel("Name", { exact: true })).toHaveValue(PAYLOADS[1]);
-  await expectAccessibleEverywhere(page);
-  await page.getByLabel("Tuesday from").fill("18:00");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByRole("alert")).toBeVisible();
-  await expectAccessibleEverywhere(page);
-  await expectUnharmed(page);
 });

@@ -43,12 +43,3 @@ test("countries, the limit and the switches are saved", async ({ page, server, d
       customer_texts: { enabled: false, countries: ["MX"], daily_cap_segments: 40 },
     });
 });
-
-test("an agent only sees how it is", async ({ page, server, desk }) => {
-  desk.me.role = "agent";
-  await page.goto(`${server.url}/notifications`);
-  const card = cardOf(page);
-  await expect(card.getByRole("switch", { disabled: true })).toHaveCount(3);
-  await expect(card.getByLabel("Other countries")).toBeDisabled();
-  await expect(card.getByLabel("your terms")).not.toBeEditable();
-});

@@ -1,7 +1,6 @@
 import { officeOf } from "../fake/admin/office.ts";
-import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { expectAccessibleEverywhere } from "./office.ts";
 
 const SAM = { name: "Sam Rivers", email: "sam@harbor.example", role: "agent" } as const;
 
@@ -85,14 +84,4 @@ test("a link that is used up meanwhile says so too", async ({ page, server, desk
   officeOf(desk).invitations = [];
   await page.getByRole("button", { name: "Join" }).click();
   await expect(page.getByRole("heading", { name: "This link does not work" })).toBeVisible();
-});
-
-test("names are only ever text, and there is no axe violation", async ({ page, server, desk }) => {
-  officeOf(desk).site.business_name = PAYLOADS[1];
-  const { token } = officeOf(desk).invite({ ...SAM, name: PAYLOADS[0] });
-  await page.goto(`${server.url}/invite#${token}`);
-  await expect(page.getByRole("heading", { name: `Join ${PAYLOADS[1]}` })).toBeVisible();
-  await expect(page.getByLabel("Your name")).toHaveValue(PAYLOADS[0]);
-  await expectUnharmed(page);
-  await expectAccessibleEverywhere(page);
 });

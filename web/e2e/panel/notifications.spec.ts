@@ -319,21 +319,6 @@ test.describe("somebody else saves at the same time", () => {
   });
 });
 
-test("an agent sees everything and changes nothing", async ({ page, server, desk }) => {
-  noticesOf(desk).fill();
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("Only an administrator can change these settings.")).toBeVisible({
-    timeout: 20_000,
-  });
-  await expect(page.getByRole("list", { name: "Recipients" })).toContainText("Luis Ortega");
-  for (const one of await page.getByRole("switch").all()) await expect(one).toBeDisabled();
-  for (const name of ["Add", "Save", /^Send/, /^More for (?!.*Whitfield)/, /^Move/, /^Switch on/])
-    await expect(page.getByRole("button", { name, exact: typeof name === "string" })).toHaveCount(0);
-  await expect(page.getByLabel("Segments a day")).not.toBeEditable();
-  await expectAccessibleEverywhere(page);
-});
-
 test("the page works with a keyboard alone", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   noticesOf(desk).fill();
@@ -368,21 +353,6 @@ test("the page works with a keyboard alone", async ({ page, server, desk }) => {
   await tabTo("New chat", "switch");
   await page.keyboard.press("Space");
   await expect.poll(() => office.settings.types).not.toContain("new_chat");
-});
-
-test("the settings have no axe violation anywhere", async ({ page, server, desk }) => {
-  test.slow();
-  noticesOf(desk).fill();
-  officeOf(desk).settings.quiet_hours = {
-    time_zone: "America/New_York",
-    weekly: { monday: [{ from: "22:00", to: "07:00" }] },
-  };
-  await page.goto(`${server.url}/notifications`);
-  await page.getByText("burst pipe, flooding").click();
-  await page.getByText("Try other words").click();
-  await page.getByLabel("Segments a day").fill("9");
-  await expect(page.getByRole("button", { name: "Save" })).toBeVisible();
-  await expectAccessibleEverywhere(page);
 });
 
 test("a page that could not be read is tried again", async ({ page, server, desk, complaints }) => {

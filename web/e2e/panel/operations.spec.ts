@@ -1,7 +1,7 @@
 import { officeOf } from "../fake/admin/office.ts";
 import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { expectUnharmed } from "./office.ts";
 
 test("the log tells who changed what, from what to what, page by page", async ({ page, server, desk }) => {
   const office = officeOf(desk);
@@ -38,27 +38,6 @@ test("an agent who opens the log is told whose it is", async ({ page, server, de
   });
   await page.goto(`${server.url}/audit`);
   await expect(page.getByRole("heading", { name: "This needs an administrator" })).toBeVisible();
-});
-
-test("what the log says is only ever text, and there is no axe violation", async ({ page, server, desk }) => {
-  test.slow();
-  for (const text of PAYLOADS)
-    officeOf(desk).noted(
-      "recipient.update",
-      { name: { from: text, to: text } },
-      { actor: text, target: text },
-    );
-  officeOf(desk).noted(PAYLOADS[0], { [PAYLOADS[1]]: PAYLOADS[2] });
-  await page.goto(`${server.url}/audit`);
-  for (const text of PAYLOADS)
-    await expect(
-      page
-        .locator("bdi")
-        .and(page.getByText(text, { exact: true }))
-        .first(),
-    ).toHaveText(text);
-  await expectUnharmed(page);
-  await expectAccessibleEverywhere(page);
 });
 
 test("health says in plain words what is wrong and what mends it, and heals by itself", async ({
@@ -131,29 +110,4 @@ test("the check-up runs on demand", async ({ page, server }) => {
   await page.getByRole("button", { name: "Run the check-up" }).click();
   await expect(page.getByText("1 of 3 need a look.")).toBeVisible();
   await expect(page.getByText("Upgrade the account")).toBeVisible();
-});
-
-test("an agent sees how things are, and no more", async ({ page, server, desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/health`);
-  await expect(page.getByText("Everything works")).toBeVisible();
-  await expect(page.getByRole("heading", { name: "Check-up" })).toHaveCount(0);
-  expect(server.requests.filter((request) => request.includes("dead-letters"))).toEqual([]);
-});
-
-test("no axe violation on the health page", async ({ page, server, desk }) => {
-  test.slow();
-  const office = officeOf(desk);
-  office.setAside("new_chat", PAYLOADS[0]);
-  office.words[2] = {
-    part: "sms",
-    status: "warning",
-    title: "This is a dry run.",
-    remedy: "Add the credentials.",
-  };
-  office.words[1] = { part: "broker", status: "alarm", title: "It does not answer.", remedy: null };
-  await page.goto(`${server.url}/health`);
-  await page.getByRole("button", { name: "Run the check-up" }).click();
-  await expect(page.getByText("1 of 3 need a look.")).toBeVisible();
-  await expectAccessibleEverywhere(page);
 });

@@ -2,7 +2,7 @@ import type { Page } from "@playwright/test";
 import { officeOf } from "../fake/admin/office.ts";
 import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { copiedFrom, expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { copiedFrom, expectUnharmed } from "./office.ts";
 
 test("the name is changed, and everything shows it", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/inbox`);
@@ -202,26 +202,4 @@ test("logging out everywhere ends this session too", async ({ page, server, desk
   await page.getByRole("dialog").getByRole("button", { name: "Log out everywhere" }).click();
   await expect(page).toHaveURL(/\/login/);
   expect(desk.loggedIn).toBe(false);
-});
-
-test("no axe violation: the page, the code, the recovery codes", async ({ page, server, desk }) => {
-  test.slow();
-  officeOf(desk).passkeys.push({
-    id: "1",
-    credential: "AQID",
-    name: PAYLOADS[0],
-    created_at: "2026-10-05T09:00:00Z",
-    last_used_at: null,
-  });
-  await page.goto(`${server.url}/profile`);
-  await expect(page.getByText(PAYLOADS[0], { exact: true })).toBeVisible();
-  await expectAccessibleEverywhere(page);
-  await page.getByRole("button", { name: "Set up" }).click();
-  await expect(page.getByRole("img", { name: "QR code" })).toBeVisible();
-  await expectAccessibleEverywhere(page);
-  await page.getByLabel("Type the code").fill("123456");
-  await page.keyboard.press("Enter");
-  await expect(page.getByText("They are shown only now")).toBeVisible();
-  await expectAccessibleEverywhere(page);
-  await expectUnharmed(page);
 });

@@ -1,8 +1,7 @@
 /** Quick replies, as the owner words them. */
 import { problem } from "../fake/admin/route.ts";
-import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { expectAccessibleEverywhere } from "./office.ts";
 
 test("are added, edited, put into order, removed and brought back", async ({ page, server, desk }) => {
   const titles = () => desk.quickReplies.replies.map(({ title }) => title);
@@ -66,17 +65,6 @@ test("what the server refuses is said at its field", async ({ page, server, desk
   await expect(dialog.getByRole("alert")).toContainText("The server has a problem");
 });
 
-test("are only ever text", async ({ page, server, desk }) => {
-  desk.quickReplies.replies = PAYLOADS.map((text) => ({
-    id: crypto.randomUUID(),
-    title: text.slice(0, 40),
-    body: text,
-  }));
-  await page.goto(`${server.url}/quick-replies`);
-  await expect(page.getByRole("list", { name: "Quick replies" }).locator("p bdi")).toHaveText([...PAYLOADS]);
-  await expectUnharmed(page);
-});
-
 test("none: the page teaches what they are for", async ({ page, server, desk }) => {
   desk.quickReplies.replies = [];
   await page.goto(`${server.url}/quick-replies`);
@@ -93,12 +81,4 @@ test("there is room for fifty", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/quick-replies`);
   await expect(page.getByText("There is room for 50.")).toBeVisible();
   await expect(page.getByRole("button", { name: "Add a reply" })).toBeDisabled();
-});
-
-test("an agent reads them", async ({ page, server, desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/quick-replies`);
-  await expect(page.getByText("Only an administrator can change them.")).toBeVisible();
-  await expect(page.getByRole("main").getByRole("button")).toHaveCount(0);
-  await expectAccessibleEverywhere(page);
 });

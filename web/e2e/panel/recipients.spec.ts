@@ -1,9 +1,8 @@
 /** Who is texted: added, corrected, put into order, removed. */
 import { noticesOf } from "../fake/admin/notices.ts";
 import { problem } from "../fake/admin/route.ts";
-import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { expectAccessibleEverywhere } from "./office.ts";
 
 test("nobody is texted yet: the page says what to do, and a number is looked at while it is typed", async ({
   page,
@@ -187,25 +186,4 @@ test("somebody is removed only after a question", async ({ page, server, desk })
   await question.getByRole("button", { name: "Remove" }).click();
   await expect(page.getByRole("list", { name: "Recipients" })).not.toContainText("Luis Ortega");
   expect(noticesOf(desk).recipients.map(({ name }) => name)).toEqual(["Dana Whitfield", "Workshop phone"]);
-});
-
-test("a name is only ever text", async ({ page, server, desk }) => {
-  for (const [index, name] of PAYLOADS.entries()) noticesOf(desk).recipient(name, `+1415555010${index}`);
-  await page.goto(`${server.url}/notifications`);
-  const names = page.getByRole("list", { name: "Recipients" }).locator("bdi");
-  await expect(names).toHaveText([...PAYLOADS]);
-  await page.getByRole("button", { name: "Add", exact: true }).click();
-  const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Name").fill("<img src=x onerror=window.hit=1>");
-  await dialog.getByLabel("Mobile number").fill("415 555 0177");
-  await dialog.getByRole("button", { name: "Add" }).click();
-  await expect(names).toHaveCount(PAYLOADS.length + 1);
-  await page.getByRole("button", { name: /More for <script>/ }).click();
-  await page.getByRole("menuitem", { name: "Remove" }).click();
-  await expect(page.getByRole("dialog", { name: /^Remove <script>/ })).toContainText(PAYLOADS[0]);
-  await page.keyboard.press("Escape");
-  for (const recipient of noticesOf(desk).recipients) noticesOf(desk).text("new_chat", recipient, 1);
-  await page.getByRole("tab", { name: "Log" }).click();
-  await expect(page.getByRole("list", { name: "Texts" })).toContainText(PAYLOADS[1]);
-  await expectUnharmed(page);
 });

@@ -1,9 +1,7 @@
-import { ago } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { officeOf } from "../fake/admin/office.ts";
-import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { copiedFrom, expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { copiedFrom, expectAccessibleEverywhere } from "./office.ts";
 
 test("whoever is alone is told what colleagues are good for", async ({ page, server, desk }) => {
   officeOf(desk).others = [];
@@ -140,35 +138,4 @@ test("a refusal of the server is said in the dialog that asked", async ({ page, 
   await expect(dialog.getByRole("alert")).toContainText("Try again in 2 minutes");
   await dialog.getByRole("button", { name: "Make the link" }).click();
   await expect(dialog.getByText("/invite#")).toBeVisible();
-});
-
-test("an agent sees the team and changes nothing", async ({ page, server, desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/team`);
-  await expect(page.getByText("Luis Ortega")).toBeVisible();
-  await expect(page.getByRole("button", { name: /Invite|Change/ })).toHaveCount(0);
-  await expect(page.getByRole("link", { name: "Audit log" })).toHaveCount(0);
-});
-
-test("names are only ever text", async ({ page, server, desk }) => {
-  const office = officeOf(desk);
-  office.others = PAYLOADS.map((name) => office.member(name));
-  office.invite({ name: PAYLOADS[1], email: PAYLOADS[4], role: "agent" });
-  await page.goto(`${server.url}/team`);
-  for (const name of PAYLOADS)
-    await expect(page.locator("td bdi", { hasText: name }).first()).toHaveText(name);
-  await expectUnharmed(page);
-});
-
-test("no axe violation: the list, its menu, its dialogs", async ({ page, server, desk }) => {
-  test.slow();
-  const office = officeOf(desk);
-  office.others.push(office.member("Old Hand", { active: false, last_seen_at: ago(60 * 24 * 90) }));
-  office.invite({ name: "Sam Rivers", email: "sam@harbor.example", role: "agent" });
-  await page.goto(`${server.url}/team`);
-  await expect(page.getByText("Sam Rivers", { exact: true })).toBeVisible();
-  await expectAccessibleEverywhere(page);
-  await page.getByRole("button", { name: "Invite" }).click();
-  await expect(page.getByRole("dialog")).toBeVisible();
-  await expectAccessibleEverywhere(page);
 });

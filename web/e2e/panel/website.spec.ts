@@ -1,8 +1,7 @@
 import { noticesOf } from "../fake/admin/notices.ts";
 import { installation, officeOf } from "../fake/admin/office.ts";
-import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
-import { copiedFrom, expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+import { copiedFrom } from "./office.ts";
 
 test("whoever pastes the snippet sees it work without reloading", async ({ page, server, desk, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -148,45 +147,6 @@ test("when two save, the second chooses", async ({ page, server, desk }) => {
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByRole("button", { name: "Keep mine" }).click();
   await expect.poll(() => office.site.widget.colour).toBe("#5b3fa8");
-});
-
-test("what is edited while it is saved stays", async ({ page, server, desk }) => {
-  const office = officeOf(desk);
-  await page.goto(`${server.url}/website`);
-  const greeting = page.getByLabel("Greeting");
-  await greeting.fill("Hi!");
-  const open = server.hold();
-  await page.getByRole("button", { name: "Save" }).click();
-  await greeting.fill("Hi! Burst pipe?");
-  open();
-  await expect(page.getByText("Visitors see it when")).toBeVisible();
-  expect(office.site.widget.greeting).toBe("Hi!");
-  await expect(greeting).toHaveValue("Hi! Burst pipe?");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => office.site.widget.greeting).toBe("Hi! Burst pipe?");
-});
-
-test("an agent reads and changes nothing", async ({ page, server, desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/website`);
-  await expect(page.getByText("Administrators can change this.")).toBeVisible();
-  await expect(page.getByLabel("Code", { exact: true })).toBeDisabled();
-});
-
-test("texts are only ever text, and there is no axe violation", async ({ page, server, desk }) => {
-  test.slow();
-  const office = officeOf(desk);
-  office.site = {
-    ...office.site,
-    business_name: PAYLOADS[1],
-    widget: { ...office.site.widget, greeting: PAYLOADS[0] },
-  };
-  office.installations.push(installation(PAYLOADS[4], 60 * 24 * 30));
-  await page.goto(`${server.url}/website`);
-  await expect(page.getByTestId("preview")).toContainText(PAYLOADS[0]);
-  await expect(page.getByText(PAYLOADS[4])).toBeVisible();
-  await expectUnharmed(page);
-  await expectAccessibleEverywhere(page);
 });
 
 test("the owner chooses that name and number are asked for first", async ({ page, server, desk }) => {

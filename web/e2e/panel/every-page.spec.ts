@@ -1,0 +1,242 @@
+/** What has to hold on every page around the chats. Live Chat has tests of its own. */
+import type { Page } from "@playwright/test";
+import { ago, type Desk } from "../fake/admin/desk.ts";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { installation, type Office, officeOf } from "../fake/admin/office.ts";
+import { PAYLOADS } from "../payloads.ts";
+import { expect, test } from "./fixtures.ts";
+import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
+
+interface Row {
+  path: string;
+  /** What follows `#`. */
+  secret?: (office: Office) => string | undefined;
+  /** Puts payloads wherever people write. */
+  fill: (office: Office, desk: Desk) => unknown;
+  /** The texts that stand on the page then, by a selector of their elements. */
+  shows?: Record<string, readonly string[]>;
+  /** What fields hold then, by their labels. */
+  holds?: Record<string, string>;
+  /** Each leads on from the one before to a state that axe looks at, and in which `until` is read. */
+  steps?: { take: (page: Page) => Promise<unknown>; until: string }[];
+  agent?: {
+    reads: string[];
+    noButton?: RegExp;
+    locked?: (string | RegExp)[];
+    /** A known defect, which axe reports: nothing in the pane takes the focus, so keys may not scroll it. */
+    lacksFocus?: true;
+  };
+  /** A field that is saved by the bar, and what is said once it is. */
+  edit?: { label: string; says: RegExp; stored: (office: Office) => string | null | undefined };
+}
+
+const [SCRIPT, IMAGE, SVG, , ADDRESS] = PAYLOADS;
+const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
+const recipients = (desk: Desk) =>
+  PAYLOADS.map((name, index) => noticesOf(desk).recipient(name, `+1415555010${index}`));
+
+const PAGES: Row[] = [
+  {
+    path: "/notifications",
+    fill: (office, desk) => {
+      noticesOf(desk).fill();
+      recipients(desk);
+      const weekly = { monday: [{ from: "22:00", to: "07:00" }] };
+      office.settings.quiet_hours = { time_zone: "America/New_York", weekly };
+    },
+    shows: { "[aria-label=Recipients] bdi": PAYLOADS },
+    steps: [
+      {
+        take: async (page) => {
+          await page.getByText("burst pipe, flooding").click();
+          await page.getByText("Try other words").click();
+          await page.getByLabel("Segments a day").fill("9");
+        },
+        until: "Discard",
+      },
+      {
+        take: async (page) => {
+          await press(page, /More for <script>/);
+          await page.getByRole("menuitem", { name: "Remove" }).click();
+        },
+        until: `Remove ${SCRIPT}`,
+      },
+    ],
+    agent: {
+      reads: ["Only an administrator can change these settings.", "Luis Ortega"],
+      noButton: /^(Add$|Save$|Send|More for (?!.*Whitfield)|Move|Switch on)/,
+      locked: ["Segments a day", "Other countries", "your terms"],
+    },
+  },
+  {
+    path: "/notifications?tab=log",
+    fill: (_, desk) =>
+      recipients(desk)
+        .slice(0, 3)
+        .map((one) => noticesOf(desk).text("new_chat", one, 1)),
+    shows: { "[aria-label=Texts] *": [SCRIPT, IMAGE, SVG] },
+  },
+  {
+    path: "/quick-replies",
+    fill: (_, desk) => {
+      desk.quickReplies.replies = PAYLOADS.map((body) => ({
+        id: crypto.randomUUID(),
+        title: body.slice(0, 40),
+        body,
+      }));
+    },
+    shows: { "li p bdi": PAYLOADS },
+    agent: { reads: ["Only an administrator can change them."], noButton: /./ },
+  },
+  {
+    path: "/hours",
+    fill: (office) => Object.assign(office.settings, { business_name: IMAGE }),
+    holds: { Name: IMAGE },
+    steps: [
+      {
+        take: async (page) => {
+          await page.getByLabel("Tuesday from").fill("18:00");
+          await press(page, "Save");
+          await expect(page.getByRole("alert")).toBeVisible();
+        },
+        until: "Discard",
+      },
+    ],
+    agent: { reads: ["Administrators can change this."], locked: ["Monday from"], lacksFocus: true },
+    edit: { label: "Name", says: /^Saved$/, stored: (office) => office.settings.business_name },
+  },
+  {
+    path: "/website",
+    fill: ({ site, installations }) => {
+      site.business_name = IMAGE;
+      site.widget.greeting = SCRIPT;
+      installations.push(installation(ADDRESS, 60 * 24 * 30));
+    },
+    shows: { "[data-testid=preview] *": [SCRIPT], "main *": [ADDRESS] },
+    agent: { reads: ["Administrators can change this."], locked: [/^Code$/] },
+    edit: { label: "Greeting", says: /Visitors see it when/, stored: ({ site }) => site.widget.greeting },
+  },
+  {
+    path: "/team",
+    fill: (office) => {
+      office.others = PAYLOADS.map((name) => office.member(name));
+      office.others.push(office.member("Old Hand", { active: false, last_seen_at: ago(60 * 24 * 90) }));
+      office.invite({ name: IMAGE, email: ADDRESS, role: "agent" });
+    },
+    shows: { "td bdi": PAYLOADS },
+    steps: [{ take: (page) => press(page, "Invite"), until: "Cancel" }],
+    agent: { reads: ["Luis Ortega"], noButton: /Invite|Change/ },
+  },
+  {
+    path: "/health",
+    fill: (office) => {
+      office.setAside("new_chat", SCRIPT);
+      office.words[1] = { part: "broker", status: "alarm", title: "It does not answer.", remedy: null };
+      office.words[2] = {
+        part: "sms",
+        status: "warning",
+        title: "A dry run.",
+        remedy: "Add the credentials.",
+      };
+    },
+    shows: { "main *": [SCRIPT] },
+    steps: [{ take: (page) => press(page, "Run the check-up"), until: "1 of 3 need a look." }],
+    agent: { reads: ["Everything works"], noButton: /check-up/, lacksFocus: true },
+  },
+  {
+    path: "/audit",
+    fill: (office) => {
+      for (const text of PAYLOADS)
+        office.noted("recipient.update", { name: { from: text, to: text } }, { actor: text, target: text });
+      office.noted(SCRIPT, { [IMAGE]: SVG });
+    },
+    shows: { bdi: PAYLOADS },
+  },
+  {
+    path: "/profile",
+    fill: ({ passkeys }) =>
+      passkeys.push({ id: "1", credential: "AQID", name: SCRIPT, created_at: ago(60), last_used_at: null }),
+    shows: { "main *": [SCRIPT] },
+    steps: [
+      { take: (page) => press(page, "Set up"), until: "It cannot be scanned" },
+      {
+        take: async (page) => {
+          await page.getByLabel("Type the code").fill("123456");
+          await page.keyboard.press("Enter");
+        },
+        until: "They are shown only now",
+      },
+    ],
+  },
+  {
+    path: "/invite",
+    secret: ({ invitations }) => invitations[0]?.token,
+    fill: (office) => {
+      office.site.business_name = IMAGE;
+      office.invite({ name: SCRIPT, email: "sam@harbor.example", role: "agent" });
+    },
+    shows: { h1: [`Join ${IMAGE}`] },
+    holds: { "Your name": SCRIPT },
+  },
+];
+
+for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit } of PAGES) {
+  test(`${path}: what people wrote is only ever text, and there is no axe violation`, async ({
+    page,
+    server,
+    desk,
+  }) => {
+    test.slow();
+    fill(officeOf(desk), desk);
+    await page.goto(`${server.url}${path}${secret ? `#${secret(officeOf(desk))}` : ""}`);
+    for (const [selector, texts] of Object.entries(shows))
+      for (const text of texts)
+        await expect(page.locator(selector).filter({ hasText: text }).first()).toBeVisible();
+    for (const [label, value] of Object.entries(holds))
+      await expect(page.getByLabel(label, { exact: true })).toHaveValue(value);
+    await expectAccessibleEverywhere(page);
+    for (const { take, until } of steps) {
+      await take(page);
+      await expect(page.getByText(until).filter({ visible: true }).first()).toBeVisible();
+      await expectAccessibleEverywhere(page);
+    }
+    await expectUnharmed(page);
+  });
+
+  if (agent)
+    test(`${path}: an agent reads and changes nothing`, async ({ page, server, desk }) => {
+      test.slow();
+      noticesOf(desk).fill();
+      desk.me = { ...desk.me, role: "agent" };
+      const refused: string[] = [];
+      page.on("response", (answer) => answer.status() === 403 && refused.push(answer.url()));
+      await page.goto(`${server.url}${path}`);
+      const main = page.getByRole("main");
+      for (const text of agent.reads) await expect(main).toContainText(text);
+      for (const label of agent.locked ?? []) await expect(main.getByLabel(label).first()).not.toBeEditable();
+      await expect(main.getByRole("switch", { disabled: false })).toHaveCount(0);
+      if (agent.noButton) await expect(main.getByRole("button", { name: agent.noButton })).toHaveCount(0);
+      await expect(page.getByRole("link", { name: "Audit log" })).toHaveCount(0);
+      if (!agent.lacksFocus) await expectAccessibleEverywhere(page);
+      expect(refused).toEqual([]);
+    });
+
+  if (edit)
+    for (const how of ["further", "back to what it was"])
+      test(`${path}: what is edited ${how} while it is saved stays`, async ({ page, server, desk }) => {
+        const stored = () => edit.stored(officeOf(desk)) ?? "";
+        const meanwhile = how === "further" ? "Harbor & Sons" : stored();
+        await page.goto(`${server.url}${path}`);
+        const field = page.getByLabel(edit.label, { exact: true });
+        await field.fill("Harbor");
+        const open = server.hold();
+        await press(page, "Save");
+        await field.fill(meanwhile);
+        open();
+        await expect(page.getByText(edit.says)).toBeVisible();
+        expect(stored()).toBe("Harbor");
+        await expect(field).toHaveValue(meanwhile);
+        await press(page, "Save");
+        await expect.poll(stored).toBe(meanwhile);
+      });
+}
