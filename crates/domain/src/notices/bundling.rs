@@ -10,7 +10,7 @@ use std::time::Duration;
 use crate::company::clock::CompanyClock;
 use crate::conversations::sms_answer::label;
 use crate::notices::facts::NoticeFacts;
-use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::kind::NoticeKind;
 use crate::notices::network::{EmergencyShare, NetworkHash};
 use crate::text::simplify::simplify_phrase;
 use crate::time::Timestamp;

@@ -10,7 +10,6 @@ use deskbell_runtime::CancellationToken;
 use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 
-use crate::audit;
 use crate::state::AppState;
 
 const BATCH: i64 = 100;

@@ -3,7 +3,6 @@
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_http::{BoundedBody, Problem};
-use deskbell_live::hint;
 use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
 use serde::Deserialize;
 use serde_json::json;

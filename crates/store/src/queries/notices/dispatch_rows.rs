@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::bundling::{FloodLane, WINDOW};
+use deskbell_domain::notices::bundling::WINDOW;
 use deskbell_domain::notices::dispatch::{
     ClaimRequest, ConversationsNow, LatestNotices, RecentTexts, can_be_bundled, is_fresh,
 };

@@ -3,7 +3,6 @@
 use actix_web::web::Json;
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
-use deskbell_live::hint;
 use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
 use serde_json::Value;
 
