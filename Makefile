@@ -31,7 +31,7 @@ lint: rules ## Format, house rules, clippy
 
 rules: ## Format, house rules, and licences if cargo-deny is installed
 	cargo fmt --all --check
-	cargo xtask tidy
+	scripts/rules.sh
 	@if cargo deny --version >/dev/null 2>&1; then cargo deny --offline check bans licenses sources; \
 	else echo "cargo-deny is not installed: licences and sources are not checked"; fi
 
