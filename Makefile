@@ -3,9 +3,6 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-# What only tests need: places to die at.
-TEST_FEATURES := deskbell-sms-notifier/fault-points
-
 .PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup
 
 help: ## List these commands
@@ -27,7 +24,7 @@ test-web: ## Only what runs in browsers, on the servers that `make test` has bui
 	@scripts/test-web.sh $(ARGS)
 
 lint: rules ## Format, house rules, clippy
-	cargo clippy --workspace --all-targets --features $(TEST_FEATURES) --quiet -- -D warnings
+	cargo clippy --workspace --all-targets --quiet -- -D warnings
 
 rules: ## Format, house rules, and licences if cargo-deny is installed
 	cargo fmt --all --check

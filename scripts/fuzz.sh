@@ -15,7 +15,7 @@ if ! "$tool" --version 2>/dev/null | grep -qF "$version"; then
   python3 -m venv "$target/fuzz" || { echo "python3 with venv is needed: apt-get install python3-venv" >&2; exit 1; }
   "$target/fuzz/bin/pip" install --quiet --disable-pip-version-check "schemathesis==$version"
 fi
-if [ -z "${DESKBELL_TEST_PROGRAMS:-}" ]; then cargo build --quiet --bin deskbell; fi
+if [ -z "${DESKBELL_IS_BUILT:-}" ]; then cargo build --quiet --bin deskbell; fi
 
 data=$(mktemp -d)
 server=

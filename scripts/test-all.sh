@@ -4,16 +4,10 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/parts.sh
 
-# The notifier gets the fault points at which the behaviour tests kill it.
-features=deskbell-sms-notifier/fault-points
 if ! command -v npm >/dev/null; then
-  if [ -n "${CI:-}" ]; then
-    echo "node and npm are needed for the tests in browsers" >&2
-    exit 1
-  fi
+  if [ -n "${CI:-}" ]; then echo "node and npm are needed for the tests in browsers" >&2; exit 1; fi
   echo "node is not installed: the tests in browsers are left out"
 fi
-whole=(--workspace --features "$features")
 if cargo nextest --version >/dev/null 2>&1; then
   # Half of what the tests do is waiting for servers.
   runner=(cargo nextest run --no-fail-fast --test-threads $((3 * $(nproc))))
@@ -21,17 +15,15 @@ else
   runner=(cargo test --no-fail-fast)
 fi
 with_servers=${CARGO_TARGET_DIR:-target}/debug/with-servers
-# The build makes the programs that tests start, too.
-export DESKBELL_TEST_PROGRAMS=ready
 # Clippy compiles while it looks, so that nothing has to be built a second time.
 export RUSTC_WORKSPACE_WRAPPER=clippy-driver CLIPPY_ARGS=-Dwarnings
 
 part packages scripts/setup.sh || finish
 part web scripts/web.sh || finish
 part rules make --no-print-directory rules || true
-part build cargo build --quiet --lib --bins --tests --examples "${whole[@]}" || finish
-part rust "$with_servers" "${runner[@]}" "${whole[@]}" || true
-part fuzz "$with_servers" scripts/fuzz.sh || true
+part build cargo build --quiet --lib --bins --tests --examples --workspace || finish
+part rust "$with_servers" "${runner[@]}" --workspace || true
+DESKBELL_IS_BUILT=1 part fuzz "$with_servers" scripts/fuzz.sh || true
 if command -v npm >/dev/null; then
   part stories scripts/test-web.sh --project=embedded --project=services || true
   web_part units npm run units --prefix web

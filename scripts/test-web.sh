@@ -7,5 +7,5 @@ cd "$(dirname "$0")/.."
 scripts/web.sh
 programs=${CARGO_TARGET_DIR:-target}/debug
 DESKBELL_STAGE=$(realpath "$programs/deskbell-stage")
-export DESKBELL_STAGE DESKBELL_TEST_PROGRAMS=ready
+export DESKBELL_STAGE
 "$programs/with-servers" npm run e2e --prefix web -- "$@"

@@ -4,4 +4,6 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if cargo nextest --version >/dev/null 2>&1; then runner=(cargo nextest run --no-fail-fast); else runner=(cargo test --no-fail-fast); fi
-cargo run --quiet --package deskbell-testkit --bin with-servers -- "${runner[@]}" "$@"
+# Tests start these programs.
+cargo build --quiet --workspace --bins --examples
+"${CARGO_TARGET_DIR:-target}/debug/with-servers" "${runner[@]}" "$@"

@@ -8,11 +8,10 @@ use std::process::{Command, ExitStatus, Output};
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until};
+use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until, workspace_binary};
 use deskbell_twilio_sim::{AcceptedMessage, Behaviour, RequestRecord, SimHandle, SimSettings, TwilioSim};
 use tempfile::TempDir;
 
-use crate::binaries::binary;
 use crate::checker::{self, Facts};
 use crate::database::{Backlog, Database};
 use crate::ledger::Ledger;
@@ -101,23 +100,23 @@ impl Deployment {
     /// Starts any service that is not running, and waits until all are ready.
     pub async fn start_all(&mut self) {
         for service in Service::ALL {
-            self.start_service(service, &[]).await;
+            self.start_service(service).await;
         }
     }
 
     /// Starts a service unless it is running, and waits until it is ready.
-    pub async fn start_service(&mut self, service: Service, arguments: &[&str]) {
-        self.spawn(service, arguments);
+    pub async fn start_service(&mut self, service: Service) {
+        self.spawn(service, self.program(service), &[]);
         self.ready(service).await;
     }
 
-    /// Starts a service unless it is running.
-    pub fn spawn(&mut self, service: Service, arguments: &[&str]) {
+    /// Starts `binary` as a service, unless that is running.
+    pub fn spawn(&mut self, service: Service, binary: &str, arguments: &[&str]) {
         let program = self.program(service);
         if self.processes.contains_key(program) {
             return;
         }
-        let mut command = self.command(program);
+        let mut command = self.command(binary);
         let process = Process::spawn(program, command.args(arguments));
         self.processes.insert(program, process);
     }
@@ -174,7 +173,7 @@ impl Deployment {
 
     /// A command with this deployment's settings.
     pub fn command(&self, program: &str) -> Command {
-        let mut command = Command::new(binary(program));
+        let mut command = Command::new(workspace_binary(program));
         command.env_clear().env("RUST_BACKTRACE", "1").current_dir(self.folder.path());
         if self.setup.settings().any(|(name, _)| name == "MAIL_FROM") {
             command.env("MAIL_URL", self.smtp.url());

@@ -6,7 +6,6 @@
 //! `tests/days` runs the services in-process, because it has to move their clock.
 
 mod admin;
-mod binaries;
 pub mod checker;
 mod database;
 mod deployment;

@@ -93,7 +93,7 @@ pub fn workspace_binary(name: &str) -> PathBuf {
     let test = std::env::current_exe().expect("a process knows its program");
     // Tests are in `target/<profile>/deps`, binaries one level up.
     let path = test.ancestors().skip(1).map(|folder| folder.join(name)).find(|path| path.is_file());
-    path.unwrap_or_else(|| panic!("{name} has not been built; run `cargo build --bin {name}`"))
+    path.unwrap_or_else(|| panic!("{name} has not been built; run the tests with scripts/test.sh"))
 }
 
 /// A free loopback TCP port that no other call gets while this process lives.

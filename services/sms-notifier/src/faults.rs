@@ -77,27 +77,4 @@ impl Faults {
     pub fn pass(&self, point: FaultPoint) -> Result<(), Crash> {
         self.0.as_ref().map_or(Ok(()), |script| script(point))
     }
-
-    /// Parses `--kill-at POINT:N`, which aborts the process when it passes the point for the N-th time.
-    #[cfg(feature = "fault-points")]
-    pub fn from_arguments(mut arguments: impl Iterator<Item = String>) -> anyhow::Result<Self> {
-        use std::sync::atomic::{AtomicU32, Ordering};
-
-        use anyhow::Context as _;
-
-        let Some(wanted) = arguments.find(|argument| argument == "--kill-at").and_then(|_| arguments.next())
-        else {
-            return Ok(Self::none());
-        };
-        let (point, times) = wanted.split_once(':').unwrap_or((&wanted, "1"));
-        let (point, times): (FaultPoint, u32) =
-            (point.parse()?, times.parse().context("--kill-at POINT:TIMES")?);
-        let passed = AtomicU32::new(0);
-        Ok(Self::scripted(move |here| {
-            if here == point && passed.fetch_add(1, Ordering::SeqCst) + 1 == times {
-                std::process::abort();
-            }
-            Ok(())
-        }))
-    }
 }

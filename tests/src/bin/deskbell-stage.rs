@@ -53,7 +53,7 @@ async fn obey(deskbell: &mut Deployment, line: &str) -> Result<()> {
     };
     match verb {
         "kill" => deskbell.kill9(service),
-        "start" => deskbell.start_service(service, &[]).await,
+        "start" => deskbell.start_service(service).await,
         _ => bail!("nobody knows how to {verb}"),
     }
     Ok(())

@@ -9,6 +9,7 @@ use deskbell_twilio_sim::{FaultKind, FaultSpec};
 
 use crate::{MESSAGES_BETWEEN, impatient, judge, kills, start, visitors};
 
+const KILLABLE: &str = "examples/killable-notifier";
 /// The steps at which the notifier aborts itself when told to.
 const ABORTS_AT: [&str; 4] = ["received", "planned", "attempt_committed", "response_read"];
 /// Killed from outside at this step, because only the server knows when it is reached.
@@ -47,7 +48,7 @@ async fn abort_at(point: &str) {
     for kill in 1..=kills() {
         // Vary which pass through the fault point aborts.
         let passage = format!("{point}:{}", kill % 3 + 1);
-        deskbell.spawn(Service::SmsNotifier, &["--kill-at", &passage]);
+        deskbell.spawn(Service::SmsNotifier, KILLABLE, &[&passage]);
         let notifier = deskbell.process(Service::SmsNotifier);
         let status = eventually(&format!("{passage} is hit"), EVENTUALLY, async || notifier.status()).await;
         assert_eq!(status.signal(), Some(SIGABRT), "it ended otherwise:\n{}", notifier.log());
@@ -104,7 +105,7 @@ async fn frozen_past_its_leases_beside_another_one() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_fault_point_of_the_notifier_is_among_those_above() {
     let deskbell = Deployment::prepare(Mode::Services, impatient()).await;
-    let refused = deskbell.command("sms-notifier").args(["--kill-at", "nowhere"]).output();
+    let refused = deskbell.command(KILLABLE).arg("nowhere:1").output();
     let said = refused.expect("the notifier can be run").stderr;
     let said = String::from_utf8_lossy(&said).into_owned();
     let (_, names) = said.split_once("there are ").unwrap_or_else(|| panic!("it names its points: {said}"));

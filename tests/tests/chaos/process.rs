@@ -20,7 +20,7 @@ async fn kill_repeatedly(mode: Mode, name: &str) {
     for _kill in 0..kills() {
         load.goes_on(MESSAGES_BETWEEN).await;
         deskbell.kill9(Service::ChatApi);
-        deskbell.start_service(Service::ChatApi, &[]).await;
+        deskbell.start_service(Service::ChatApi).await;
     }
     judge(&deskbell, load, &format!("{name} killed {} times", kills())).await;
 }

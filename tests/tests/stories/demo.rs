@@ -11,7 +11,8 @@ const A_DAY: Duration = Duration::from_secs(150);
 #[tokio::test(flavor = "multi_thread")]
 async fn a_company_has_had_a_busy_day() {
     let mut deskbell = Deployment::prepare(Mode::Embedded, Setup::ordinary()).await;
-    deskbell.start_service(Service::AdminApi, &["demo"]).await;
+    deskbell.spawn(Service::AdminApi, "deskbell", &["demo"]);
+    deskbell.ready(Service::AdminApi).await;
     deskbell.process(Service::AdminApi).wait_for_line("the demo is ready", A_DAY);
 
     let admin = deskbell.admin().await;

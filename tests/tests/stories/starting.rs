@@ -179,7 +179,7 @@ async fn a_broker_that_is_away_keeps_no_message_from_being_taken() {
     let monitoring = format!("127.0.0.1:{}", free_port());
     let setup = Setup::ordinary().with("AMQP_URL", &away).with("MONITORING_BIND", &monitoring);
     let mut deskbell = Deployment::prepare(Mode::Services, setup).await;
-    deskbell.spawn(Service::ChatApi, &[]);
+    deskbell.spawn(Service::ChatApi, "chat-api", &[]);
     let ready = deskbell_e2e::eventually("chat-api says that it is ready", SOON, async || {
         deskbell.website.get("/readyz").await.ok().filter(|answer| answer.status.is_success())
     })
