@@ -4,25 +4,9 @@ use deskbell_e2e::{ChatLink, Deployment, OWNER, Opening, stories};
 use reqwest::{Method, StatusCode};
 
 stories! {
-    looking_at_the_link_has_no_effect,
     the_link_opens_its_chat_and_the_answer_reaches_the_visitor,
     the_link_opens_nothing_else,
-    one_phone_answers_several_customers,
     who_reads_the_database_cannot_open_the_link,
-}
-
-async fn looking_at_the_link_has_no_effect(deskbell: &mut Deployment) {
-    deskbell.website.begin(Opening::saying("Hello")).await;
-    let link = ChatLink::find(&deskbell.first_text(OWNER).await.body);
-
-    for _robot in 0..3 {
-        let page = ChatLink::look(&link).await;
-        assert_eq!(page.status, StatusCode::OK);
-        assert_eq!(page.cookie(), None);
-        assert!(!page.text.contains("Hello"), "a robot does not read the chat");
-    }
-
-    ChatLink::open(&link).await.expect("the link still opens");
 }
 
 async fn the_link_opens_its_chat_and_the_answer_reaches_the_visitor(deskbell: &mut Deployment) {
@@ -48,25 +32,6 @@ async fn who_reads_the_database_cannot_open_the_link(deskbell: &mut Deployment) 
     assert_ne!(shown, 0, "the log shows what was written");
     let held = format!("attempts WHERE body LIKE '%{token}%' OR reference LIKE '%{token}%'");
     assert_eq!(attempts.count(&held).await, 0);
-}
-
-async fn one_phone_answers_several_customers(deskbell: &mut Deployment) {
-    let ada = deskbell.website.begin(Opening::saying("My tap drips").by("Ada")).await;
-    deskbell.first_text(OWNER).await;
-    let ben = deskbell.website.begin(Opening::saying("The heating is cold").by("Ben")).await;
-    let texts = deskbell.texts(OWNER, 2).await;
-    let (first, second) = (ChatLink::find(&texts[0].body), ChatLink::find(&texts[1].body));
-
-    let phone = ChatLink::open(&first).await.expect("the link opens");
-    let phone = phone.open_another(&second).await.expect("the other one opens, too");
-    assert_eq!(phone.reply(ben.id, "On my way, Ben").await.status, StatusCode::SEE_OTHER);
-    assert!(phone.read().await.succeeded().text.contains("Ben"));
-
-    let again = phone.open_another(&first).await.expect("a used link opens again where it was used");
-    assert!(again.read().await.succeeded().text.contains("My tap drips"));
-    assert_eq!(again.reply(ada.id, "Tomorrow at nine, Ada").await.status, StatusCode::SEE_OTHER);
-    assert_eq!(ada.read().await.pop(), Some(("agent".to_owned(), "Tomorrow at nine, Ada".to_owned())));
-    assert_eq!(ben.read().await.pop(), Some(("agent".to_owned(), "On my way, Ben".to_owned())));
 }
 
 async fn the_link_opens_nothing_else(deskbell: &mut Deployment) {

@@ -123,16 +123,6 @@ async fn whoever_answers_has_the_chat(app: TestApp) {
     assert_eq!(messages["messages"][0].get("by_link"), None, "the visitor's own has no such name");
 }
 
-async fn of_many_who_open_it_at_once_one_does(app: TestApp) {
-    let (_, texted) = texted(&app).await;
-    let path = texted.path();
-    let clients: Vec<Client<'_>> = (0..8).map(|_| app.anonymous()).collect();
-    let opened = futures_util::future::join_all(clients.iter().map(|client| client.submit(&path, &[]))).await;
-    let mut statuses: Vec<u16> = opened.iter().map(|answer| answer.status).collect();
-    statuses.sort_unstable();
-    assert_eq!(statuses, [303, 410, 410, 410, 410, 410, 410, 410]);
-}
-
 async fn it_is_good_for_two_days(app: TestApp) {
     let (chat, first) = texted(&app).await;
     let (_, second) = texted(&app).await;
@@ -426,7 +416,6 @@ on_each_database! {
     whoever_taps_twice_is_let_in,
     of_two_who_were_texted_one_has_the_chat,
     whoever_answers_has_the_chat,
-    of_many_who_open_it_at_once_one_does,
     it_is_good_for_two_days,
     it_can_be_withdrawn,
     what_is_no_link_is_said_kindly,

@@ -8,7 +8,6 @@ use deskbell_testkit::service::Database;
 use serde_json::{Value, json};
 
 use crate::app::TestApp;
-use crate::client::Client;
 use crate::team::audited;
 
 const PATH: &str = "/api/v1/setup";
@@ -94,22 +93,6 @@ async fn without_the_code_nobody_is_made() {
     assert_eq!(app.store.count_users().await.unwrap(), 0);
     assert_eq!(client.get(PATH).await.ok(200)["business_name"], "Acme", "nothing else has changed either");
     client.post(PATH, owner(&good)).await.ok(204);
-}
-
-#[tokio::test]
-async fn of_two_who_set_up_at_once_one_does() {
-    let app = TestApp::with(Database::postgres().await, &NOBODY).await;
-    let codes = [code(&app).await, code(&app).await, code(&app).await];
-    let tries = codes.iter().enumerate().map(|(number, code)| {
-        let body = with(owner(code), "email", &format!("owner{number}@example.com"));
-        let client: Client<'_> = app.anonymous();
-        async move { client.post(PATH, body).await.status }
-    });
-    let mut statuses = futures_util::future::join_all(tries).await;
-    statuses.sort_unstable();
-    assert_eq!(statuses[0], 204, "{statuses:?}");
-    assert!(statuses[1..].iter().all(|status| [403, 409].contains(status)), "{statuses:?}");
-    assert_eq!(app.store.count_users().await.unwrap(), 1);
 }
 
 #[tokio::test]

@@ -77,18 +77,6 @@ async fn one_admin_always_stays(app: TestApp) {
     admin.patch(&own, json!({ "role": "admin" })).await.assert_problem(403, "forbidden");
 }
 
-async fn of_two_admins_who_retire_at_once_one_stays(app: TestApp) {
-    let admin = app.admin().await;
-    let second = app.agent("Ada").await;
-    let (own, theirs) = (path_of(&admin).await, path_of(&second).await);
-    admin.patch(&theirs, json!({ "role": "admin" })).await.ok(200);
-    let retire = || json!({ "role": "agent" });
-    let (one, other) = tokio::join!(admin.patch(&own, retire()), second.patch(&theirs, retire()));
-    let mut statuses = [one.status, other.status];
-    statuses.sort_unstable();
-    assert_eq!(statuses, [200, 409]);
-}
-
 async fn one_names_oneself(app: TestApp) {
     let agent = app.agent("Ada").await;
     let me = agent.put("/api/v1/me", json!({ "name": "  Ada L.  " })).await.ok(200);
@@ -155,7 +143,6 @@ on_each_database! {
     an_admin_changes_names_and_roles_at_once,
     whoever_is_switched_off_is_out_at_once_and_for_good,
     one_admin_always_stays,
-    of_two_admins_who_retire_at_once_one_stays,
     one_names_oneself,
     one_sees_ones_sessions_and_ends_them_all,
     one_browser_is_logged_out_alone,

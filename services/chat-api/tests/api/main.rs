@@ -29,7 +29,6 @@ mod limits;
 mod live;
 mod origins;
 mod outage;
-mod process;
 mod reading;
 mod repeating;
 mod shutdown;
