@@ -18,6 +18,7 @@ use crate::ledger::Ledger;
 use crate::setup::{ACCOUNT_SID, AUTH_TOKEN};
 use crate::{Admin, Answer, EVENTUALLY, Mode, SOON, Setup, Website, eventually, http};
 use addresses::Addresses;
+use deskbell_testkit::roles::{apply_roles, url_as};
 use ground::Ground;
 
 /// Time between two statuses of an SMS.
@@ -93,6 +94,7 @@ impl Deployment {
         if mode == Mode::Services {
             let migrated = deployment.deskbell(&["migrate"]);
             assert!(migrated.status.success(), "deskbell migrate: {}", text_of(&migrated));
+            apply_roles(deployment.ground.database_url());
         }
         deployment
     }
@@ -117,6 +119,9 @@ impl Deployment {
             return;
         }
         let mut command = self.command(binary);
+        if self.mode == Mode::Services {
+            command.env("DATABASE_URL", url_as(&program.replace('-', "_"), self.ground.database_url()));
+        }
         let process = Process::spawn(program, command.args(arguments));
         self.processes.insert(program, process);
     }
@@ -163,6 +168,10 @@ impl Deployment {
                 let status = self.terminate(service);
                 assert!(status.success(), "{service:?} ended on SIGTERM with {status}");
             }
+        }
+        // Background work only logs what its database role may not do.
+        for (program, process) in &self.ended {
+            assert!(!process.log().contains("permission denied"), "{program} lacks a grant in roles.sql");
         }
     }
 

@@ -13,6 +13,7 @@ mod openapi;
 mod postgres;
 mod process;
 mod rabbit;
+pub mod roles;
 #[cfg(feature = "service")]
 pub mod service;
 pub mod shared;

@@ -19,6 +19,7 @@ use tokio::runtime::Builder;
 use tokio::sync::oneshot;
 use tokio::task::{spawn_blocking, unconstrained};
 
+use crate::roles::{apply_roles, url_as};
 use crate::{TestDatabase, shared};
 
 /// 2026-05-28T20:26:40Z, a Thursday.
@@ -60,28 +61,43 @@ pub struct Parts {
 /// Builds a service, sends its port once it listens, and runs it until it is stopped.
 pub type Run = fn(Parts, oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()>;
 
+#[derive(Clone, Copy)]
+pub struct Service {
+    pub run: Run,
+    /// Whom it connects as on the shared PostgreSQL. The test's own pool is the owner's.
+    pub role: &'static str,
+}
+
 impl TestService {
     /// Migrates the database and starts a service. Of duplicate settings the last wins; empty ones are omitted.
-    pub async fn start(run: Run, database: Arc<Database>, bus: Bus, settings: &[(&str, &str)]) -> Self {
+    pub async fn start(
+        service: Service,
+        database: Arc<Database>,
+        bus: Bus,
+        settings: &[(&str, &str)],
+    ) -> Self {
         deskbell_runtime::tls::install_provider();
         let store = Store::open(&StoreOptions::new(database.url())).expect("the URL is a database's");
         store.migrate().await.expect("the database can be migrated");
+        if let Database::Postgres(_) = *database {
+            apply_roles(&database.url());
+        }
         // Start a second early, so that start-up rows sort before the test's: ids sort by millisecond.
         let start = Timestamp::from_micros(START_MICROS);
         let clock = Arc::new(ManualClock::new(start.minus(Duration::from_secs(1))));
-        let service = Self::run(run, database, store, bus, clock, settings, false).await;
+        let service = Self::run(service, database, store, bus, clock, settings, false).await;
         service.clock.set(start);
         service
     }
 
     /// Starts another service on the same database, bus and clock.
-    pub async fn beside(&self, run: Run, settings: &[(&str, &str)]) -> Self {
+    pub async fn beside(&self, service: Service, settings: &[(&str, &str)]) -> Self {
         let (database, clock) = (Arc::clone(&self.database), Arc::clone(&self.clock));
-        Self::run(run, database, self.store.clone(), self.bus.clone(), clock, settings, true).await
+        Self::run(service, database, self.store.clone(), self.bus.clone(), clock, settings, true).await
     }
 
     async fn run(
-        run: Run,
+        Service { run, role }: Service,
         database: Arc<Database>,
         store: Store,
         bus: Bus,
@@ -89,7 +105,10 @@ impl TestService {
         settings: &[(&str, &str)],
         is_second: bool,
     ) -> Self {
-        let url = database.url();
+        let url = match &*database {
+            Database::Postgres(database) => url_as(role, database.url()),
+            other => other.url(),
+        };
         let settings = settings_for(&url, settings);
         let shutdown = CancellationToken::new();
         let (sender, port) = oneshot::channel();

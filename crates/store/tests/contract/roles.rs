@@ -1,57 +1,27 @@
-//! Database roles: each service has the privileges it needs and no others.
+//! What the services' database roles may not do. That they may do their work is tried by the services' own tests
+//! and the stories, which connect as them.
 
-use std::process::Command;
-
+use deskbell_domain::people::recipient::RecipientRole;
+use deskbell_store::{Store, StoreOptions};
+use deskbell_testkit::roles::{ROLES, apply_roles, url_as};
 use diesel_async::{AsyncConnection as _, AsyncPgConnection, SimpleAsyncConnection as _};
 
+use crate::claims::{SENDER, claimed};
 use crate::db::Db;
+use crate::drafts::{NEW_CHAT, planned_many, recipient, started};
+use crate::transitions::accepted;
 
-mod people;
 mod reach;
-mod services;
-
-const DEPLOY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/postgres");
-const ROLES: [&str; 3] = ["chat_api", "admin_api", "sms_notifier"];
 
 async fn database() -> Db {
     let db = Db::postgres().await;
-    apply_roles(&db);
+    apply_roles(&db.url());
     db
-}
-
-/// Runs the deployment's scripts. Roles are server-wide, so conflicts with parallel tests are retried.
-fn apply_roles(db: &Db) {
-    let mut refusals = Vec::new();
-    while refusals.len() < 20 {
-        let mut psql = Command::new("psql");
-        psql.args(["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--single-transaction"]);
-        for file in ["roles.sql", "passwords.sql"] {
-            psql.arg(format!("--file={DEPLOY}/{file}"));
-        }
-        for role in ROLES {
-            psql.env(format!("POSTGRES_{}_PASSWORD", role.to_uppercase()), format!("it's {role}'s"));
-        }
-        let output = psql.arg(db.url()).output().expect("psql is installed");
-        let complaint = String::from_utf8_lossy(&output.stderr).into_owned();
-        if output.status.success() {
-            assert_eq!(complaint, "", "nothing to complain about");
-            return;
-        }
-        assert!(complaint.contains("concurrently"), "{complaint}");
-        refusals.push(complaint);
-    }
-    panic!("{refusals:?}");
-}
-
-fn url_of(db: &Db, role: &str) -> String {
-    let url = db.url();
-    let (_, server) = url.split_once('@').expect("a user stands before the server");
-    format!("postgres://{role}@{server}")
 }
 
 async fn refused(db: &Db, role: &str, statements: &[&str]) {
     for statement in statements {
-        let mut connection = AsyncPgConnection::establish(&url_of(db, role)).await.unwrap();
+        let mut connection = AsyncPgConnection::establish(&url_as(role, &db.url())).await.unwrap();
         let error = connection.batch_execute(statement).await.expect_err(&format!("{role}: {statement}"));
         assert!(error.to_string().contains("permission denied"), "{role}: {statement}: {error}");
     }
@@ -60,9 +30,9 @@ async fn refused(db: &Db, role: &str, statements: &[&str]) {
 #[tokio::test]
 async fn roles_can_be_applied_as_often_as_one_likes() {
     let db = database().await;
-    apply_roles(&db);
+    apply_roles(&db.url());
     db.execute("GRANT SELECT ON users TO chat_api; GRANT SELECT (phone) ON recipients TO chat_api").await;
-    apply_roles(&db);
+    apply_roles(&db.url());
     refused(&db, "chat_api", &["SELECT email FROM users", "SELECT phone FROM recipients"]).await;
 }
 
@@ -130,7 +100,7 @@ async fn nobody_makes_or_empties_tables() {
     }
     let nobody = "DO $$ BEGIN CREATE ROLE passer_by LOGIN; EXCEPTION WHEN OTHERS THEN NULL; END $$";
     db.execute(nobody).await;
-    let passer_by = AsyncPgConnection::establish(&url_of(&db, "passer_by")).await;
+    let passer_by = AsyncPgConnection::establish(&url_as("passer_by", &db.url())).await;
     assert!(passer_by.is_err(), "only the roles may connect");
 }
 
@@ -211,4 +181,24 @@ async fn admin_api_sees_no_visitors_tokens_and_sends_no_texts() {
         "UPDATE conversations SET seen_by_visitor = 1",
     ];
     refused(&database().await, "admin_api", &statements).await;
+}
+
+fn as_seen_by(role: &str, db: &Db) -> Store {
+    Store::open(&StoreOptions::new(url_as(role, &db.url()))).unwrap()
+}
+
+/// No story is old enough for this.
+#[tokio::test]
+async fn admin_api_can_forget_what_is_old() {
+    let db = database().await;
+    let (chat, owner) = (started(&db, "Hello").await, recipient(&db, RecipientRole::Owner, 1));
+    db.store.add_recipient(&owner, &db.entry("recipient.add")).await.unwrap();
+    planned_many(&db, &owner, NEW_CHAT, 1).await;
+    db.store.apply(SENDER, &[accepted(&db, claimed(&db).await[0].attempt_id)]).await.unwrap();
+    let (store, later) = (as_seen_by("admin_api", &db), db.in_s(9_999));
+    assert_eq!(store.forget_links(later).await.unwrap(), 1);
+    assert_eq!(store.forget_deliveries(later).await.unwrap(), 1);
+    assert_eq!(store.forget_audit(later).await.unwrap(), 1);
+    assert_eq!(store.forget_conversations(later).await.unwrap(), 1);
+    assert_eq!(store.conversation(chat.conversation_id).await.unwrap(), None);
 }

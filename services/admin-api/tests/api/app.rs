@@ -11,7 +11,7 @@ use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, Manu
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::user::{Session, User};
 use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
-use deskbell_testkit::service::{Database, Parts, TestService, memory_bus};
+use deskbell_testkit::service::{Database, Parts, Service, TestService, memory_bus};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 use tokio::sync::oneshot;
@@ -64,7 +64,7 @@ impl TestApp {
     /// `settings` override the defaults.
     pub(crate) async fn with(database: Arc<Database>, settings: &[(&str, &str)]) -> Self {
         let settings = [&DEFAULTS, settings].concat();
-        let service = TestService::start(run, database, memory_bus(), &settings).await;
+        let service = TestService::start(SERVICE, database, memory_bus(), &settings).await;
         let redirect = reqwest::redirect::Policy::none();
         let http = reqwest::Client::builder().no_proxy().redirect(redirect).build().unwrap();
         Self { service, http }
@@ -72,7 +72,7 @@ impl TestApp {
 
     /// Another instance on the same database, bus and clock.
     pub(crate) async fn beside(&self) -> Self {
-        Self { service: self.service.beside(run, &DEFAULTS).await, http: self.http.clone() }
+        Self { service: self.service.beside(SERVICE, &DEFAULTS).await, http: self.http.clone() }
     }
 
     pub(crate) fn url(&self, path: &str) -> String {
@@ -166,6 +166,8 @@ impl TestApp {
         self.store.append_message(append).await.unwrap();
     }
 }
+
+const SERVICE: Service = Service { run, role: "admin_api" };
 
 fn run(parts: Parts, listening: oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()> {
     async move {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use deskbell_bus::Bus;
 use deskbell_chat_api::Application;
-use deskbell_testkit::service::{Database, Parts, TestService, memory_bus};
+use deskbell_testkit::service::{Database, Parts, Service, TestService, memory_bus};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 use reqwest::Method;
@@ -68,13 +68,13 @@ impl TestApp {
     }
 
     async fn start_with(database: Arc<Database>, bus: Bus, settings: &[(&str, &str)]) -> Self {
-        let service = TestService::start(run, database, bus, &[&DEFAULTS, settings].concat()).await;
+        let service = TestService::start(SERVICE, database, bus, &[&DEFAULTS, settings].concat()).await;
         Self { service, http: reqwest::Client::builder().no_proxy().build().unwrap() }
     }
 
     /// Another instance on the same database, bus and clock.
     pub(crate) async fn beside(&self) -> Self {
-        Self { service: self.service.beside(run, &DEFAULTS).await, http: self.http.clone() }
+        Self { service: self.service.beside(SERVICE, &DEFAULTS).await, http: self.http.clone() }
     }
 
     pub(crate) async fn call(
@@ -163,6 +163,8 @@ impl TestApp {
         self.store.conversations(&Default::default(), 1_000).await.unwrap().len()
     }
 }
+
+const SERVICE: Service = Service { run, role: "chat_api" };
 
 fn run(parts: Parts, listening: oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()> {
     async move {

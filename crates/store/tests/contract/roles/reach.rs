@@ -18,8 +18,7 @@ use deskbell_store::model::reach::{ContactAuthor, ContactChange, ContactChanged,
 use deskbell_store::model::sms_answer::InboundSms;
 use deskbell_store::{ClaimedAttempt, StartConversation, Store};
 
-use super::services::as_seen_by;
-use super::{ROLES, apply_roles};
+use super::{ROLES, apply_roles, as_seen_by};
 use crate::claims::{Ask, SENDER, link_hash};
 use crate::db::Db;
 use crate::drafts::{NEW_CHAT, any_hash, planned_many, recipient, reply, started};
@@ -53,7 +52,7 @@ struct Services {
 impl Services {
     async fn of(db: Db) -> Self {
         if db.is_postgres() {
-            apply_roles(&db);
+            apply_roles(&db.url());
         }
         let [chat, admin, notifier] =
             ROLES.map(|role| if db.is_postgres() { as_seen_by(role, &db) } else { db.store.clone() });

@@ -2,7 +2,7 @@
 
 use deskbell_chat_api::Application;
 use deskbell_testkit::WebSocket;
-use deskbell_testkit::service::{Parts, TestService};
+use deskbell_testkit::service::{Parts, Service, TestService};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 use serde_json::json;
@@ -18,7 +18,7 @@ struct ChatApi(TestService);
 impl ChatApi {
     async fn beside(app: &TestApp) -> Self {
         let settings = [("CHAT_API_BIND", "127.0.0.1:0"), ("DESKBELL__CHAT_API__WORKERS", "1")];
-        Self(app.service.beside(run, &settings).await)
+        Self(app.service.beside(Service { run, role: "chat_api" }, &settings).await)
     }
 
     /// Opens a customer's chat window that has the messages up to `after_seq`.
