@@ -61,7 +61,7 @@ pub(crate) async fn insert_inbox(
         keys.into_iter().map(|event_id| InboxInsert { consumer, event_id, received_at: now }).collect();
     let fresh: Vec<EventId> = insert_rows!(conn, inbox::table, rows, inbox::event_id as EventId)?;
     let mut fresh: HashSet<EventId> = fresh.into_iter().collect();
-    Ok(events.iter().copied().filter(|event| fresh.remove(&*event)).collect())
+    Ok(events.iter().copied().filter(|event| fresh.remove(event)).collect())
 }
 
 pub(crate) async fn insert_deliveries<'a>(
@@ -182,8 +182,7 @@ pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> 
 }
 
 pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Timestamp) -> QueryResult<()> {
-    let keys = ids.to_vec();
-    diesel::update(outbox::table.filter(outbox::id.eq_any(keys)))
+    diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
         .set(outbox::lease_until.eq(lease_until))
         .execute(conn)
         .await

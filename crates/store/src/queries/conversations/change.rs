@@ -81,6 +81,7 @@ const fn seen(change: ConversationChange) -> Option<i64> {
     }
 }
 
+#[derive(Clone, Copy, Queryable)]
 struct LockedConversation {
     last_seq: i64,
     status: ConversationStatus,
@@ -104,15 +105,18 @@ impl LockedConversation {
 
 async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<LockedConversation>> {
     // A no-op update takes the row lock on both databases.
-    let held: Option<(ConversationStatus, Option<UserId>, Option<RecipientId>, Option<Timestamp>, i64)> =
-        diesel::update(row(id))
-            .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
-            .returning((dsl::status, dsl::assignee_id, dsl::taker_id, dsl::waiting_since, dsl::last_seq))
-            .get_result(conn)
-            .await
-            .optional()?;
-    let Some((status, assignee, taker, waiting_since, last_seq)) = held else { return Ok(None) };
-    Ok(Some(LockedConversation { last_seq, status, assignee, taker, is_answer_due: waiting_since.is_some() }))
+    diesel::update(row(id))
+        .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
+        .returning((
+            dsl::last_seq,
+            dsl::status,
+            dsl::assignee_id,
+            dsl::taker_id,
+            dsl::waiting_since.is_not_null(),
+        ))
+        .get_result(conn)
+        .await
+        .optional()
 }
 
 fn row(id: ConversationId) -> Filter<table::table, Eq<dsl::id, ConversationId>> {

@@ -76,15 +76,14 @@ pub(crate) async fn open_circuit(
     conn: &mut Conn,
     now: Timestamp,
 ) -> QueryResult<Option<(Timestamp, Option<i32>)>> {
-    let open: Option<(Timestamp, Option<i32>)> = dsl::sender_budgets
+    dsl::sender_budgets
         .filter(dsl::circuit_until.gt(now))
         .filter(dsl::circuit_until.le(now.plus(CIRCUIT_MAX)))
         .order(dsl::circuit_until.desc())
         .select((dsl::circuit_until.assume_not_null(), dsl::circuit_code))
         .first(conn)
         .await
-        .optional()?;
-    Ok(open.map(|(until, code)| (until, code)))
+        .optional()
 }
 
 pub(crate) async fn announce(

@@ -227,17 +227,17 @@ async fn texts(
 
 async fn note_told(conn: &mut Conn, recent: &mut RecentTexts) -> QueryResult<()> {
     let texts = recent.arrived();
-    let notices: Vec<(DeliveryId, Option<DeliveryId>, Option<RecipientId>, Option<ConversationId>)> =
-        deliveries::table
-            .filter(deliveries::id.eq_any(texts.clone()).or(deliveries::told_with.eq_any(texts)))
-            .select((
-                deliveries::id,
-                deliveries::told_with,
-                deliveries::recipient_id,
-                deliveries::conversation_id,
-            ))
-            .load(conn)
-            .await?;
+    type Told = (DeliveryId, Option<DeliveryId>, Option<RecipientId>, Option<ConversationId>);
+    let notices: Vec<Told> = deliveries::table
+        .filter(deliveries::id.eq_any(texts.clone()).or(deliveries::told_with.eq_any(texts)))
+        .select((
+            deliveries::id,
+            deliveries::told_with,
+            deliveries::recipient_id,
+            deliveries::conversation_id,
+        ))
+        .load(conn)
+        .await?;
     for (id, told_with, recipient, chat) in notices {
         if let (Some(recipient), Some(chat)) = (recipient, chat) {
             recent.note_told(told_with.unwrap_or(id), recipient, chat);

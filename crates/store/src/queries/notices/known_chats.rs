@@ -126,11 +126,7 @@ pub(crate) async fn customer(
         }
         None => true,
     };
-    Ok(Some(TextedCustomer {
-        needs_words,
-        last_words: last_words.map(|(words, at)| (words, at)),
-        conversation,
-    }))
+    Ok(Some(TextedCustomer { needs_words, last_words, conversation }))
 }
 
 /// Most customers give their name only after their first message.
