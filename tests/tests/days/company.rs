@@ -42,6 +42,7 @@ pub struct Company {
     /// How many texts are already in the transcript.
     texts: usize,
     mails: usize,
+    last_text_at: Timestamp,
     told: String,
     /// Transcript lines held back until the next action.
     caption: String,
@@ -73,6 +74,7 @@ impl Company {
             browsers: BTreeMap::new(),
             texts: 0,
             mails: 0,
+            last_text_at: Timestamp::default(),
             told: String::new(),
             caption: String::new(),
             shutdown,

@@ -112,7 +112,12 @@ impl Company {
         self.deskbell.admin().await.post(&path, &answer).await;
     }
 
-    async fn text(&self, person: &str, to: &str, words: &str) {
+    async fn text(&mut self, person: &str, to: &str, words: &str) {
+        // Texts are ordered by the time they arrive, and this clock stands still within a minute.
+        if self.last_text_at == self.clock.now() {
+            self.clock.advance(Duration::from_micros(1));
+        }
+        self.last_text_at = self.clock.now();
         let (from, to) = (
             self.gone.get(person).map_or_else(|| phone(person), String::as_str).to_owned(),
             Some(to.to_owned()),
