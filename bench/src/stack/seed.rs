@@ -34,7 +34,8 @@ impl SeedStack {
 
     pub(super) fn notifier(&self, site: &Site, twilio: SocketAddr) -> Launch {
         let mut launch = self.launch(site, "src/notifier.js", Ready::Writes("ready"));
-        launch.command.env("TWILIO_BASE_URL", format!("http://{twilio}"));
+        // The ledger makes it record each SMS before its request, as a notifier must that never texts twice.
+        launch.command.env("TWILIO_BASE_URL", format!("http://{twilio}")).env("SMS_LEDGER", "1");
         launch
     }
 
