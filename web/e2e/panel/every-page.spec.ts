@@ -23,8 +23,6 @@ interface Row {
     reads: string[];
     noButton?: RegExp;
     locked?: (string | RegExp)[];
-    /** A known defect, which axe reports: nothing in the pane takes the focus, so keys may not scroll it. */
-    lacksFocus?: true;
   };
   /** A field that is saved by the bar, and what is said once it is. */
   edit?: { label: string; says: RegExp; stored: (office: Office) => string | null | undefined };
@@ -102,7 +100,7 @@ const PAGES: Row[] = [
         until: "Discard",
       },
     ],
-    agent: { reads: ["Administrators can change this."], locked: ["Monday from"], lacksFocus: true },
+    agent: { reads: ["Administrators can change this."], locked: ["Monday from"] },
     edit: { label: "Name", says: /^Saved$/, stored: (office) => office.settings.business_name },
   },
   {
@@ -141,7 +139,7 @@ const PAGES: Row[] = [
     },
     shows: { "main *": [SCRIPT] },
     steps: [{ take: (page) => press(page, "Run the check-up"), until: "1 of 3 need a look." }],
-    agent: { reads: ["Everything works"], noButton: /check-up/, lacksFocus: true },
+    agent: { reads: ["Everything works"], noButton: /check-up/ },
   },
   {
     path: "/audit",
@@ -217,7 +215,7 @@ for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit
       await expect(main.getByRole("switch", { disabled: false })).toHaveCount(0);
       if (agent.noButton) await expect(main.getByRole("button", { name: agent.noButton })).toHaveCount(0);
       await expect(page.getByRole("link", { name: "Audit log" })).toHaveCount(0);
-      if (!agent.lacksFocus) await expectAccessibleEverywhere(page);
+      await expectAccessibleEverywhere(page);
       expect(refused).toEqual([]);
     });
 

@@ -24,8 +24,10 @@ import { ZoneField } from "./zone-field.tsx";
 
 export function BusinessPage() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
+  const isAdmin = useMe().role === "admin";
   return (
-    <main className="page">
+    // An agent has no field here, and keys scroll only what can take the focus.
+    <main className="page" tabIndex={isAdmin ? undefined : 0}>
       <PageHeader
         title="Opening hours"
         text="What the company is called, and when somebody is there. Outside these hours visitors are told when you are back, and a chat notifies you as “outside opening hours”."

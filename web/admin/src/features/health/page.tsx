@@ -25,7 +25,8 @@ export function HealthPage() {
     remedy,
   }));
   return (
-    <main className="page">
+    // An agent has no button here, and keys scroll only what can take the focus.
+    <main className="page" tabIndex={isAdmin ? undefined : 0}>
       <PageHeader
         title="Health"
         text="Whether messages come in and notices get out. It looks again by itself."
