@@ -89,6 +89,40 @@ impl DeliveryPolicy {
     }
 }
 
+/// What was learned about an attempt.
+#[derive(Clone, Debug)]
+pub enum Update {
+    /// Its request has ended.
+    Ended(SendOutcome, Jitter),
+    /// The provider has told its status, by callback or when asked.
+    Reported(StatusReport),
+    /// Its lease has expired while its request was in flight.
+    Interrupted,
+    /// It was looked for in the provider's list.
+    LookedUp { lookup: Lookup, started_at: Timestamp },
+}
+
+impl Update {
+    /// `None` if the delivery stays as it is. `is_latest` is whether the attempt is the delivery's latest.
+    pub fn transition(
+        &self,
+        progress: &Progress,
+        is_latest: bool,
+        policy: &DeliveryPolicy,
+        now: Timestamp,
+    ) -> Option<Transition> {
+        match self {
+            Self::Ended(outcome, jitter) => after_send(progress, is_latest, outcome, policy, *jitter, now),
+            Self::Reported(report) => after_status(progress, is_latest, report, policy, now),
+            Self::Interrupted | Self::LookedUp { .. } if !is_latest => None,
+            Self::Interrupted => after_crash(progress, now),
+            Self::LookedUp { lookup, started_at } => {
+                after_lookup(progress, *lookup, *started_at, policy, now)
+            }
+        }
+    }
+}
+
 /// A delivery's next state, and everything else to write in the same transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transition {

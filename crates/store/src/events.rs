@@ -13,6 +13,7 @@ use crate::model::event::{DeadLetter, OutboxEvent};
 methods! {
     in events:
 
+    pub change take_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent> = take_outbox;
     /// Returns false if the dead letter was already replayed.
     pub change replay(message: &DeadLetter, event: &OutboxEvent, entry: &AuditEntry) -> bool = replay;
     /// Deletes a dead letter. Returns false if it is gone or was replayed.

@@ -1,6 +1,6 @@
 //! Deliveries, and the texts that recipients send back.
 
-use deskbell_domain::delivery::Delivery;
+use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
@@ -55,8 +55,6 @@ methods! {
     pub read attempts_of(deliveries: &[Delivery]) -> Vec<Attempt> = deliveries::attempts_of;
     pub read deliveries_of_event(event: EventId, limit: i64) -> Vec<Delivery> = deliveries::of_event;
 
-    pub change take_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent> = due::take_outbox;
-
     /// Stores an SMS until it is settled. Returns false if it is a duplicate or belongs to no chat.
     pub change keep_sms_answer(sms: &InboundSms<'_>) -> bool = inbound_sms::keep;
     /// Applies a keyword such as STOP, unless the sender has sent a later one.
@@ -92,10 +90,10 @@ methods! {
     pub change take_ambiguous(
         providers: &[&str], now: Timestamp, lease_until: Timestamp, limit: i64,
     ) -> Vec<(Delivery, Attempt)> = unconfirmed::take_ambiguous;
-    /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. `again_at`
-    /// maps an attempt's start to its next check, if any.
+    /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Each is
+    /// scheduled to be asked for again, less and less often.
     pub change take_unconfirmed(
-        providers: &[&str], now: Timestamp, again_at: &(dyn Fn(Timestamp) -> Option<Timestamp> + Send + Sync), limit: i64,
+        providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
     ) -> Vec<Attempt> = unconfirmed::take_unconfirmed;
 }
 

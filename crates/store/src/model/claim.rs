@@ -1,6 +1,8 @@
 //! What the notifier asks of the store, and gets back.
 
-use deskbell_domain::delivery::{AttemptOutcome, Delivery, NewAttempt, NewDelivery, Progress, Transition};
+use deskbell_domain::delivery::{
+    AttemptOutcome, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress, Update,
+};
 use deskbell_domain::notices::dispatch::{Bundle, Company, Dispatch, Fate};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
@@ -56,13 +58,12 @@ pub struct AttemptEnd {
     pub code: Option<u32>,
 }
 
-/// Decides a transition under the delivery's row lock. The flag is true if the update is for its latest attempt.
-pub type Decide = Box<dyn Fn(&Progress, bool) -> Option<Transition> + Send + Sync>;
-
+#[derive(Clone, Debug)]
 pub struct DeliveryChange {
     pub attempt_id: AttemptId,
     pub end: AttemptEnd,
-    pub decide: Decide,
+    pub update: Update,
+    pub policy: DeliveryPolicy,
     pub now: Timestamp,
 }
 
@@ -74,15 +75,6 @@ pub struct AppliedChange {
     pub progress: Progress,
     /// Whether a transition took place.
     pub moved: bool,
-}
-
-impl std::fmt::Debug for DeliveryChange {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Change")
-            .field("attempt_id", &self.attempt_id)
-            .field("end", &self.end)
-            .finish_non_exhaustive()
-    }
 }
 
 impl Claim {

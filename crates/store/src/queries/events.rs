@@ -20,6 +20,7 @@ use crate::model::admin::AuditEntry;
 use crate::model::claim::{PlanEvent, RecordedEvent, plan_events};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::rows::{DeliveryInsert, InboxInsert, OutboxInsert};
+use crate::prepared::Prepared;
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
 
 pub(crate) use super::mark_published;
@@ -314,4 +315,29 @@ pub(crate) async fn write_event_once(
         Err(Error::DatabaseError(DatabaseErrorKind::UniqueViolation, _)) => Ok(false),
         Err(error) => Err(error),
     }
+}
+
+/// Leases unpublished events whose lease has expired. A lease ending later than a new one would counts as expired.
+pub(crate) async fn take_outbox(
+    conn: &mut Conn,
+    now: Timestamp,
+    lease_until: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<OutboxEvent>> {
+    let latest = lease_until.plus(CLOCK_SKEW_MAX);
+    in_transaction!(conn, async |conn| {
+        let due = outbox::table
+            .filter(outbox::published_at.is_null())
+            .filter(outbox::lease_until.le(now).or(outbox::lease_until.gt(latest)))
+            .order(outbox::lease_until)
+            .limit(limit)
+            .select(OutboxEvent::as_select());
+        let events: Vec<OutboxEvent> = locked_if_free!(due).load(conn).await?;
+        let ids: Vec<EventId> = events.iter().map(|event| event.id).collect();
+        let taken = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
+            .set(outbox::lease_until.eq(lease_until));
+        Prepared(taken).execute(conn).await?;
+        Ok(events)
+    })
+    .await
 }

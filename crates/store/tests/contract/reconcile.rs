@@ -3,9 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{
-    DeliveryPolicy, DeliveryState, Lookup, Resend, SendOutcome, after_crash, after_lookup, ask_again_at,
-};
+use deskbell_domain::delivery::{DeliveryPolicy, DeliveryState, Lookup, Resend, SendOutcome, Update};
 use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
@@ -31,7 +29,8 @@ async fn an_attempt_whose_sender_died_is_found_when_its_lease_ends(db: Db) {
     let crash = DeliveryChange {
         attempt_id: attempt,
         end: AttemptEnd::default(),
-        decide: Box::new(move |progress, _| after_crash(progress, now)),
+        update: Update::Interrupted,
+        policy: DeliveryPolicy::default(),
         now,
     };
     assert_eq!(applied(&db, crash).await, DeliveryState::Ambiguous);
@@ -96,7 +95,8 @@ pub fn not_found(db: &Db, attempt_id: AttemptId) -> DeliveryChange {
     DeliveryChange {
         attempt_id,
         end: AttemptEnd::default(),
-        decide: Box::new(move |progress, _| after_lookup(progress, Lookup::Missing, now, &policy, now)),
+        update: Update::LookedUp { lookup: Lookup::Missing, started_at: now },
+        policy,
         now,
     }
 }
@@ -108,9 +108,7 @@ async fn what_is_not_confirmed_is_asked_for_less_and_less_often(db: Db) {
     let mut asked_after_min = Vec::new();
     for minute in 1..1_000 {
         db.advance_s(60);
-        let now = db.now();
-        let again_at = move |started_at| ask_again_at(started_at, &policy, now);
-        let due = db.store.take_unconfirmed(TWILIO, now, &again_at, 10).await.unwrap();
+        let due = db.store.take_unconfirmed(TWILIO, db.now(), &policy, 10).await.unwrap();
         asked_after_min.extend(due.iter().map(|_| minute));
     }
     assert_eq!(asked_after_min, [5, 10, 20, 40, 80, 160, 320, 640]);

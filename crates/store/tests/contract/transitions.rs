@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::delivery::{
     AttemptOutcome, DeliveryPolicy, DeliveryReason, DeliveryState, Jitter, ProviderStatus, Rejection, Resend,
-    SendOutcome, StatusReport, after_send, after_status,
+    SendOutcome, StatusReport, Update,
 };
 use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::people::recipient::{DisabledReason, Recipient};
@@ -52,9 +52,8 @@ pub fn answer(db: &Db, attempt: AttemptId, outcome: SendOutcome) -> DeliveryChan
     DeliveryChange {
         attempt_id: attempt,
         end,
-        decide: Box::new(move |progress, current| {
-            after_send(progress, current, &outcome, &DeliveryPolicy::default(), Jitter(0), now)
-        }),
+        update: Update::Ended(outcome, Jitter(0)),
+        policy: DeliveryPolicy::default(),
         now,
     }
 }
@@ -80,9 +79,8 @@ pub fn callback(
     DeliveryChange {
         attempt_id: attempt,
         end: AttemptEnd { status: Some(word.to_owned()), ..Default::default() },
-        decide: Box::new(move |progress, current| {
-            after_status(progress, current, &report, &DeliveryPolicy::default(), now)
-        }),
+        update: Update::Reported(report),
+        policy: DeliveryPolicy::default(),
         now,
     }
 }
@@ -263,9 +261,8 @@ async fn what_arrived_in_the_end_shows_no_earlier_failure(db: Db) {
     let failure = DeliveryChange {
         attempt_id: first.attempt_id,
         end: AttemptEnd { code: report.code, ..Default::default() },
-        decide: Box::new(move |progress, current| {
-            after_status(progress, current, &report, &DeliveryPolicy::default(), now)
-        }),
+        update: Update::Reported(report),
+        policy: DeliveryPolicy::default(),
         now,
     };
     assert_eq!(applied(&db, failure).await, DeliveryState::Ready);

@@ -2,8 +2,7 @@
 
 use deskbell_domain::delivery::{
     AttemptOutcome, Delivery, DeliveryPolicy, DeliveryRecipient, DeliveryState, Jitter, Lookup, NewAttempt,
-    NewDelivery, Progress, ProviderStatus, SendOutcome, StatusReport, after_crash, after_lookup, after_send,
-    after_status,
+    NewDelivery, ProviderStatus, SendOutcome, StatusReport, Update,
 };
 use deskbell_domain::notices::bundling::{FloodRules, Summary};
 use deskbell_domain::notices::dispatch::ClaimRequest;
@@ -138,39 +137,22 @@ async fn send_what_is_due(app: &TestApp) -> Vec<Texted> {
 
 /// The provider accepts the text.
 pub(crate) async fn accepted(app: &TestApp, texted: &Texted) {
-    let now = app.clock.now();
     let outcome = SendOutcome::Accepted { sid: "SM1".to_owned(), report: ProviderStatus::Accepted.into() };
-    apply(app, texted, move |progress, current| {
-        let policy = DeliveryPolicy::default();
-        after_send(progress, current, &outcome, &policy, Jitter(0), now)
-    })
-    .await;
+    apply(app, texted, Update::Ended(outcome, Jitter(0))).await;
 }
 
 /// The request is interrupted, and the provider has no record of it.
 pub(crate) async fn lost(app: &TestApp, texted: &Texted) {
-    let now = app.clock.now();
-    apply(app, texted, move |progress, _| after_crash(progress, now)).await;
-    let policy = DeliveryPolicy { resend_when_unresolved: false, ..DeliveryPolicy::default() };
-    let later = now.plus(policy.reconcile_window);
-    apply(app, texted, move |progress, _| after_lookup(progress, Lookup::Missing, now, &policy, later)).await;
+    apply(app, texted, Update::Interrupted).await;
+    apply(app, texted, Update::LookedUp { lookup: Lookup::Missing, started_at: app.clock.now() }).await;
 }
 
 /// The carrier reports a status.
 pub(crate) async fn reported(app: &TestApp, texted: &Texted, status: ProviderStatus, code: Option<u32>) {
-    let now = app.clock.now();
-    let report = StatusReport { code, ..status.into() };
-    apply(app, texted, move |progress, current| {
-        after_status(progress, current, &report, &DeliveryPolicy::default(), now)
-    })
-    .await;
+    apply(app, texted, Update::Reported(StatusReport { code, ..status.into() })).await;
 }
 
-async fn apply(
-    app: &TestApp,
-    texted: &Texted,
-    decide: impl Fn(&Progress, bool) -> Option<deskbell_domain::delivery::Transition> + Send + Sync + 'static,
-) {
+async fn apply(app: &TestApp, texted: &Texted, update: Update) {
     let change = DeliveryChange {
         attempt_id: texted.attempt_id,
         end: AttemptEnd {
@@ -178,7 +160,12 @@ async fn apply(
             sid: Some("SM1".to_owned()),
             ..AttemptEnd::default()
         },
-        decide: Box::new(decide),
+        update,
+        policy: DeliveryPolicy {
+            resend_when_unresolved: false,
+            reconcile_window: Duration::ZERO,
+            ..DeliveryPolicy::default()
+        },
         now: app.clock.now(),
     };
     let moved = app.store.apply(SENDER, &[change]).await.unwrap();

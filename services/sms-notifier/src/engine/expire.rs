@@ -1,9 +1,8 @@
 //! Attempts whose process died become ambiguous.
 
-use deskbell_domain::delivery::{AttemptOutcome, after_crash};
-use deskbell_store::{AttemptEnd, DeliveryChange};
+use deskbell_domain::delivery::{AttemptOutcome, Update};
+use deskbell_store::AttemptEnd;
 
-use super::hints::of_applied;
 use super::reconcile::STEP_MAX;
 use super::{Engine, StepError};
 
@@ -12,17 +11,10 @@ impl Engine {
     pub async fn expire(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let lost = self.store.lost_attempts(now, STEP_MAX).await?;
-        let changes: Vec<DeliveryChange> = lost
-            .iter()
-            .map(|attempt_id| DeliveryChange {
-                attempt_id: *attempt_id,
-                end: AttemptEnd { outcome: Some(AttemptOutcome::Interrupted), ..AttemptEnd::default() },
-                decide: Box::new(move |progress, current| after_crash(progress, now).filter(|_| current)),
-                now,
-            })
-            .collect();
-        let applied = self.store.apply(self.provider.sender(), &changes).await?;
-        self.send_hints(of_applied(&applied));
+        let end = AttemptEnd { outcome: Some(AttemptOutcome::Interrupted), ..AttemptEnd::default() };
+        let changes: Vec<_> =
+            lost.iter().map(|id| self.change(*id, end.clone(), Update::Interrupted)).collect();
+        self.apply(&changes).await?;
         if !lost.is_empty() {
             tracing::warn!(
                 attempts = lost.len(),

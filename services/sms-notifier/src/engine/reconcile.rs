@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use deskbell_domain::delivery::after_lookup;
+use deskbell_domain::delivery::Update;
 use deskbell_store::model::delivery::Attempt;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
 
-use super::hints::of_applied;
 use super::{Engine, StepError};
 use crate::providers::LookupQuery;
 
@@ -30,8 +29,7 @@ impl Engine {
         }
         let looked_up = by_phone.iter().map(|(phone, attempts)| self.look_up(phone, attempts));
         let changes: Vec<DeliveryChange> = join_all(looked_up).await.into_iter().flatten().collect();
-        let applied = self.store.apply(self.provider.sender(), &changes).await?;
-        self.send_hints(of_applied(&applied));
+        self.apply(&changes).await?;
         Ok(due.len())
     }
 
@@ -41,17 +39,13 @@ impl Engine {
             .map(|attempt| LookupQuery { reference: &attempt.reference, started_at: attempt.started_at })
             .collect();
         let found = self.provider.look_up(phone, &queries).await;
-        let (now, policy) = (self.clock().now(), *self.policy());
         let changes = attempts.iter().zip(found).map(|(attempt, found)| {
-            let (started_at, lookup) = (attempt.started_at, found.lookup);
-            DeliveryChange {
-                attempt_id: attempt.id,
-                end: AttemptEnd { outcome: None, sid: found.sid, status: found.status, code: found.code },
-                decide: Box::new(move |progress, current| {
-                    after_lookup(progress, lookup, started_at, &policy, now).filter(|_| current)
-                }),
-                now,
-            }
+            let end = AttemptEnd { outcome: None, sid: found.sid, status: found.status, code: found.code };
+            self.change(
+                attempt.id,
+                end,
+                Update::LookedUp { lookup: found.lookup, started_at: attempt.started_at },
+            )
         });
         changes.collect()
     }

@@ -1,6 +1,7 @@
 //! Records how requests ended.
 
-use deskbell_domain::delivery::{AttemptOutcome, SendOutcome, after_send};
+use deskbell_domain::AttemptId;
+use deskbell_domain::delivery::{AttemptOutcome, SendOutcome, Update};
 use deskbell_store::{AttemptEnd, DeliveryChange};
 
 use super::hints::of_applied;
@@ -10,9 +11,8 @@ impl Engine {
     /// Records outcomes. Retry on error; if the process dies first, the leases expire and the attempts count as
     /// interrupted.
     pub async fn settle(&self, ended: &[Ended]) -> Result<(), StepError> {
-        let changes: Vec<DeliveryChange> = ended.iter().map(|ended| self.change(ended)).collect();
-        let applied = self.store.apply(self.provider.sender(), &changes).await?;
-        self.send_hints(of_applied(&applied));
+        let changes: Vec<DeliveryChange> = ended.iter().map(|ended| self.end_of(ended)).collect();
+        self.apply(&changes).await?;
         let counter = if self.sends_mail() { "mail_attempts_total" } else { "sms_attempts_total" };
         for ended in ended {
             metrics::counter!(counter, "outcome" => AttemptOutcome::from(&ended.sent.outcome).as_str())
@@ -21,25 +21,28 @@ impl Engine {
         Ok(())
     }
 
-    fn change(&self, ended: &Ended) -> DeliveryChange {
-        let (now, jitter) = (self.clock().now(), self.jitter());
-        let (policy, outcome) = (*self.policy(), ended.sent.outcome.clone());
-        let sid = match &outcome {
+    fn end_of(&self, Ended { attempt_id, sent }: &Ended) -> DeliveryChange {
+        let sid = match &sent.outcome {
             SendOutcome::Accepted { sid, .. } => Some(sid.clone()),
             _ => None,
         };
-        DeliveryChange {
-            attempt_id: ended.attempt_id,
-            end: AttemptEnd {
-                outcome: Some(AttemptOutcome::from(&outcome)),
-                sid,
-                status: ended.sent.status.clone(),
-                code: ended.sent.code,
-            },
-            decide: Box::new(move |progress, current| {
-                after_send(progress, current, &outcome, &policy, jitter, now)
-            }),
-            now,
-        }
+        let end = AttemptEnd {
+            outcome: Some((&sent.outcome).into()),
+            sid,
+            status: sent.status.clone(),
+            code: sent.code,
+        };
+        self.change(*attempt_id, end, Update::Ended(sent.outcome.clone(), self.jitter()))
+    }
+
+    pub(super) fn change(&self, attempt_id: AttemptId, end: AttemptEnd, update: Update) -> DeliveryChange {
+        DeliveryChange { attempt_id, end, update, policy: *self.policy(), now: self.clock().now() }
+    }
+
+    /// Moves the deliveries and tells open panels. Returns whether all the attempts are known.
+    pub(super) async fn apply(&self, changes: &[DeliveryChange]) -> Result<bool, StepError> {
+        let applied = self.store.apply(self.provider.sender(), changes).await?;
+        self.send_hints(of_applied(&applied));
+        Ok(applied.iter().all(Option::is_some))
     }
 }

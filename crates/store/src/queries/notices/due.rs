@@ -5,7 +5,7 @@ use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{DeliveryId, EventId, Timestamp};
+use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -14,9 +14,7 @@ use super::company::settings;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
-use crate::model::event::OutboxEvent;
-use crate::prepared::Prepared;
-use crate::schema::{conversations, deliveries, outbox};
+use crate::schema::{conversations, deliveries};
 
 /// Locks in id order.
 pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> QueryResult<Vec<Delivery>> {
@@ -72,29 +70,4 @@ pub(crate) async fn added(
         .limit(limit)
         .select((Conversation::as_select(), conversations::told_seq, conversations::unassigned_due_at));
     locked_if_free!(due).load(conn).await
-}
-
-/// Leases unpublished events whose lease has expired. A lease ending later than a new one would counts as expired.
-pub(crate) async fn take_outbox(
-    conn: &mut Conn,
-    now: Timestamp,
-    lease_until: Timestamp,
-    limit: i64,
-) -> QueryResult<Vec<OutboxEvent>> {
-    let latest = lease_until.plus(CLOCK_SKEW_MAX);
-    in_transaction!(conn, async |conn| {
-        let due = outbox::table
-            .filter(outbox::published_at.is_null())
-            .filter(outbox::lease_until.le(now).or(outbox::lease_until.gt(latest)))
-            .order(outbox::lease_until)
-            .limit(limit)
-            .select(OutboxEvent::as_select());
-        let events: Vec<OutboxEvent> = locked_if_free!(due).load(conn).await?;
-        let ids: Vec<EventId> = events.iter().map(|event| event.id).collect();
-        let taken = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
-            .set(outbox::lease_until.eq(lease_until));
-        Prepared(taken).execute(conn).await?;
-        Ok(events)
-    })
-    .await
 }

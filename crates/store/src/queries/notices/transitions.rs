@@ -51,7 +51,9 @@ pub(crate) async fn apply(
                 answers.push(None);
                 continue;
             };
-            let transition = (change.decide)(&delivery.progress(), attempt.number == delivery.attempts);
+            let is_latest = attempt.number == delivery.attempts;
+            let transition =
+                change.update.transition(&delivery.progress(), is_latest, &change.policy, change.now);
             let transition = match attempt.chat_number {
                 Some(_) => transition.map(|transition| or_from_main_number(transition, change.now)),
                 None => transition,

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::delivery::{Delivery, DeliveryState};
+use deskbell_domain::delivery::{Delivery, DeliveryPolicy, DeliveryState, ask_again_at};
 use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -28,11 +28,12 @@ pub(crate) async fn take_unconfirmed(
     conn: &mut Conn,
     providers: &[&str],
     now: Timestamp,
-    again_at: &(dyn Fn(Timestamp) -> Option<Timestamp> + Send + Sync),
+    policy: &DeliveryPolicy,
     limit: i64,
 ) -> QueryResult<Vec<Attempt>> {
     let states = [DeliveryState::Accepted, DeliveryState::Sent];
-    let taken = take(conn, &states, providers, now, again_at, limit).await?;
+    let again_at = |started_at| ask_again_at(started_at, policy, now);
+    let taken = take(conn, &states, providers, now, &again_at, limit).await?;
     // Carriers without delivery receipts leave a text at `sent`. Assume it arrived if it has not failed by now.
     let arrived = taken.iter().map(|(delivery, _)| delivery);
     let arrived =
