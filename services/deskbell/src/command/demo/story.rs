@@ -9,16 +9,19 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::clock::StoryClock;
-use super::company::{AGENT, CHATS, Chat, OWNER, PHONES, QUICK_REPLY, WEBSITE, Writer};
+use super::company::{AGENT, OWNER, PHONES, QUICK_REPLY, WEBSITE};
 use super::desk::{DemoClient, StaffMember};
 
 /// A little before the first line.
 pub(super) const BEGINS_BEFORE: Duration = Duration::from_secs(26 * 3_600);
 
-#[derive(Clone, Copy)]
-enum Event {
-    Line(Writer, &'static str),
-    Closed,
+/// One line of a conversation in `chats.txt`.
+struct Line {
+    minutes_ago: u64,
+    /// The conversation's first line, as JSON.
+    customer: &'static str,
+    who: &'static str,
+    text: &'static str,
 }
 
 struct OngoingChat {
@@ -29,16 +32,15 @@ struct OngoingChat {
 /// Plays the whole story; afterwards the clock shows the present.
 pub(super) async fn tell(desk: &mut DemoClient, clock: &StoryClock) -> anyhow::Result<()> {
     prepare(desk).await?;
-    let mut going: HashMap<usize, OngoingChat> = HashMap::new();
-    for (minutes, number, event) in in_order() {
+    let mut going = HashMap::new();
+    for line in lines().context("chats.txt has a line that is not `MINUTES Who: text`")? {
         desk.settled().await?;
-        clock.move_to(Duration::from_secs(minutes * 60));
-        let chat = &CHATS[number];
-        match going.get(&number) {
+        clock.move_to(Duration::from_secs(line.minutes_ago * 60));
+        match going.get(line.customer) {
             None => {
-                going.insert(number, begin(desk, chat).await?);
+                going.insert(line.customer, begin(desk, &line).await?);
             }
-            Some(known) => happen(desk, known, event).await?,
+            Some(chat) => happen(desk, chat, &line).await?,
         }
     }
     desk.settled().await?;
@@ -46,15 +48,19 @@ pub(super) async fn tell(desk: &mut DemoClient, clock: &StoryClock) -> anyhow::R
     Ok(())
 }
 
-/// All events as (minutes ago, chat index, event), oldest first.
-fn in_order() -> Vec<(u64, usize, Event)> {
-    let mut events: Vec<(u64, usize, Event)> = Vec::new();
-    for (number, chat) in CHATS.iter().enumerate() {
-        events.extend(chat.lines.iter().map(|(ago, by, text)| (*ago, number, Event::Line(*by, text))));
-        events.extend(chat.closed.map(|ago| (ago, number, Event::Closed)));
+/// The lines of all conversations, oldest first.
+fn lines() -> Option<Vec<Line>> {
+    let mut lines = Vec::new();
+    for chat in include_str!("chats.txt").split("\n\n").skip(1) {
+        let (customer, rest) = chat.split_once('\n')?;
+        for line in rest.lines() {
+            let (minutes, said) = line.trim().split_once(' ')?;
+            let (who, text) = said.split_once(':')?;
+            lines.push(Line { minutes_ago: minutes.parse().ok()?, customer, who, text: text.trim() });
+        }
     }
-    events.sort_by_key(|(ago, number, _)| (std::cmp::Reverse(*ago), *number));
-    events
+    lines.sort_by_key(|line| std::cmp::Reverse(line.minutes_ago));
+    Some(lines)
 }
 
 async fn prepare(desk: &mut DemoClient) -> anyhow::Result<()> {
@@ -92,19 +98,19 @@ async fn prepare(desk: &mut DemoClient) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn begin(desk: &DemoClient, chat: &Chat) -> anyhow::Result<OngoingChat> {
-    let page = format!("{WEBSITE}{}", chat.page);
+async fn begin(desk: &DemoClient, first: &Line) -> anyhow::Result<OngoingChat> {
+    let customer: Value = serde_json::from_str(first.customer)?;
+    let page = format!("{WEBSITE}{}", customer["page"].as_str().unwrap_or("/"));
     desk.visit(&page).await?;
-    let (_, _, text) = chat.lines[0];
     let request = json!({
         "client_message_id": ClientMessageId::mint(&SystemClock),
-        "body": text,
-        "name": chat.name,
-        "email": chat.email,
-        "phone": chat.phone,
+        "body": first.text,
+        "name": customer["name"],
+        "email": customer["email"],
+        "phone": customer["phone"],
         "page_url": page,
-        "locale": chat.locale,
-        "urgent": chat.urgent,
+        "locale": customer["locale"].as_str().unwrap_or("en"),
+        "urgent": customer["urgent"] == true,
     });
     let begun = desk.visitor(None, "/conversations", request).await?;
     let field = |name: &str| {
@@ -114,23 +120,23 @@ async fn begin(desk: &DemoClient, chat: &Chat) -> anyhow::Result<OngoingChat> {
     Ok(OngoingChat { id: field("conversation_id")?, visitor_token: field("visitor_token")? })
 }
 
-async fn happen(desk: &DemoClient, chat: &OngoingChat, event: Event) -> anyhow::Result<()> {
-    let at_desk = |rest: &str| format!("/conversations/{}/{rest}", chat.id);
-    match event {
-        Event::Line(Writer::Customer, text) => {
-            desk.visitor(Some(&chat.visitor_token), &at_desk("messages"), message(text)).await?;
+async fn happen(desk: &DemoClient, chat: &OngoingChat, Line { who, text, .. }: &Line) -> anyhow::Result<()> {
+    let path = |rest: &str| format!("/conversations/{}/{rest}", chat.id);
+    match *who {
+        "Customer" => {
+            desk.visitor(Some(&chat.visitor_token), &path("messages"), message(text)).await.map(drop)
         }
-        Event::Line(Writer::Owner, text) => reply(desk, StaffMember::Owner, chat, text).await?,
-        Event::Line(Writer::Agent, text) => reply(desk, StaffMember::Agent, chat, text).await?,
-        Event::Line(Writer::Note, text) => {
+        "Owner" => reply(desk, StaffMember::Owner, chat, text).await,
+        "Agent" => reply(desk, StaffMember::Agent, chat, text).await,
+        "Note" => {
             let note = json!({ "client_note_id": ClientNoteId::mint(&SystemClock), "body": text });
-            desk.panel(StaffMember::Agent, Method::POST, &at_desk("notes"), Some(note)).await?;
+            desk.panel(StaffMember::Agent, Method::POST, &path("notes"), Some(note)).await.map(drop)
         }
-        Event::Closed => {
-            desk.panel(StaffMember::Owner, Method::POST, &at_desk("close"), Some(json!({}))).await?;
+        "Closed" => {
+            desk.panel(StaffMember::Owner, Method::POST, &path("close"), Some(json!({}))).await.map(drop)
         }
+        other => anyhow::bail!("chats.txt: {other} is none of Customer, Owner, Agent, Note and Closed"),
     }
-    Ok(())
 }
 
 /// Claims the conversation first if it is unassigned.
@@ -154,18 +160,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_story_is_in_order_and_begins_every_chat_with_its_customer() {
-        let events = in_order();
-        assert!(events.is_sorted_by_key(|(ago, _, _)| std::cmp::Reverse(*ago)));
-        assert!(Duration::from_secs(events[0].0 * 60) < BEGINS_BEFORE);
-        for (number, chat) in CHATS.iter().enumerate() {
-            let mut of_chat = events.iter().filter(|(_, of, _)| *of == number);
-            assert!(
-                matches!(of_chat.next(), Some((_, _, Event::Line(Writer::Customer, _)))),
-                "{:?}",
-                chat.name
-            );
-            assert!(chat.lines.is_sorted_by_key(|(ago, _, _)| std::cmp::Reverse(*ago)), "{:?}", chat.name);
+    fn the_story_fits_its_time_and_begins_every_chat_with_its_customer() {
+        let lines = lines().unwrap();
+        assert!(Duration::from_secs(lines[0].minutes_ago * 60) < BEGINS_BEFORE);
+        for line in &lines {
+            let first = lines.iter().find(|first| first.customer == line.customer).unwrap();
+            assert_eq!(first.who, "Customer", "{}", line.customer);
         }
     }
 }
