@@ -63,7 +63,7 @@ methods! {
     pub read inbound_sms_noted_since() -> Option<Timestamp> = inbound_sms::noted_since;
     pub change forget_inbound_sms(before: Timestamp) -> usize = inbound_sms::forget;
 
-    pub change look_again(now: Timestamp) -> usize = look_again::look_again;
+    pub change reschedule(now: Timestamp) -> usize = reschedule::reschedule;
 
     /// Each notifier calls this every few seconds with whom it can mail. Returns whether any notifier can; if
     /// none can, pending mails are given up.

@@ -50,7 +50,7 @@ async fn every(engine: &Engine, watch: Watch, shutdown: &CancellationToken) {
     while shutdown.run_until_cancelled(tokio::time::sleep(interval)).await.is_some() {
         let result = match watch {
             Watch::MailServer => engine.announce_mail().await,
-            Watch::PutOff => engine.look_again().await.map(|_| ()),
+            Watch::PutOff => engine.reschedule().await.map(|_| ()),
             Watch::Leases => engine.expire().await.map(|_| ()),
             Watch::Ambiguous => engine.reconcile().await.map(|_| ()),
             Watch::Unconfirmed => engine.ask().await.map(|_| ()),

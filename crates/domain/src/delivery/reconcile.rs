@@ -50,8 +50,8 @@ pub fn after_lookup(
     match lookup {
         Lookup::Found(report) => after_status(progress, true, &report, policy, now),
         Lookup::NoAnswer if too_old => unknown(DeliveryReason::ProviderSilent),
-        Lookup::NoAnswer => Some(look_again(age, window, now)),
-        Lookup::Missing if age < window => Some(look_again(age, window, now)),
+        Lookup::NoAnswer => Some(look_up_later(age, window, now)),
+        Lookup::Missing if age < window => Some(look_up_later(age, window, now)),
         Lookup::Missing if is_repeated => Some(Transition {
             next_at: Some(now),
             resend: Some(Resend::PossibleDuplicate),
@@ -72,7 +72,7 @@ pub fn ask_again_at(started_at: Timestamp, policy: &DeliveryPolicy, now: Timesta
 }
 
 /// Delays by half the attempt's age, between 2 and 60 seconds, but not past the end of the window.
-fn look_again(age: Duration, window: Duration, now: Timestamp) -> Transition {
+fn look_up_later(age: Duration, window: Duration, now: Timestamp) -> Transition {
     let left = window.checked_sub(age).filter(|left| !left.is_zero()).unwrap_or(Duration::MAX);
     let pause = (age / 2).clamp(Duration::from_secs(2), Duration::from_secs(60)).min(left);
     ambiguous(DeliveryReason::LookingUp, now.plus(pause))

@@ -230,7 +230,7 @@ impl<'a> Dispatch<'a> {
         if let Some(end) = if_too_old(&delivery.progress(), self.request.policy, now) {
             return Some((end, Fate::GivenUp));
         }
-        let wait = match conversations.look_again(delivery, self.company, now) {
+        let wait = match conversations.recheck(delivery, self.company, now) {
             Err(reason) => return Some((no_longer_due(&delivery.progress(), reason), Fate::Withdrawn)),
             Ok(not_before) if not_before > now => {
                 match delivery.reason.filter(|reason| reason.is_held_back()) {

@@ -6,7 +6,7 @@ use crate::conversations::sms_answer::quoted;
 use crate::delivery::DeliveryReason;
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
-use crate::notices::recipients::{ChatSince, look_again};
+use crate::notices::recipients::{ChatSince, recheck};
 use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -25,7 +25,7 @@ pub fn due_at(
 ) -> Result<Timestamp, DeliveryReason> {
     let at = if is_at_desk { now.plus(DESK_GRACE) } else { now };
     let notice = (NoticeKind::HandedOver, &NoticeFacts::default());
-    look_again(notice, settings, Some(to), ChatSince::default(), at).map(|(_, due_at)| due_at)
+    recheck(notice, settings, Some(to), ChatSince::default(), at).map(|(_, due_at)| due_at)
 }
 
 /// The customer's first words give the topic, and stand in for a missing name.

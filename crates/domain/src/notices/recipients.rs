@@ -99,7 +99,7 @@ pub struct ChatSince {
 
 /// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the reason
 /// to drop it.
-pub fn look_again<'a>(
+pub fn recheck<'a>(
     (kind, facts): (NoticeKind, &NoticeFacts),
     settings: &NotificationSettings,
     recipient: Option<&'a Recipient>,

@@ -8,7 +8,7 @@ use crate::delivery::DeliveryReason;
 use crate::ids::RecipientId;
 use crate::notices::facts::{AnswerFacts, NoticeFacts};
 use crate::notices::kind::{NoticeKind, NoticeType};
-use crate::notices::recipients::{ChatSince, look_again};
+use crate::notices::recipients::{ChatSince, recheck};
 use crate::people::recipient::Recipient;
 use crate::phone::{PhoneNumber, dialled};
 use crate::time::Timestamp;
@@ -68,7 +68,7 @@ impl Unreached<'_> {
         let notice = (NoticeKind::CustomerUnreached, &facts);
         let told = people
             .into_iter()
-            .flat_map(|person| look_again(notice, settings, Some(person), ChatSince::default(), at))
+            .flat_map(|person| recheck(notice, settings, Some(person), ChatSince::default(), at))
             .collect();
         (facts, told)
     }

@@ -106,10 +106,10 @@ async fn a_raised_cap_lets_go_what_was_held_back(db: Db) {
     db.advance_s(60);
     planned_many(&db, &recipient(&db, Owner, 1), NEW_CHAT, 3).await;
     assert_eq!(Ask::default().of(&db, &db.store).await.held_back, 2);
-    assert_eq!(db.store.look_again(db.now()).await.unwrap(), 0, "nothing has changed");
+    assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 0, "nothing has changed");
     with_cap_instead(&db, 100).await;
     db.advance_s(1);
-    assert_eq!(db.store.look_again(db.now()).await.unwrap(), 2);
+    assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 2);
     let bodies: Vec<String> = claimed(&db).await.into_iter().map(|attempt| attempt.body).collect();
     assert_eq!(bodies, ["To Person 1 of 2"]);
 }

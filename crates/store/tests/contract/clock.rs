@@ -42,8 +42,8 @@ async fn no_text_waits_for_a_clock_that_was_ahead(db: Db) {
         planned_many(&db, &owner, URGENT_CHAT, 1).await;
         let claim = ask.of(&db, &db.store).await;
         assert_eq!(claim.attempts[0].delivery.kind, URGENT_CHAT, "{ahead_s} s ahead");
-        assert!(db.store.look_again(db.now()).await.unwrap() > 0);
-        assert_eq!(db.store.look_again(db.now()).await.unwrap(), 0, "once is enough");
+        assert!(db.store.reschedule(db.now()).await.unwrap() > 0);
+        assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 0, "once is enough");
         for _ in 0..20 {
             db.advance_s(60);
             ask.of(&db, &db.store).await;

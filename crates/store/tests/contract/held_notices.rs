@@ -153,7 +153,7 @@ async fn quiet_hours_that_are_over_hold_nothing_back(db: Db) {
     held(&db, &owner, &chat, &[NEW_CHAT]).await;
     let sent_after_a_look = async || {
         db.advance_s(1);
-        db.store.look_again(db.now()).await.unwrap();
+        db.store.reschedule(db.now()).await.unwrap();
         claimed(&db).await.len()
     };
     assert_eq!(sent_after_a_look().await, 0);

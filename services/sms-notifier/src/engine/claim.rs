@@ -66,8 +66,8 @@ impl Engine {
     }
 
     /// Makes postponed notices due if the reason no longer applies; returns how many.
-    pub async fn look_again(&self) -> Result<usize, StepError> {
-        Ok(self.store.look_again(self.clock().now()).await?)
+    pub async fn reschedule(&self) -> Result<usize, StepError> {
+        Ok(self.store.reschedule(self.clock().now()).await?)
     }
 
     /// Composes the text. Each attempt has its own link, which identifies its text at the provider.

@@ -7,7 +7,7 @@ use super::Company;
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::kind::NoticeKind;
-use crate::notices::recipients::{ChatSince, look_again};
+use crate::notices::recipients::{ChatSince, recheck};
 use crate::people::recipient::Recipient;
 use crate::time::Timestamp;
 
@@ -49,7 +49,7 @@ impl LatestNotices {
 
 impl ConversationsNow {
     /// Updates the notice to its recipient's current number or address. Returns when it may be sent.
-    pub(super) fn look_again(
+    pub(super) fn recheck(
         &self,
         delivery: &mut Delivery,
         Company { settings, recipients }: &Company,
@@ -80,7 +80,7 @@ impl ConversationsNow {
         let person = recipients.iter().find(|person| person.id == recipient);
         let for_mail = person.filter(|_| delivery.is_mail()).map(Recipient::for_mail);
         let notice = (delivery.kind, &delivery.facts);
-        let (to, not_before) = look_again(notice, settings, for_mail.as_ref().or(person), chat, now)?;
+        let (to, not_before) = recheck(notice, settings, for_mail.as_ref().or(person), chat, now)?;
         if self.told_by_text.contains(&delivery.id) && to.is_mailed_only_without_text(delivery.kind) {
             return Err(DeliveryReason::TextArrived);
         }

@@ -165,7 +165,7 @@ fn what_had_to_wait_is_looked_at_again() {
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let kind = NoticeKind::Chat(NoticeType::NewChat);
     let again = |kind, settings: &NotificationSettings, owner, chat| {
-        look_again((kind, &NoticeFacts::default()), settings, owner, chat, NOW)
+        recheck((kind, &NoticeFacts::default()), settings, owner, chat, NOW)
             .map(|(to, _)| to.phone.as_e164().to_owned())
     };
     let waits = ChatSince::default();
@@ -194,7 +194,7 @@ fn what_is_late_wakes_nobody_but_who_is_in_the_conversation() {
     let not_before = |kind, is_in_conversation| {
         let facts = NoticeFacts { is_in_conversation, ..NoticeFacts::default() };
         let notice = (NoticeKind::Chat(kind), &facts);
-        look_again(notice, &settings, Some(&owner), ChatSince::default(), NOW).unwrap().1
+        recheck(notice, &settings, Some(&owner), ChatSince::default(), NOW).unwrap().1
     };
     assert_eq!(not_before(NoticeType::CustomerReply, false).to_string(), "2026-05-29T00:00:00Z");
     assert_eq!(not_before(NoticeType::CustomerReply, true), NOW);

@@ -280,7 +280,7 @@ async fn whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it(db: D
     assert_eq!(at.admin.conversation_counts(UserId::mint(&at.db.clock)).await.unwrap().waiting, 2);
     let stored = at.admin.settings().await.unwrap();
     at.db.save_settings(&stored.settings, stored.version).await.unwrap();
-    assert_eq!(at.notifier.look_again(at.db.now()).await.unwrap(), 0);
+    assert_eq!(at.notifier.reschedule(at.db.now()).await.unwrap(), 0);
     assert_eq!(at.sent().await, [], "the desk has its time, whatever is saved meanwhile");
     at.db.advance_s(15 * 60);
     assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 020 7946 0003")]);

@@ -196,7 +196,7 @@ impl World {
     }
 
     pub(super) async fn keep(&mut self) {
-        self.engine.look_again().await.unwrap();
+        self.engine.reschedule().await.unwrap();
         self.engine.expire().await.unwrap();
         self.engine.reconcile().await.unwrap();
         self.mail_engine.reconcile().await.unwrap();

@@ -92,7 +92,7 @@ async fn whoever_is_at_a_desk_is_texted_unless_they_take_it_up(db: Db) {
     }
     let stored = office.at.admin.settings().await.unwrap();
     office.at.db.save_settings(&stored.settings, stored.version).await.unwrap();
-    office.at.notifier.look_again(office.at.db.now()).await.unwrap();
+    office.at.notifier.reschedule(office.at.db.now()).await.unwrap();
     office.at.db.advance_s(119);
     assert_eq!(office.sent().await, []);
     office.at.db.advance_s(1);

@@ -24,7 +24,7 @@ const LOOK_MAX: i64 = 1_000;
 /// The longest grace period under any settings: a mail waits for its text, "not reached" for a user to call.
 const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
-pub(crate) async fn look_again(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let ahead = now.plus(CLOCK_SKEW_MAX);
         let texted: Vec<DeliveryId> = attempts::table
