@@ -103,10 +103,10 @@ methods! {
     change note_some_left(ids: Vec<ConversationId>, left_at: Timestamp, noted_until: Timestamp) -> usize
         = presence::note_left;
 
-    /// Only matches contacts stored by [`Self::know_customers`].
+    /// Only matches contacts stored by [`Self::index_customers`].
     pub read other_conversations_of(contact: &Contact, limit: i64) -> Vec<Conversation> = same_customer::others;
-    pub read unknown_customers(limit: i64) -> Vec<Contact> = same_customer::unknown;
-    pub change know_customers(contacts: &[Contact]) -> () = same_customer::know;
+    pub read unindexed_customers(limit: i64) -> Vec<Contact> = same_customer::unknown;
+    pub change index_customers(contacts: &[Contact]) -> () = same_customer::know;
 
     pub read search_hit(id: ConversationId, text: &str) -> Option<Hit> = search::hit;
 

@@ -28,7 +28,7 @@ methods! {
     /// The message's event counts as recorded afterwards.
     pub change add_dead_letter(consumer: &str, message: &DeadLetter) -> () = add_dead_letter;
     /// Returns false if the event already exists.
-    pub change write_once(event: &OutboxEvent, now: Timestamp, lease_until: Timestamp) -> bool = write_once;
+    pub change write_unaudited_event(event: &OutboxEvent, now: Timestamp, lease_until: Timestamp) -> bool = write_unaudited_event;
     /// Recovers a dead process's work: leases on events and attempts, and events published to its in-process
     /// bus. Only for a process that has the database to itself.
     pub change reclaim(now: Timestamp) -> () = reclaim;

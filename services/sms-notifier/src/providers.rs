@@ -104,7 +104,7 @@ pub trait Provider: Debug + Send + Sync {
     async fn send(&self, text: &Outgoing<'_>) -> Sent;
 
     /// It sends notices that were planned for any of these provider names.
-    fn providers(&self) -> &'static [&'static str];
+    fn claims_for(&self) -> &'static [&'static str];
 
     /// If this provider cannot send: the provider to plan notices for, when another notifier has it.
     fn leaves_to(&self) -> Option<&'static str> {

@@ -1,6 +1,6 @@
 //! Composes a notice: `Acme Plumbing: New chat from Maria: Water is leaking... https://chat.acme.example/r/…`
 //!
-//! It fits the budget, one GSM-7 segment by default. When it is too long, the customer's words are cut first, then
+//! It fits the limit, one GSM-7 segment by default. When it is too long, the customer's words are cut first, then
 //! the two names; the headline and the link never are. The link is the only thing in it that can be clicked.
 //!
 //! Non-Latin scripts are sent as written, which takes UCS-2 and twice the segments. With
@@ -32,18 +32,18 @@ const WORTH_SHOWING_SEPTETS: u32 = 8;
 /// The business name's minimum when it competes with the customer's name for room.
 const BUSINESS_KEEPS_SEPTETS: u32 = 24;
 /// The provider refuses bodies of more than 1,600 characters.
-const BUDGET_MAX_SEGMENTS: u32 = 10;
+const SEGMENTS_MAX: u32 = 10;
 
 /// How much a notice may cost, in septets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Budget(u32);
+pub struct MaxLength(u32);
 
-impl Budget {
+impl MaxLength {
     pub const ONE_SEGMENT: Self = Self(GSM7_SINGLE);
 
     /// Clamped to 1 to 10. Each part reserves one septet, because two-septet characters are not split.
     pub fn segments(segments: u32) -> Self {
-        match segments.clamp(1, BUDGET_MAX_SEGMENTS) {
+        match segments.clamp(1, SEGMENTS_MAX) {
             1 => Self::ONE_SEGMENT,
             several => Self(several * (GSM7_PART - 1)),
         }
@@ -80,7 +80,7 @@ pub struct ComposeInput<'a> {
     /// Must be ASCII without white space; it is sent unchanged.
     pub link: &'a str,
     /// The length limit for Latin script.
-    pub budget: Budget,
+    pub max_length: MaxLength,
     pub other_scripts: OtherScripts,
 }
 
@@ -115,17 +115,17 @@ impl SmsText {
         Self { segments: count(&body).segments, body }
     }
 
-    /// Exceeds the budget only when headline and link alone do.
+    /// Exceeds the limit only when headline and link alone do.
     pub fn compose(input: &ComposeInput<'_>) -> Self {
         let customer = input.customer_name.unwrap_or_default();
-        let words = [input.business_name, customer, input.preview].map(|text| plain(text, input.budget));
+        let words = [input.business_name, customer, input.preview].map(|text| plain(text, input.max_length));
         let [business, customer, preview] = words;
         let is_ours = input.headline().before_script.is_none();
         let preview = if is_ours { names_apart(&preview) } else { preview };
         let words = [names_apart(&business), names_apart(&customer), preview];
         let headline = input.first_words();
         if words.iter().all(|text| gsm7::is_gsm7(text)) {
-            return Self::fit(input, &headline, &words, Encoding::Gsm7, input.budget.0);
+            return Self::fit(input, &headline, &words, Encoding::Gsm7, input.max_length.0);
         }
         match input.other_scripts {
             OtherScripts::AsWritten => Self::in_other_script(input, &headline, &words),
@@ -139,7 +139,7 @@ impl SmsText {
 
     fn in_other_script(input: &ComposeInput<'_>, headline: &str, words: &[String; 3]) -> Self {
         let encoding = Encoding::Ucs2;
-        let segments_max = input.budget.0.div_ceil(GSM7_SINGLE) * OTHER_SCRIPTS_SEGMENTS;
+        let segments_max = input.max_length.0.div_ceil(GSM7_SINGLE) * OTHER_SCRIPTS_SEGMENTS;
         let mut room = encoding.max_in_segment(segments_max) * segments_max;
         loop {
             let text = Self::fit(input, headline, words, encoding, room);
@@ -164,11 +164,11 @@ impl SmsText {
         let spelt_out = |text: &str| unlink(&to_gsm7(text, usize::MAX));
         let shown = |text: &str| if naming(text).is_some() { String::new() } else { spelt_out(text) };
         // Arabic and Hebrew are written without vowels, so a transliterated company name is unreadable.
-        let is_riddle = business.chars().find_map(is_right_to_left) == Some(true);
-        let business = if is_riddle { String::new() } else { spelt_out(&business) };
+        let is_unreadable = business.chars().find_map(is_right_to_left) == Some(true);
+        let business = if is_unreadable { String::new() } else { spelt_out(&business) };
         let words = [business, shown(&customer), shown(&preview)];
         let headline = naming(&preview).unwrap_or_else(|| headline.to_owned());
-        Self::fit(input, &headline, &words, Encoding::Gsm7, input.budget.0)
+        Self::fit(input, &headline, &words, Encoding::Gsm7, input.max_length.0)
     }
 
     /// Puts business, customer and preview into the room that headline and link leave.
@@ -182,7 +182,7 @@ impl SmsText {
         let mut room = room.saturating_sub(encoding.cost(headline) + 1 + encoding.cost(input.link));
         let joint = input.headline().before_name;
         let (business, customer) = fit_names(encoding, business, customer, joint, room);
-        let mut body = String::with_capacity(input.budget.0 as usize);
+        let mut body = String::with_capacity(input.max_length.0 as usize);
         // Phones take a text's direction from its first letter. Ours are English, whatever the company's name.
         if business.chars().find_map(is_right_to_left) == Some(true) {
             body.push(LEFT_TO_RIGHT);
@@ -220,11 +220,11 @@ impl std::fmt::Debug for SmsText {
 
 /// The forms in which a name or quote may appear in a sent text: as written, and transliterated.
 pub fn as_sent(text: &str) -> [String; 2] {
-    [plain(text, Budget::ONE_SEGMENT), unlink(&to_gsm7(text, GSM7_SINGLE as usize))]
+    [plain(text, MaxLength::ONE_SEGMENT), unlink(&to_gsm7(text, GSM7_SINGLE as usize))]
 }
 
-fn plain(text: &str, budget: Budget) -> String {
-    unlink(&readable(text, budget.0 as usize))
+fn plain(text: &str, max_length: MaxLength) -> String {
+    unlink(&readable(text, max_length.0 as usize))
 }
 
 /// Fits both names and their separators into `room`. The business name, which its owner knows, is shortened

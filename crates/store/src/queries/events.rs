@@ -153,7 +153,7 @@ pub(crate) async fn insert_outbox(
     Ok(())
 }
 
-pub(crate) async fn write_once(
+pub(crate) async fn write_unaudited_event(
     conn: &mut Conn,
     event: &OutboxEvent,
     now: Timestamp,

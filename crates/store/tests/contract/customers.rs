@@ -23,7 +23,7 @@ async fn written(db: &Db, email: Option<&str>, phone: Option<&str>) -> StartConv
 
 /// Normalises pending contacts, just enough for these tests, and returns how many there were.
 pub(crate) async fn noted(store: &Store) -> usize {
-    let unknown = store.unknown_customers(100).await.unwrap();
+    let unknown = store.unindexed_customers(100).await.unwrap();
     let small = |text: String| text.to_lowercase().replace([' ', '-'], "");
     let known: Vec<Contact> = unknown
         .into_iter()
@@ -33,7 +33,7 @@ pub(crate) async fn noted(store: &Store) -> usize {
             ..contact
         })
         .collect();
-    store.know_customers(&known).await.unwrap();
+    store.index_customers(&known).await.unwrap();
     known.len()
 }
 

@@ -11,7 +11,7 @@ use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::{Store, StoreResult};
 use tokio::time::MissedTickBehavior;
 
-use crate::conversations::same_customer::note_customers;
+use crate::conversations::same_customer::index_customers;
 
 const DAY: Duration = Duration::from_secs(86_400);
 const DEAD_LETTERS_KEPT: Duration = Duration::from_secs(90 * 86_400);
@@ -66,7 +66,7 @@ impl RetentionSweeper {
         self.store.forget_daily_secrets(now).await?;
         self.store.forget_emergencies(now.minus(DAY)).await?;
         let country = self.store.settings().await?.settings.country;
-        note_customers(&self.store, country.unwrap_or(self.default_country)).await?;
+        index_customers(&self.store, country.unwrap_or(self.default_country)).await?;
         let mut forgotten = 0;
         let conversations = limit(now, self.retention.conversations_days);
         if let Some(before) = conversations {

@@ -27,7 +27,7 @@ pub(crate) async fn other_conversations(
         return Ok(Vec::new());
     }
     let others = async {
-        note_customers(&state.store, country).await?;
+        index_customers(&state.store, country).await?;
         state.store.other_conversations_of(&contact, CONVERSATIONS_MAX as i64).await
     };
     others.await.map_err(store_problem)
@@ -35,14 +35,14 @@ pub(crate) async fn other_conversations(
 
 /// Indexes contact details that are not indexed yet: those of new conversations, and all of them after an
 /// upgrade from a release without the index.
-pub(crate) async fn note_customers(store: &Store, country: Country) -> StoreResult<()> {
+pub(crate) async fn index_customers(store: &Store, country: Country) -> StoreResult<()> {
     loop {
-        let typed = store.unknown_customers(NOTED_AT_ONCE).await?;
+        let typed = store.unindexed_customers(NOTED_AT_ONCE).await?;
         if typed.is_empty() {
             return Ok(());
         }
         let contacts: Vec<Contact> = typed.into_iter().map(|contact| comparable(contact, country)).collect();
-        store.know_customers(&contacts).await?;
+        store.index_customers(&contacts).await?;
     }
 }
 

@@ -43,7 +43,7 @@ async fn tell(state: &AppState, id: ConversationId, taker: Assignee) -> Result<(
     for (recipient, rang) in others(&rung, taker, &names) {
         let event = events::chat_taken(&*state.clock, rang, recipient, &conversation, taken_by);
         let lease_until = state.lease_until();
-        if state.store.write_once(&event, state.now(), lease_until).await.map_err(store_problem)? {
+        if state.store.write_unaudited_event(&event, state.now(), lease_until).await.map_err(store_problem)? {
             state.publish(event);
         }
     }

@@ -13,7 +13,7 @@ impl Engine {
     pub async fn ask(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let due =
-            self.store.take_unconfirmed(self.provider.providers(), now, self.policy(), STEP_MAX).await?;
+            self.store.take_unconfirmed(self.provider.claims_for(), now, self.policy(), STEP_MAX).await?;
         let answers = join_all(due.iter().map(|attempt| self.ask_about(attempt))).await;
         let changes: Vec<DeliveryChange> = answers.into_iter().flatten().collect();
         self.apply(&changes).await?;

@@ -6,7 +6,7 @@ use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::Summary;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::wording::{Budget, ComposeInput, MailText, SmsText};
+use deskbell_domain::notices::wording::{ComposeInput, MailText, MaxLength, SmsText};
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::Claim;
@@ -20,7 +20,7 @@ macro_rules! claim_request {
         deskbell_domain::notices::dispatch::ClaimRequest {
             sender: $engine.provider.sender(),
             chat_numbers: $engine.provider.chat_numbers(),
-            providers: $engine.provider.providers(),
+            providers: $engine.provider.claims_for(),
             limit: $limit,
             urgent_only: $urgent_only,
             segment_time: $engine.options.segment_time,
@@ -101,7 +101,7 @@ impl Engine {
             customer_name: facts.customer_name.as_deref(),
             preview: &facts.preview,
             link: &link,
-            budget: Budget::segments(delivery.kind.segments(facts)),
+            max_length: MaxLength::segments(delivery.kind.segments(facts)),
             other_scripts: settings.other_scripts,
         };
         let worded = |input: &ComposeInput<'_>| {

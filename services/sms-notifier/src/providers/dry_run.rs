@@ -36,7 +36,7 @@ impl Provider for DryRun {
     }
 
     /// A notifier without credentials must not consume notices that others can really send.
-    fn providers(&self) -> &'static [&'static str] {
+    fn claims_for(&self) -> &'static [&'static str] {
         &[DRY_RUN]
     }
 

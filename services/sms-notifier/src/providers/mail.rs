@@ -25,7 +25,7 @@ impl Provider for Smtp {
         SenderKind::OneWay
     }
 
-    fn providers(&self) -> &'static [&'static str] {
+    fn claims_for(&self) -> &'static [&'static str] {
         &[MAIL]
     }
 

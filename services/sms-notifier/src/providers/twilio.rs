@@ -128,7 +128,7 @@ impl Provider for Twilio {
         sent(result, self.clock.now())
     }
 
-    fn providers(&self) -> &'static [&'static str] {
+    fn claims_for(&self) -> &'static [&'static str] {
         &[TWILIO, DRY_RUN]
     }
 

@@ -148,7 +148,7 @@ impl providers::Provider for Provider {
         sent
     }
 
-    fn providers(&self) -> &'static [&'static str] {
+    fn claims_for(&self) -> &'static [&'static str] {
         &["twilio"]
     }
 
@@ -250,7 +250,7 @@ impl providers::Provider for MailServer {
         SenderKind::OneWay
     }
 
-    fn providers(&self) -> &'static [&'static str] {
+    fn claims_for(&self) -> &'static [&'static str] {
         &["mail"]
     }
 

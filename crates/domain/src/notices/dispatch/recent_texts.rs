@@ -14,7 +14,7 @@ use crate::time::Timestamp;
 pub struct RecentTexts {
     rules: FloodRules,
     /// Recent notices, whether sent or held back.
-    came: HashMap<(RecipientId, FloodLane), BTreeMap<DeliveryId, FloodMark>>,
+    notices: HashMap<(RecipientId, FloodLane), BTreeMap<DeliveryId, FloodMark>>,
     /// When a phone last got a held-back text, keyed by urgency.
     shared_at: HashMap<(RecipientId, bool), Timestamp>,
     /// The texts that are assumed to have arrived: whether each was urgent, and when it was sent.
@@ -24,12 +24,12 @@ pub struct RecentTexts {
 }
 
 impl RecentTexts {
-    /// `came` are the recent notices, `texts` the recent attempts with their start times, oldest first.
-    pub fn new(rules: FloodRules, came: &[Delivery], texts: &[(Delivery, Timestamp)]) -> Self {
+    /// `notices` are the recent notices, `texts` the recent attempts with their start times, oldest first.
+    pub fn new(rules: FloodRules, notices: &[Delivery], texts: &[(Delivery, Timestamp)]) -> Self {
         use DeliveryState::{Failed, Ready, Undelivered, Unknown};
         let (shared_at, arrived, told) = Default::default();
-        let mut recent = Self { rules, came: HashMap::new(), shared_at, arrived, told };
-        for delivery in came {
+        let mut recent = Self { rules, notices: HashMap::new(), shared_at, arrived, told };
+        for delivery in notices {
             recent.count(delivery);
         }
         for (text, at) in texts.iter().filter(|(text, _)| text.kind.rules().lane.is_some()) {
@@ -94,8 +94,8 @@ impl RecentTexts {
     ) -> Option<Timestamp> {
         let mark = FloodMark::of(delivery.kind, &delivery.facts).filter(|_| delivery.attempts == 0)?;
         let recipient = delivery.recipient_id?;
-        let came = self.came.get(&(recipient, mark.lane())).into_iter().flatten();
-        let earlier = came.filter(|(id, _)| !own.contains(*id)).map(|(_, mark)| mark);
+        let notices = self.notices.get(&(recipient, mark.lane())).into_iter().flatten();
+        let earlier = notices.filter(|(id, _)| !own.contains(*id)).map(|(_, mark)| mark);
         let shared_at = self.shared_at.get(&(recipient, delivery.kind.is_urgent())).copied();
         self.rules.held_until(&mark, earlier, (shared_at, can_be_bundled(delivery)), now)
     }
@@ -103,7 +103,7 @@ impl RecentTexts {
     fn count(&mut self, delivery: &Delivery) {
         let mark = FloodMark::of(delivery.kind, &delivery.facts);
         if let (Some(recipient), Some(mark)) = (delivery.recipient_id, mark) {
-            self.came.entry((recipient, mark.lane())).or_default().insert(delivery.id, mark);
+            self.notices.entry((recipient, mark.lane())).or_default().insert(delivery.id, mark);
         }
     }
 }

@@ -16,7 +16,7 @@ fn input<'a>(customer_name: Option<&'a str>, preview: &'a str) -> ComposeInput<'
         customer_name,
         preview,
         link: LINK,
-        budget: Budget::ONE_SEGMENT,
+        max_length: MaxLength::ONE_SEGMENT,
         other_scripts: OtherScripts::AsWritten,
     }
 }
@@ -105,7 +105,8 @@ fn other_scripts_are_sent_as_written_or_named() {
 #[test]
 fn numbers_stay_beside_their_names() {
     let question = input(None, "to whom? Send the number. 1 أحمد, 2 \"כמה?\", 3 \"كم 5\", 4 Ben");
-    let question = ComposeInput { kind: NoticeKind::AnswerReceipt, budget: Budget::segments(2), ..question };
+    let question =
+        ComposeInput { kind: NoticeKind::AnswerReceipt, max_length: MaxLength::segments(2), ..question };
     let text = SmsText::compose(&question).into_body();
     let names = "1 أحمد\u{200e}, 2 \"כמה?\"\u{200e}, 3 \"كم 5\"\u{200e}, 4 Ben";
     assert!(text.contains(names), "{text}");
@@ -167,11 +168,13 @@ fn customers_cannot_smuggle_links_or_lines_in() {
 fn a_larger_budget_shows_more() {
     let long = "word [x] ".repeat(100);
     for segments in 1..=10 {
-        let text =
-            SmsText::compose(&ComposeInput { budget: Budget::segments(segments), ..input(None, &long) });
+        let text = SmsText::compose(&ComposeInput {
+            max_length: MaxLength::segments(segments),
+            ..input(None, &long)
+        });
         assert!(text.segments() <= segments, "{segments}");
     }
-    let two = SmsText::compose(&ComposeInput { budget: Budget::segments(2), ..input(None, &long) });
+    let two = SmsText::compose(&ComposeInput { max_length: MaxLength::segments(2), ..input(None, &long) });
     assert_eq!(two.segments(), 2);
 }
 
@@ -224,7 +227,7 @@ proptest! {
             customer_name: name.as_deref(),
             preview: &preview,
             link: &link,
-            budget: Budget::ONE_SEGMENT,
+            max_length: MaxLength::ONE_SEGMENT,
             other_scripts,
         });
         let body = text.body();

@@ -172,9 +172,9 @@ pub(crate) async fn recent_texts(
     if flood.texts_max == 0 || people.is_empty() {
         return Ok(RecentTexts::new(flood, &[], &[]));
     }
-    let (came, texts) =
-        run_all!(conn, came(conn, &people, providers, now), texts(conn, &people, providers, now))?;
-    let mut recent = RecentTexts::new(flood, &came, &texts);
+    let (recent_notices, texts) =
+        run_all!(conn, recent_notices(conn, &people, providers, now), texts(conn, &people, providers, now))?;
+    let mut recent = RecentTexts::new(flood, &recent_notices, &texts);
     if due.iter().any(|delivery| delivery.facts.is_overdue()) {
         note_told(conn, &mut recent).await?;
     }
@@ -182,7 +182,7 @@ pub(crate) async fn recent_texts(
 }
 
 /// The latest rate-limited notices to these recipients, except those still awaiting their first claim.
-async fn came(
+async fn recent_notices(
     conn: &mut impl PipelinedConn,
     people: &[RecipientId],
     providers: &[&str],

@@ -2,7 +2,7 @@
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::wording::{Budget, ComposeInput, OtherScripts, SmsText};
+use deskbell_domain::notices::wording::{ComposeInput, MaxLength, OtherScripts, SmsText};
 use deskbell_domain::sms::{Encoding, count};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};
@@ -71,7 +71,7 @@ pub(crate) async fn handle(
         customer_name: asked.shown(asked.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
         preview: asked.shown(asked.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default(),
         link: &format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url),
-        budget: Budget::ONE_SEGMENT,
+        max_length: MaxLength::ONE_SEGMENT,
         other_scripts: asked.other_scripts.unwrap_or(settings.other_scripts),
     });
     let counted = count(text.body());
