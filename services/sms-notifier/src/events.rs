@@ -87,19 +87,19 @@ fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
             to(NoticeKind::Test, optional_id(&test.recipient_id, "recipient_id")?, None, facts)
         }
         Event::LinkRequested(request) => {
-            let chat = id(&request.conversation_id, "conversation_id")?;
+            let chat = Some(id(&request.conversation_id, "conversation_id")?);
             let facts = NoticeFacts { customer_name: name(&request.customer_name), ..NoticeFacts::default() };
-            to(NoticeKind::NewLink, id(&request.recipient_id, "recipient_id")?, chat, facts)
+            to(NoticeKind::NewLink, Some(id(&request.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::ChatTaken(taken) => {
-            let chat = id(&taken.conversation_id, "conversation_id")?;
+            let chat = Some(id(&taken.conversation_id, "conversation_id")?);
             let what =
                 format!("{} {}", kept(&taken.taken_by), if taken.closed { "closed it" } else { "has it" });
             let facts = NoticeFacts { customer_name: name(&taken.customer_name), ..says(what) };
-            to(NoticeKind::ChatTaken, id(&taken.recipient_id, "recipient_id")?, chat, facts)
+            to(NoticeKind::ChatTaken, Some(id(&taken.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::AnswerReceipt(receipt) => {
-            let recipient = id(&receipt.recipient_id, "recipient_id")?;
+            let recipient = Some(id(&receipt.recipient_id, "recipient_id")?);
             let chat = optional_id(&receipt.conversation_id, "conversation_id")?;
             let facts = NoticeFacts { is_in_thread: receipt.in_thread, ..says(kept(&receipt.receipt)) };
             to(NoticeKind::AnswerReceipt, recipient, chat, facts)
@@ -108,7 +108,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
 }
 
 fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField> {
-    let conversation_id = id(&chat.conversation_id, "conversation_id")?;
+    let conversation_id = Some(id(&chat.conversation_id, "conversation_id")?);
     let only = optional_id(&chat.only_recipient_id, "only_recipient_id")?;
     let in_place_of = (kind == NoticeType::UrgentChat).then(|| ordinary_type(chat));
     let facts = NoticeFacts {
@@ -141,13 +141,12 @@ const fn ordinary_type(chat: &ChatEvent) -> NoticeType {
     }
 }
 
-/// An id that has to be there; never `Ok(None)`.
-fn id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, BadField> {
-    text.parse().map(Some).map_err(|_| BadField(field))
+fn id<Id: FromStr>(text: &str, field: &'static str) -> Result<Id, BadField> {
+    text.parse().map_err(|_| BadField(field))
 }
 
 fn optional_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, BadField> {
-    if text.is_empty() { Ok(None) } else { id(text, field) }
+    if text.is_empty() { Ok(None) } else { id(text, field).map(Some) }
 }
 
 fn name(text: &str) -> Option<String> {

@@ -1,4 +1,4 @@
-//! SMS and mail providers. For another SMS provider, add a file here and a match arm in [`open`].
+//! SMS and mail providers. CONTRIBUTING.md says how to add one.
 
 mod dry_run;
 mod mail;
@@ -103,7 +103,8 @@ pub trait Provider: Debug + Send + Sync {
     /// Makes one request, without retries.
     async fn send(&self, text: &Outgoing<'_>) -> Sent;
 
-    /// It sends notices that were planned for any of these provider names.
+    /// It sends notices that were planned for any of these provider names. admin-api plans texts for `twilio`
+    /// whichever provider sends them, so every real SMS provider lists that too.
     fn claims_for(&self) -> &'static [&'static str];
 
     /// If this provider cannot send: the provider to plan notices for, when another notifier has it.

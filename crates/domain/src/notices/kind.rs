@@ -1,4 +1,4 @@
-//! Every kind of notice, with all that differs between kinds.
+//! Every kind of notice, with its words and rules in one table.
 
 use std::collections::BTreeSet;
 use std::str::FromStr;
@@ -42,7 +42,6 @@ pub fn known_types<'de, D: Deserializer<'de>>(stored: D) -> Result<BTreeSet<Noti
     Ok(names.iter().filter_map(|name| name.parse().ok()).collect())
 }
 
-/// Everything that differs between kinds of notice.
 #[derive(Clone, Copy, Debug)]
 pub struct KindRules {
     pub(super) headline: Headline,
@@ -55,7 +54,8 @@ pub struct KindRules {
     reserve: Reserve,
     /// The limit that it counts against in a flood; `None` is exempt.
     pub lane: Option<FloodLane>,
-    /// Whether it is still worth sending late. Such a notice also heeds the owner's switch and quiet hours.
+    /// Whether it is still worth sending late. If not, it is sent at once: also at night, with texts
+    /// switched off, and to an unverified number.
     pub can_wait: bool,
     /// Why it is dropped once what it asks for has been done; `None` is sent all the same.
     pub(super) when_settled: Option<DeliveryReason>,
@@ -75,7 +75,7 @@ pub(super) struct Headline {
     pub(super) before_script: Option<&'static str>,
 }
 
-/// A notice in our own words, sent at once.
+/// A notice in our own words that cannot wait.
 const fn plain(words: &'static str, before_name: &'static str) -> KindRules {
     KindRules {
         headline: Headline { words, before_name, before_script: None },

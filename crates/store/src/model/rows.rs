@@ -54,7 +54,6 @@ macro_rules! row {
 }
 
 row! {
-    /// chat-api's database role may insert only these columns: see `deploy/postgres/roles.sql`.
     #[derive(Insertable)]
     ConversationInsert<'a> in conversations {
         id: ConversationId,

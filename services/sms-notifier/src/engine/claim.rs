@@ -88,6 +88,7 @@ impl Engine {
         let link = format!("{}/{path}{secret}{anchor}", self.options.admin_url);
         let facts = &delivery.facts;
         let waiting_s = facts.waiting_s_after(self.clock().now().since(delivery.created_at));
+        // The recipient who is talking with the customer needs no second "URGENT".
         let knows_it_is_urgent = delivery.kind.is_urgent() && facts.is_in_conversation && waiting_s == 0;
         let about_one = ComposeInput {
             business_name: &facts.business_name,

@@ -105,7 +105,8 @@ fn of_colleague(delivery: &Delivery, recipients: &[Recipient]) -> ChatSince {
     }
 }
 
-/// Sort key among a chat's notices. The id is not enough: it may have belonged to another chat's notice.
+/// Sort key among a chat's notices. Time comes first, because erasing a chat passes its bundle's delivery,
+/// id and all, on to another chat.
 fn place(delivery: &Delivery) -> (Timestamp, DeliveryId) {
     (delivery.created_at, delivery.id)
 }

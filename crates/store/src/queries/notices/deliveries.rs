@@ -77,7 +77,8 @@ pub(crate) async fn attempts_of(conn: &mut Conn, of: &[Delivery]) -> QueryResult
 }
 
 /// A later release running alongside may write kinds that this one does not know.
-fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]> {
+pub(crate) fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]>
+{
     deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str))
 }
 

@@ -13,6 +13,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::deliveries::of_known_kinds;
 use super::due::lock_deliveries;
 use super::{Conn, PipelinedConn, mail};
 use crate::model::delivery::delivery_columns;
@@ -50,7 +51,7 @@ pub(crate) async fn add_companions(
         .filter(deliveries::recipient_id.eq_any(people))
         .filter(deliveries::id.ne_all(known.clone()))
         .filter(deliveries::provider.eq_any(request.providers))
-        .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
+        .filter(of_known_kinds())
         .limit(COMPANIONS_MAX)
         .select(deliveries::id)
         .load(conn)
@@ -150,7 +151,7 @@ async fn latest(
     let rows: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats.to_vec()))
         .filter(deliveries::state.eq_any(UNDER_WAY))
-        .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
+        .filter(of_known_kinds())
         .filter(does_not_wait)
         .select(delivery_columns())
         .load(conn)
@@ -218,7 +219,7 @@ async fn texts(
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
         .filter(deliveries::provider.eq_any(providers))
-        .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
+        .filter(of_known_kinds())
         .order(attempts::started_at)
         .select((delivery_columns(), attempts::started_at))
         .load(conn)

@@ -2,7 +2,6 @@
 
 use deskbell_domain::delivery::{Delivery, URGENT_BELOW};
 use deskbell_domain::notices::dispatch::ClaimRequest;
-use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
@@ -11,6 +10,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::company::settings;
+use super::deliveries::of_known_kinds;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
@@ -34,7 +34,7 @@ pub(crate) async fn notices(
         .filter(deliveries::next_at.le(request.now))
         .filter(deliveries::priority.lt(least))
         .filter(deliveries::provider.eq_any(request.providers))
-        .filter(deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str)))
+        .filter(of_known_kinds())
         .order((deliveries::priority, deliveries::next_at))
         .limit(i64::try_from(request.limit).unwrap_or(i64::MAX))
         .select(delivery_columns());

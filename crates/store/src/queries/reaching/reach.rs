@@ -5,7 +5,7 @@ use deskbell_domain::delivery::{Delivery, DeliveryReason, MAIL, NewDelivery};
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::Destination;
+use deskbell_domain::reaching::{Destination, MailAudience, SenderKind};
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -87,8 +87,8 @@ pub(crate) async fn setup(conn: &mut Conn, default_country: Country) -> QueryRes
     let (stored, sender, mail, recipients) = run_all!(
         conn,
         settings::settings(conn),
-        budgets::announced(conn),
-        budgets::announced(conn),
+        budgets::announced::<SenderKind>(conn),
+        budgets::announced::<MailAudience>(conn),
         recipients::list(conn)
     )?;
     Ok(TextingSetup { settings: stored.settings, default_country, sender, mail, recipients })
