@@ -39,7 +39,7 @@ bench: setup ## Measure it (SEED_STACK=folder compares with that stack in the sa
 	@scripts/bench.sh $(ARGS)
 
 chaos: setup ## Kill every process at every step, many times over (ARGS for the test's own options)
-	DESKBELL_TEST_CHAOS=long scripts/test.sh --package deskbell-e2e --test chaos $(ARGS)
+	DESKBELL_TEST_CHAOS=long scripts/test.sh --test chaos $(ARGS)
 
 simulate: ## New seeds of the notifier's simulation (FIRST; SEEDS for each of the four shards)
 	DESKBELL_SIM_FIRST="$${FIRST:-$$(date +%s)000000}" DESKBELL_SIM_SEEDS="$${SEEDS:-5000}" \

@@ -6,4 +6,4 @@ cd "$(dirname "$0")/.."
 if cargo nextest --version >/dev/null 2>&1; then runner=(cargo nextest run --no-fail-fast); else runner=(cargo test --no-fail-fast); fi
 # Tests start these programs.
 cargo build --quiet --workspace --bins --examples
-"${CARGO_TARGET_DIR:-target}/debug/with-servers" "${runner[@]}" "$@"
+"${CARGO_TARGET_DIR:-target}/debug/with-servers" "${runner[@]}" --workspace "$@"
