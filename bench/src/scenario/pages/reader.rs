@@ -46,6 +46,10 @@ impl Reader {
 
     /// Excludes one warm-up read.
     pub(super) async fn median_ms(&mut self, page: Page, reads: usize) -> Result<f64> {
+        // The servers close connections that were idle while the other database was read.
+        for (service, connection) in [&mut self.chat, &mut self.admin] {
+            *connection = Connection::open(service.address).await?;
+        }
         let request = self.request(page);
         self.read(page, &request).await?;
         let mut times = Latencies::default();
