@@ -1,7 +1,29 @@
 #!/usr/bin/env bash
 # Installs what the tests need and is missing: with apt as root, otherwise it says what to install.
 # The tests start their own servers on free ports; the packages' services are not started.
+#
+# With micromamba, the servers are those of docker-compose.yml, from conda-forge. Without it, or with OLD_SERVERS=1, they are Debian's.
 set -euo pipefail
+cd "$(dirname "$0")/.."
+
+version_of() { grep --only-matching --max-count=1 --perl-regexp ":-$1:\K[\d.]+" docker-compose.yml; }
+
+rm -f target/servers
+if [ -z "${OLD_SERVERS:-}" ] && command -v micromamba >/dev/null; then
+  postgres=$(version_of postgres) rabbitmq=$(version_of rabbitmq) caddy=$(version_of caddy)
+  # Root's home is closed to the user that PostgreSQL runs as.
+  if [ "$(id -u)" -eq 0 ]; then cache=/var/cache; else cache=${XDG_CACHE_HOME:-$HOME/.cache}; fi
+  servers=$cache/deskbell-servers/$postgres-$rabbitmq-$caddy
+  if [ ! -e "$servers/complete" ]; then
+    echo "installing PostgreSQL $postgres, RabbitMQ $rabbitmq and Caddy $caddy in $servers"
+    rm -rf "$servers"
+    micromamba create --yes --quiet --prefix "$servers" --override-channels --channel conda-forge \
+      "postgresql=$postgres" "rabbitmq-server=$rabbitmq" "caddy=$caddy"
+    touch "$servers/complete"
+  fi
+  mkdir -p target
+  ln -s "$servers" target/servers
+fi
 
 missing=()
 need() { # need PACKAGE FILE-PATTERN…: one existing file will do
@@ -13,8 +35,8 @@ need() { # need PACKAGE FILE-PATTERN…: one existing file will do
   missing+=("$package")
 }
 
-need postgresql '/usr/lib/postgresql/*/bin/postgres'
-need rabbitmq-server /usr/lib/rabbitmq/bin/rabbitmq-server
+need postgresql target/servers '/usr/lib/postgresql/*/bin/postgres'
+need rabbitmq-server target/servers /usr/lib/rabbitmq/bin/rabbitmq-server
 if command -v npm >/dev/null; then need chromium /usr/bin/chromium; fi
 python3 -c 'import ensurepip, venv' 2>/dev/null || missing+=(python3-venv curl)
 command -v cc >/dev/null || missing+=(gcc libc6-dev)

@@ -8,6 +8,7 @@
 //! that kill a server start their own.
 
 mod children;
+mod installed;
 mod management;
 mod openapi;
 mod postgres;
@@ -21,6 +22,7 @@ mod smtp;
 mod wait;
 mod web_socket;
 
+pub use installed::postgres_program;
 pub use openapi::check_openapi;
 pub use postgres::{Postgres, PostgresServer, TestDatabase};
 pub use process::{Process, free_port, workspace_binary};

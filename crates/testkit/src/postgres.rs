@@ -1,5 +1,4 @@
 mod database;
-mod installation;
 
 use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, chown};
@@ -13,20 +12,19 @@ use rustix::process::{Signal, geteuid};
 use tempfile::TempDir;
 
 use crate::children::Group;
+use crate::installed::postgres_program;
 use crate::process::{free_port, log_to};
 use crate::wait::holds_within;
 pub use database::{Postgres, TestDatabase};
-use installation::{programs, user_ids};
 
 const READY_WITHIN: Duration = Duration::from_secs(30);
 const STOPPED_WITHIN: Duration = Duration::from_secs(20);
-/// PostgreSQL refuses to run as root, so it runs as this user if we are root.
-const UNPRIVILEGED_USER: &str = "postgres";
+/// PostgreSQL refuses to run as root, so it runs as `nobody` if we are root.
+const NOBODY: (u32, u32) = (65_534, 65_534);
 
 /// A private PostgreSQL server, which can be killed and restarted.
 #[derive(Debug)]
 pub struct PostgresServer {
-    programs: PathBuf,
     folder: TempDir,
     port: u16,
     durable: bool,
@@ -54,12 +52,11 @@ impl PostgresServer {
 
     fn start_with(durable: bool) -> Result<Self> {
         let folder = tempfile::Builder::new().prefix("deskbell-postgres-").tempdir()?;
-        let run_as = if geteuid().is_root() { Some(user_ids(UNPRIVILEGED_USER)?) } else { None };
+        let run_as = geteuid().is_root().then_some(NOBODY);
         if let Some((uid, gid)) = run_as {
             chown(folder.path(), Some(uid), Some(gid))?;
         }
-        let mut server =
-            Self { programs: programs()?, folder, port: free_port(), durable, run_as, group: None };
+        let mut server = Self { folder, port: free_port(), durable, run_as, group: None };
         server.initialise()?;
         server.start_again()?;
         Ok(server)
@@ -146,7 +143,7 @@ impl PostgresServer {
     }
 
     fn initialise(&self) -> Result<()> {
-        let mut command = self.command("initdb");
+        let mut command = self.command("initdb")?;
         command.args(["--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync"]);
         let output = command.arg("-D").arg(self.data()).output().context("cannot run initdb")?;
         ensure!(output.status.success(), "initdb failed: {}", String::from_utf8_lossy(&output.stderr));
@@ -154,7 +151,7 @@ impl PostgresServer {
     }
 
     fn spawn(&self) -> Result<Group> {
-        let mut command = self.command("postgres");
+        let mut command = self.command("postgres")?;
         command.arg("-D").arg(self.data()).arg("-k").arg(self.folder.path());
         command.args(["-h", "127.0.0.1", "-p", &self.port.to_string(), "-c", "max_connections=300"]);
         if !self.durable {
@@ -163,13 +160,13 @@ impl PostgresServer {
         Ok(Group::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
     }
 
-    fn command(&self, program: &str) -> Command {
-        let mut command = Command::new(self.programs.join(program));
+    fn command(&self, program: &str) -> Result<Command> {
+        let mut command = postgres_program(program)?;
         command.current_dir(self.folder.path()).env("LC_ALL", "C");
         if let Some((uid, gid)) = self.run_as {
             command.uid(uid).gid(gid);
         }
-        command
+        Ok(command)
     }
 
     fn data(&self) -> PathBuf {

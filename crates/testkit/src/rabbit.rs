@@ -2,7 +2,7 @@ mod broker;
 
 use std::fs;
 use std::net::TcpStream;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
@@ -11,12 +11,11 @@ use rustix::process::Signal;
 use tempfile::TempDir;
 
 use crate::children::Group;
+use crate::installed::rabbit_program;
 use crate::process::{free_port, log_to};
 use crate::wait::holds_within;
 pub use broker::{Broker, TestVhost};
 
-/// The server script itself; the wrapper in `/usr/sbin` would switch users.
-const SERVER: &str = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 const READY_WITHIN: Duration = Duration::from_secs(300);
 const STOPPED_WITHIN: Duration = Duration::from_secs(60);
 const READY_LINE: &str = "Server startup complete";
@@ -52,7 +51,6 @@ impl RabbitServer {
     }
 
     pub fn start_with(extra_configuration: &str) -> Result<Self> {
-        ensure!(Path::new(SERVER).is_file(), "RabbitMQ is not installed: apt-get install rabbitmq-server");
         let folder = tempfile::Builder::new().prefix("deskbell-rabbit-").tempdir()?;
         let ports = Ports {
             amqp: free_port(),
@@ -144,7 +142,7 @@ impl RabbitServer {
 
     /// Runs `rabbitmqctl` and returns its output. Takes a second or two.
     pub fn control(&self, arguments: &[&str]) -> Result<String> {
-        let mut command = self.command(Path::new(SERVER).with_file_name("rabbitmqctl"));
+        let mut command = self.command("rabbitmqctl")?;
         let output = command.args(arguments).output().context("cannot run rabbitmqctl")?;
         let text =
             format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
@@ -153,14 +151,14 @@ impl RabbitServer {
     }
 
     fn spawn(&self) -> Result<Group> {
-        let mut command = self.command(SERVER);
+        let mut command = self.command("rabbitmq-server")?;
         Ok(Group::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
     }
 
     /// Runs the port mapper in the foreground: one that the broker started itself would outlive it.
     fn spawn_port_mapper(&self) -> Result<Group> {
         let port = self.ports.port_mapper.to_string();
-        let mut command = self.command("epmd");
+        let mut command = self.command("epmd")?;
         command.args(["-address", "127.0.0.1", "-port", &port]);
         let group = Group::spawn(log_to(&self.log_path(), &mut command)?, None)?;
         let ready =
@@ -169,9 +167,9 @@ impl RabbitServer {
         Ok(group)
     }
 
-    fn command(&self, program: impl AsRef<std::ffi::OsStr>) -> Command {
+    fn command(&self, program: &str) -> Result<Command> {
         let folder = self.folder.path();
-        let mut command = Command::new(program);
+        let mut command = rabbit_program(program)?;
         command
             .current_dir(folder)
             .env("HOME", folder)
@@ -189,7 +187,7 @@ impl RabbitServer {
             .env("RABBITMQ_ENABLED_PLUGINS_FILE", folder.join("enabled_plugins"))
             // The scheduler's busy waiting would starve the test on a machine with few cores.
             .env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "+sbwt none +sbwtdcpu none +sbwtdio none");
-        command
+        Ok(command)
     }
 
     fn data(&self) -> PathBuf {

@@ -1,6 +1,6 @@
 //! The services' PostgreSQL roles. Tests run each service as its role, so that a missing grant fails them.
 
-use std::process::Command;
+use crate::installed::postgres_program;
 
 const DEPLOY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/postgres");
 pub const ROLES: [&str; 3] = ["chat_api", "admin_api", "sms_notifier"];
@@ -9,7 +9,7 @@ pub const ROLES: [&str; 3] = ["chat_api", "admin_api", "sms_notifier"];
 pub fn apply_roles(url: &str) {
     let mut refusals = Vec::new();
     while refusals.len() < 20 {
-        let mut psql = Command::new("psql");
+        let mut psql = postgres_program("psql").expect("psql is installed");
         psql.args(["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--single-transaction"]);
         for file in ["roles.sql", "passwords.sql"] {
             psql.arg(format!("--file={DEPLOY}/{file}"));

@@ -1,13 +1,13 @@
 //! Test databases, and SQL for setting them up. A test's own queries go through the code under test.
 
 use std::net::TcpStream;
-use std::process::Command;
+use std::path::Path;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use anyhow::{Context, Result, ensure};
 use url::Url;
 
-use super::installation::programs;
+use crate::installed::postgres_program;
 
 #[derive(Debug, Clone)]
 pub struct Postgres {
@@ -70,6 +70,10 @@ impl TestDatabase {
     pub fn execute(&self, sql: &str) -> Result<()> {
         execute(&self.url, sql)
     }
+
+    pub fn execute_file(&self, file: &Path) -> Result<()> {
+        psql(&self.url, &format!("--file={}", file.display()))
+    }
 }
 
 impl Drop for TestDatabase {
@@ -80,9 +84,12 @@ impl Drop for TestDatabase {
 }
 
 fn execute(url: &str, sql: &str) -> Result<()> {
-    let psql = programs()?.join("psql");
-    let output = Command::new(psql)
-        .args(["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--dbname", url, "--command", sql])
+    psql(url, &format!("--command={sql}"))
+}
+
+fn psql(url: &str, what: &str) -> Result<()> {
+    let output = postgres_program("psql")?
+        .args(["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--dbname", url, what])
         .output()
         .context("cannot run psql")?;
     ensure!(output.status.success(), "psql: {}", String::from_utf8_lossy(&output.stderr).trim());
