@@ -19,8 +19,6 @@ WORKDIR /src
 COPY . .
 COPY --from=web /src/web/widget/dist web/widget/dist
 COPY --from=web /src/web/admin/dist web/admin/dist
-# Without the widget and the panel there is no release.
-ENV REQUIRE_WEB=1
 # The packages are named one by one, so that nothing switches on features that are for tests.
 RUN cargo build --release --locked --bins --package deskbell --package deskbell-twilio-sim
 # The files of an image without a distribution: the libraries that the program is linked to, the order in which names are

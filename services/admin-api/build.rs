@@ -1,5 +1,5 @@
 //! Embeds the panel in the binary.
 
 fn main() {
-    deskbell_embed::embed("../../web/admin", &["index.html"]);
+    deskbell_embed::embed("admin", &["index.html"]);
 }

@@ -1,5 +1,5 @@
 //! Embeds the chat's loader, its window and the demo page in the binary.
 
 fn main() {
-    deskbell_embed::embed("../../web/widget", &["widget.js", "demo/index.html", "chat/index.html"]);
+    deskbell_embed::embed("widget", &["widget.js", "demo/index.html", "chat/index.html"]);
 }
