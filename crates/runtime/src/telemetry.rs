@@ -1,17 +1,24 @@
 //! Logging to standard error, as text or JSON.
 
+mod repeats;
+
 use std::io::IsTerminal as _;
 
 use tracing_subscriber::EnvFilter;
+use tracing_subscriber::layer::SubscriberExt as _;
+use tracing_subscriber::util::SubscriberInitExt as _;
 
 use crate::settings::{LogFormat, TelemetrySettings};
+use repeats::Repeats;
 
 /// Library logs that are sensitive or noisy.
-const SILENT: [&str; 3] = [
+const SILENT: [&str; 4] = [
     // Logs a returned message with its body, which holds a customer's words. The bus reports returns itself.
     "lapin::returned_messages=off",
     // Logs a closed channel as an error even when the bus only probes what it may declare. The bus reports real errors.
     "lapin::channel=off",
+    // Says that it gives up connecting, although the bus tries again and names the cause.
+    "lapin::io_loop=off",
     // Logs malformed HTTP, which gets a 400, as an error; that would let anyone trigger the operator's alerts.
     "actix_http::h1::dispatcher=off",
 ];
@@ -26,8 +33,8 @@ pub fn init(settings: &TelemetrySettings) {
     let lines = if std::io::stderr().is_terminal() { lines } else { lines.with_ansi(false) };
     // Fails if a subscriber is already set; that one stays.
     let _already_set = match settings.format {
-        LogFormat::Text => lines.with_target(false).try_init(),
-        LogFormat::Json => lines.json().flatten_event(true).try_init(),
+        LogFormat::Text => lines.with_target(false).finish().with(Repeats::default()).try_init(),
+        LogFormat::Json => lines.json().flatten_event(true).finish().with(Repeats::default()).try_init(),
     };
 }
 
