@@ -465,3 +465,11 @@ fn the_example_environment_names_every_setting_and_loads_as_it_stands() {
         assert!(named.contains(&&*name), "{name} is not in .env.example");
     }
 }
+
+#[test]
+fn a_line_left_empty_undoes_no_earlier_one() {
+    for empty in ["ADMIN_EMAIL=", "ADMIN_EMAIL = \"\"\r"] {
+        let settings = load_with_dotenv(&format!("ADMIN_EMAIL=olga@example.com\n{empty}\n"), &[]).unwrap();
+        assert_eq!(settings.admin.email.as_deref(), Some("olga@example.com"), "{empty}");
+    }
+}

@@ -41,7 +41,17 @@ pub(super) fn value_of(file: &SettingsFile, name: &str) -> Option<String> {
 
 fn entries(file: &SettingsFile) -> Result<Vec<Entry>, Error> {
     // Windows Notepad writes a byte order mark.
-    dotenvor::parse_str(file.text.trim_start_matches('\u{feff}'))
+    let lines = file.text.trim_start_matches('\u{feff}').split_inclusive(['\n', '\r']);
+    // A line that is left empty from the example must not undo one that was added above it.
+    let text: String =
+        lines.map(|line| if sets_nothing(line) { format!("#{line}") } else { line.to_owned() }).collect();
+    dotenvor::parse_str(&text)
+}
+
+fn sets_nothing(line: &str) -> bool {
+    line.split_once('=').is_some_and(|(name, value)| {
+        names::key_of(name.trim()).is_some() && ["", "\"\"", "''"].contains(&value.trim())
+    })
 }
 
 impl Variable {

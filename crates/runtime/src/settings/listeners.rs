@@ -125,7 +125,7 @@ impl Section for PublicSettings {
         let path = self.admin_url.path();
         check.expect(
             "admin_url",
-            path == "/",
+            path == "/" || self.admin_url.cannot_be_a_base(),
             format!("the panel cannot stand below {path}: give it a name of its own, such as https://desk.example.com"),
         );
         if let Some(url) = &self.notifier_url {
