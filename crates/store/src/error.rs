@@ -12,8 +12,8 @@ pub enum StoreError {
     /// The schema does not match this release, or the database file is damaged.
     #[error("{0}")]
     Schema(String),
-    #[error("database: {0}")]
-    Query(#[source] diesel::result::Error),
+    #[error("database: {0}{remedy}", remedy = remedy_for(.0))]
+    Query(diesel::result::Error),
 }
 
 impl StoreError {
@@ -57,8 +57,14 @@ impl From<diesel::result::Error> for StoreError {
     }
 }
 
-const DAMAGED: &str = "the SQLite file is damaged, or a copy was put beside the -wal file of another one: stop Deskbell, delete \
-    the files that end with -wal and -shm, and put the copy in place again";
+pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
+    if error.to_string().contains("permission denied") { LACKS_RIGHTS } else { "" }
+}
+
+const LACKS_RIGHTS: &str = ". See that DATABASE_URL names the right user: the owner for commands, its own for a service. After each \
+    migration, apply deploy/postgres/roles.sql";
+const DAMAGED: &str =
+    "the SQLite file is damaged: stop Deskbell, and run `deskbell restore FILE` with the newest backup";
 
 /// Transient failures that have no error kind of their own: shutdown, startup, lost connection, locks, full disk.
 fn is_transient_message(message: &str) -> bool {

@@ -4,6 +4,7 @@ mod connect;
 mod ingest;
 mod statement;
 
+pub(crate) use connect::NO_LIMITS;
 pub(crate) use ingest::{
     STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
@@ -19,7 +20,7 @@ use diesel_async::{AsyncMigrationHarness, AsyncPgConnection, RunQueryDsl as _, S
 use diesel_migrations::{EmbeddedMigrations, MigrationHarness as _, embed_migrations};
 
 use crate::backend::StoreOptions;
-use crate::error::{StoreError, StoreResult};
+use crate::error::{StoreError, StoreResult, remedy_for};
 use crate::sql::{Id, Instant};
 
 pub(crate) type Conn = AsyncPgConnection;
@@ -137,14 +138,16 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<PgPool> {
 
 pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     let mut connection = pool.get().await?;
-    connection.batch_execute(connect::NO_LIMITS).await?;
+    connection.batch_execute(NO_LIMITS).await?;
     diesel::sql_query(format!("SELECT pg_advisory_lock({MIGRATION_LOCK})")).execute(&mut *connection).await?;
     let work = tokio::task::spawn_blocking(move || {
         let mut harness = AsyncMigrationHarness::new(connection);
         let applied = harness
             .run_pending_migrations(MIGRATIONS)
             .map(|versions| versions.iter().map(ToString::to_string).collect::<Vec<_>>())
-            .map_err(|error| StoreError::Schema(format!("a migration failed: {error}")));
+            .map_err(|error| {
+                StoreError::Schema(format!("a migration failed: {error}{}", remedy_for(&error)))
+            });
         (applied, harness.into_inner())
     });
     let (applied, mut connection) = work.await.map_err(|error| StoreError::Schema(error.to_string()))?;

@@ -23,7 +23,7 @@ use crate::error::{StoreError, StoreResult};
 pub(super) const LIMITS: &str =
     "SET statement_timeout = '30s'; SET lock_timeout = '3s'; SET idle_in_transaction_session_timeout = '30s'";
 /// For migrations, which may take as long as they need.
-pub(super) const NO_LIMITS: &str =
+pub(crate) const NO_LIMITS: &str =
     "SET statement_timeout = 0; SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0";
 /// The PostgreSQL manual's advice for SSDs. With the default, statements planned on an empty table keep using
 /// sequential scans until the next `ANALYZE`, while a busy first minute fills the table.

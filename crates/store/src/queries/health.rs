@@ -9,11 +9,22 @@ use crate::schema::heartbeats;
 use crate::schema::heartbeats::dsl;
 use crate::sql::Instant;
 
+/// Where each service's main work is written. A service that may not write there gives no sign of life.
+const MAIN_TABLES: [(&str, &str); 4] = [
+    ("chat-api", "conversations (name)"),
+    ("chat-api", "messages (body)"),
+    ("admin-api", "audit (action)"),
+    ("sms-notifier", "attempts (body)"),
+];
+
 pub(crate) async fn beat(conn: &mut Conn, service: &str, now: Timestamp) -> QueryResult<()> {
     let beat_at = dsl::beat_at.eq(now);
     in_transaction!(conn, async |conn| {
         for statement in NEED_ROOM_SQL {
             diesel::sql_query(*statement).execute(conn).await?;
+        }
+        for (_, table) in MAIN_TABLES.iter().filter(|(writer, _)| *writer == service) {
+            diesel::sql_query(format!("INSERT INTO {table} SELECT '' WHERE false")).execute(conn).await?;
         }
         diesel::insert_into(heartbeats::table)
             .values((dsl::service.eq(service), beat_at))
