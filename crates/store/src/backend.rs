@@ -25,6 +25,16 @@ impl StoreOptions {
     }
 }
 
+/// How a database's schema differs from this release's.
+#[derive(Clone, Debug)]
+pub struct Migrations {
+    /// None has been applied.
+    pub is_empty: bool,
+    pub pending: Vec<String>,
+    /// Applied by a newer release.
+    pub unknown: Vec<String>,
+}
+
 /// Cheap to clone.
 #[derive(Clone)]
 pub struct Store {
@@ -79,20 +89,32 @@ impl Store {
         }
     }
 
-    /// Checks that the schema is compatible with this release.
-    pub async fn check_schema(&self) -> StoreResult<()> {
+    pub async fn migrations(&self) -> StoreResult<Migrations> {
         let (applied, known) = match &self.backend {
             Backend::Pg(pool) => pg::versions(pool).await?,
             Backend::Sqlite(pools) => sqlite::versions(pools).await?,
         };
-        if let Some(missing) = known.iter().find(|version| !applied.contains(version)) {
+        let without = |all: &[String], others: &[String]| {
+            all.iter().filter(|version| !others.contains(version)).cloned().collect()
+        };
+        Ok(Migrations {
+            is_empty: applied.is_empty(),
+            pending: without(&known, &applied),
+            unknown: without(&applied, &known),
+        })
+    }
+
+    /// Checks that the schema is compatible with this release.
+    pub async fn check_schema(&self) -> StoreResult<()> {
+        let migrations = self.migrations().await?;
+        if let Some(missing) = migrations.pending.first() {
             return Err(StoreError::Schema(format!(
                 "the database lacks the migration {missing}: run `deskbell migrate` with the same DATABASE_URL"
             )));
         }
         // A later release may have extended the schema; only removals matter here. Such a migration has "contract"
         // in the version part of its name: `2027-01-31-000001-contract_drop_names`.
-        match applied.iter().find(|version| !known.contains(version) && version.contains("contract")) {
+        match migrations.unknown.iter().find(|version| version.contains("contract")) {
             Some(newer) => Err(StoreError::Schema(format!(
                 "the database has the migration {newer}, which this release does not know: run a newer release"
             ))),

@@ -24,8 +24,9 @@ mod retention;
 mod schema;
 mod sql;
 mod sqlite;
+mod transfer;
 
-pub use backend::{Store, StoreOptions};
+pub use backend::{Migrations, Store, StoreOptions};
 pub use error::{StoreError, StoreResult};
 pub use ingest::{
     AppendMessage, EncodeEvent, IngestError, IngestLimits, IngestWriter, Ingested, PendingEvent,
@@ -36,3 +37,4 @@ pub use model::claim::{AppliedChange, AttemptEnd, Claim, ClaimedAttempt, Deliver
 pub use model::conversation::NewEmergency;
 pub use model::link::DescribeLinkOpened;
 pub use model::recipient::{EditRecipient, RecipientEditOutcome};
+pub use transfer::CopiedTable;

@@ -10,7 +10,7 @@ pub(crate) use ingest::{
 };
 
 use std::fs::OpenOptions;
-use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, fchown};
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -185,6 +185,10 @@ fn file_of(url: &str) -> StoreResult<String> {
 /// existing world-readable file only gets a warning, since a backup may depend on it.
 fn make_private(path: &Path) {
     let created = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path);
+    if let (Ok(file), Some(Ok(folder))) = (&created, path.parent().map(std::fs::metadata)) {
+        // After `sudo deskbell migrate`, the service's own user has to open it.
+        let _only_root_may = fchown(file, Some(folder.uid()), Some(folder.gid()));
+    }
     // If the file cannot be created, SQLite reports why when it tries next.
     let is_public = || std::fs::metadata(path).is_ok_and(|file| file.is_file() && file.mode() & 0o004 != 0);
     if created.is_err() && is_public() {
