@@ -30,6 +30,10 @@ impl Actor {
     pub(crate) fn system(name: &str) -> Self {
         Self { id: None, name: name.to_owned() }
     }
+
+    pub(crate) const fn user_id(&self) -> Option<UserId> {
+        self.id
+    }
 }
 
 /// Write the entry in the same transaction as the change it records.

@@ -27,6 +27,7 @@ mod view;
 pub use access::Access;
 pub use application::Application;
 pub use bootstrap::{create_admin, generated_password};
+pub use login::reset::reset_link;
 pub use openapi::document as openapi_document;
 pub use process::run;
 pub use routes::{Endpoint, endpoints};

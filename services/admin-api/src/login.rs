@@ -6,5 +6,6 @@ pub(crate) mod identity;
 pub(crate) mod known_browser;
 pub(crate) mod passkeys;
 pub(crate) mod passwords;
+pub(crate) mod reset;
 pub(crate) mod second_factor;
 pub(crate) mod sessions;

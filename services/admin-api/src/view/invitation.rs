@@ -47,7 +47,7 @@ pub(crate) struct InvitationLink {
 
 impl InvitationLink {
     pub(crate) fn new(site: &Site, token: &InvitationToken, invitation: &Invitation) -> Self {
-        Self { id: invitation.id, url: url(site, token), expires_at: invitation.expires_at }
+        Self { id: invitation.id, url: link_of(site, token), expires_at: invitation.expires_at }
     }
 }
 
@@ -62,11 +62,11 @@ pub(crate) struct ResetLink {
 
 impl ResetLink {
     pub(crate) fn new(site: &Site, token: &InvitationToken, expires_at: Timestamp) -> Self {
-        Self { url: url(site, token), expires_at }
+        Self { url: link_of(site, token), expires_at }
     }
 }
 
 /// The token is in the fragment, which browsers never send, so it appears in no log or Referer.
-fn url(site: &Site, token: &InvitationToken) -> String {
+pub(crate) fn link_of(site: &Site, token: &InvitationToken) -> String {
     format!("{}/invite#{}", site.url, token.reveal())
 }
