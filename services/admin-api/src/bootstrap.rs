@@ -57,7 +57,10 @@ pub async fn create_admin(
     let password = NewPassword::try_from(password).context("the password")?;
     if !add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password")).await?
     {
-        bail!("there is a user {} already", email.as_str());
+        bail!(
+            "there is a user {0} already: `deskbell admin reset {0}` gives them a new password",
+            email.as_str()
+        );
     }
     Ok(())
 }
@@ -136,17 +139,10 @@ pub fn generated_password() -> String {
 async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
     let stored = store.settings().await?;
     if stored.version > 0 {
-        return later_start::run(&settings.notifications, &stored.settings, store, clock).await;
+        return later_start::run(&settings.notifications, &stored, store, clock).await;
     }
     let first = &settings.notifications;
-    let content = NotificationSettings {
-        business_name: first.business_name.trim().to_owned(),
-        country: Some(first.default_country()),
-        time_zone: first.time_zone.clone(),
-        types: types_of(first),
-        ..NotificationSettings::default()
-    };
-    content.validate().context("BUSINESS_NAME, SMS_NOTIFICATION_TYPES")?;
+    let content = first_settings(first)?;
     let people = without_repeats(first.first_recipients()?, clock);
     if store.seed(&content, &people, clock.now()).await? {
         tracing::info!(
@@ -155,6 +151,18 @@ async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) ->
         );
     }
     Ok(())
+}
+
+fn first_settings(first: &FirstStartSettings) -> anyhow::Result<NotificationSettings> {
+    let content = NotificationSettings {
+        business_name: first.business_name.trim().to_owned(),
+        country: Some(first.default_country()),
+        time_zone: first.time_zone.clone(),
+        types: types_of(first),
+        ..NotificationSettings::default()
+    };
+    content.validate().context("BUSINESS_NAME, SMS_NOTIFICATION_TYPES")?;
+    Ok(content)
 }
 
 /// `NewChat` implies `CustomerReply`.

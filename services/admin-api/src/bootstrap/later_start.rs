@@ -1,18 +1,23 @@
 //! First-start settings on later starts. Phone numbers still apply while there are no recipients, so that a typo
-//! can be fixed where it was made. Other settings that differ from the panel are logged as ignored.
+//! can be fixed where it was made. If there is no user either, the company's name and country come with them: the
+//! Debian package starts before anybody has filled in its settings. Other settings that differ from the panel are
+//! logged as ignored.
 
 use deskbell_domain::Clock;
 use deskbell_domain::people::recipient::{Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_http::RequestTrace;
 use deskbell_runtime::settings::FirstStartSettings;
-use deskbell_store::Store;
+use deskbell_store::model::admin::VersionedSettings;
+use deskbell_store::{SettingsChange, Store};
 
-use super::{types_of, without_repeats};
+use super::{first_settings, types_of, without_repeats};
 use crate::audit::{self, Actor};
+use crate::events;
 
 pub(super) async fn run(
     first: &FirstStartSettings,
-    stored: &NotificationSettings,
+    stored: &VersionedSettings,
     store: &Store,
     clock: &dyn Clock,
 ) -> anyhow::Result<()> {
@@ -26,15 +31,48 @@ pub(super) async fn run(
         }
     };
     if listed.is_empty() && !people.is_empty() {
+        if store.count_users().await? == 0 {
+            seed_again(first, stored, store, clock).await?;
+        }
         return add(&people, store, clock).await;
     }
-    let passed_over = passed_over(first, stored, &listed, &people);
+    let passed_over = passed_over(first, &stored.settings, &listed, &people);
     if !passed_over.is_empty() {
         let names = passed_over.join(", ");
         tracing::info!(
             "{names} counted at the first start only: the panel says something else by now, and rules"
         );
     }
+    Ok(())
+}
+
+async fn seed_again(
+    first: &FirstStartSettings,
+    stored: &VersionedSettings,
+    store: &Store,
+    clock: &dyn Clock,
+) -> anyhow::Result<()> {
+    let mut settings = first_settings(first)?;
+    if settings.business_name == NotificationSettings::default().business_name {
+        settings.business_name.clone_from(&stored.settings.business_name);
+    }
+    let detail =
+        audit::difference(&serde_json::to_value(&stored.settings)?, &serde_json::to_value(&settings)?);
+    let change = SettingsChange {
+        settings: &settings,
+        version: stored.version,
+        entry: &audit::entry(
+            clock,
+            &Actor::system("start"),
+            "settings.update",
+            "settings:notifications",
+            detail,
+        ),
+        event: &events::settings_changed(clock, RequestTrace::fresh()),
+        now: clock.now(),
+        lease_until: clock.now(),
+    };
+    store.change_settings(&change).await?;
     Ok(())
 }
 

@@ -1,7 +1,10 @@
 //! An empty database is seeded exactly once.
 
+use std::time::Duration;
+
 use deskbell_admin_api::create_admin;
 use deskbell_testkit::service::Database;
+use deskbell_testkit::wait_until;
 use serde_json::json;
 
 use crate::app::TestApp;
@@ -76,6 +79,20 @@ async fn a_number_that_is_set_later_counts_while_nobody_is_on_the_list() {
         assert_eq!(phones, [listed]);
         assert!(recipients[0].is_texted());
     }
+}
+
+#[tokio::test]
+async fn a_start_with_empty_settings_does_not_decide_the_company() {
+    let (database, nobody) = (Database::sqlite(), [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", "")]);
+    drop(TestApp::with(database.clone(), &nobody).await);
+    let filled_in = [("BUSINESS_NAME", "Rohr frei"), ("OWNER_PHONE_NUMBER", "+4915123456789")];
+    let mut app = TestApp::with(database, &[nobody, filled_in].concat()).await;
+    let settings = app.store.settings().await.unwrap().settings;
+    assert_eq!(settings.business_name, "Rohr frei");
+    assert_eq!(settings.known_time_zone().unwrap().name(), "Europe/Berlin");
+    wait_until("the outbox is swept", Duration::from_secs(15), async || app.unpublished().await.is_empty())
+        .await;
+    assert_eq!(app.published_in_the_end().await.len(), 1, "the other services are told");
 }
 
 #[tokio::test]
