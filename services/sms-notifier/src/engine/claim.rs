@@ -83,8 +83,9 @@ impl Engine {
         }
         let secret = token.reveal();
         let opens_chat = delivery.conversation_id.is_some() && delivery.recipient_id.is_some();
+        let home = if delivery.kind == NoticeKind::Test { "?test=" } else { "?" };
         let (path, anchor) =
-            delivery.kind.rules().panel_page.unwrap_or((if opens_chat { "r/" } else { "?test=" }, ""));
+            delivery.kind.rules().panel_page.unwrap_or((if opens_chat { "r/" } else { home }, ""));
         let link = format!("{}/{path}{secret}{anchor}", self.options.admin_url);
         let facts = &delivery.facts;
         let waiting_s = facts.waiting_s_after(self.clock().now().since(delivery.created_at));
