@@ -18,10 +18,9 @@ pub struct Admin {
 }
 
 impl Admin {
-    pub(crate) async fn log_in(url: String) -> Self {
+    pub async fn log_in(url: String, credentials: &Value) -> Self {
         let http = http::client();
-        let credentials = json!({ "email": ADMIN_EMAIL, "password": ADMIN_PASSWORD });
-        let request = http.post(format!("{url}/api/v1/session")).json(&credentials);
+        let request = http.post(format!("{url}/api/v1/session")).json(credentials);
         let answer = Answer::of(request).await.expect("admin-api answers").succeeded();
         let cookie = answer.cookie().expect("a log-in sets a cookie");
         Self { http, url, cookie }
@@ -44,6 +43,15 @@ impl Admin {
             Some(cookie) if answer.status.is_success() => Ok(Self { http, url: url.to_owned(), cookie }),
             _ => Err(answer),
         }
+    }
+
+    /// Chooses a password through the link of an invitation or a reset.
+    pub async fn accept(link: &str, password: &str) -> Answer {
+        let (url, token) = link.split_once("/invite#").expect("a link to an invitation");
+        let request = http::client().post(format!("{url}/api/v1/invitations/accept"));
+        Answer::of(request.json(&json!({ "token": token, "password": password })))
+            .await
+            .expect("admin-api answers")
     }
 
     pub async fn get(&self, path: &str) -> Value {

@@ -50,7 +50,7 @@ struct Row {
 }
 
 impl Database {
-    pub(crate) fn at(url: &str) -> Self {
+    pub fn at(url: &str) -> Self {
         match url.strip_prefix("sqlite://") {
             Some(path) => Self::Sqlite(path.to_owned()),
             None => Self::Postgres(url.to_owned()),
@@ -191,7 +191,8 @@ impl Database {
         }
     }
 
-    async fn rows<T: DeserializeOwned>(&self, columns: &str, from: &str) -> Vec<T> {
+    /// `columns` are the arguments of a JSON object: `'key', column, …`.
+    pub async fn rows<T: DeserializeOwned>(&self, columns: &str, from: &str) -> Vec<T> {
         self.select(columns, from)
             .await
             .unwrap_or_else(|error| panic!("the rows {from} cannot be read: {error}"))
@@ -220,7 +221,7 @@ impl Database {
             .collect())
     }
 
-    fn text_of_id(&self, column: &str) -> String {
+    pub fn text_of_id(&self, column: &str) -> String {
         match self {
             Self::Postgres(_) => column.to_owned(),
             Self::Sqlite(_) => format!("lower(nullif(hex({column}), ''))"),

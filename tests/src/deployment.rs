@@ -4,6 +4,7 @@ mod addresses;
 mod ground;
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::process::{Command, ExitStatus, Output};
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,11 +16,12 @@ use tempfile::TempDir;
 use crate::checker::{self, Facts};
 use crate::database::{Backlog, Database};
 use crate::ledger::Ledger;
-use crate::setup::{ACCOUNT_SID, AUTH_TOKEN};
+use crate::setup::{ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN};
 use crate::{Admin, Answer, EVENTUALLY, Mode, SOON, Setup, Website, eventually, http};
 use addresses::Addresses;
 use deskbell_testkit::roles::{apply_roles, url_as};
 use ground::Ground;
+use serde_json::json;
 
 /// Time between two statuses of an SMS.
 const STATUS_STEP_MS: u64 = 30;
@@ -180,6 +182,12 @@ impl Deployment {
         self.command("deskbell").args(arguments).output().expect("deskbell can be run")
     }
 
+    /// Runs `deskbell`, and returns what it printed: as `Ok` if it succeeded.
+    pub fn run(&self, arguments: &[&str]) -> Result<String, String> {
+        let output = self.deskbell(arguments);
+        if output.status.success() { Ok(text_of(&output)) } else { Err(text_of(&output)) }
+    }
+
     /// A command with this deployment's settings.
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new(workspace_binary(program));
@@ -206,7 +214,21 @@ impl Deployment {
 
     /// The first admin, logged in.
     pub async fn admin(&self) -> Admin {
-        Admin::log_in(self.addresses.url(Service::AdminApi)).await
+        Admin::log_in(
+            self.url(Service::AdminApi),
+            &json!({ "email": ADMIN_EMAIL, "password": ADMIN_PASSWORD }),
+        )
+        .await
+    }
+
+    /// For the processes that are started from now on.
+    pub fn use_database(&mut self, url: &str) {
+        url.clone_into(&mut self.ground.database_url);
+    }
+
+    /// Where its processes run, and its SQLite file is.
+    pub fn folder(&self) -> &Path {
+        self.folder.path()
     }
 
     pub fn ledger(&self) -> &Arc<Ledger> {

@@ -5,6 +5,7 @@
 
 mod account;
 mod addresses;
+mod backups;
 mod content;
 mod customers;
 mod mail;
@@ -14,12 +15,15 @@ pub use mail::mails;
 
 use std::time::Duration;
 
+use deskbell_backup::SqliteFile;
 use deskbell_bus::Bus;
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::{PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic};
+use deskbell_runtime::settings::{
+    BackupSettings, PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic,
+};
 use deskbell_store::{Store, StoreError};
 
 const DATABASE: &str = "Database";
@@ -74,6 +78,7 @@ pub struct Doctor {
     sms: Result<SmsProviderSettings, String>,
     mail: Option<deskbell_mail::Account>,
     public: PublicSettings,
+    backup: BackupSettings,
     default_country: Country,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
@@ -88,6 +93,7 @@ impl Doctor {
             sms: settings.sms_provider().map_err(|error| error.to_string()),
             mail: settings.mail.account(),
             public: settings.public.clone(),
+            backup: settings.backup.clone(),
             default_country: settings.notifications.default_country(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
@@ -108,6 +114,7 @@ impl Doctor {
         let mut checks = vec![self.database(store, now).await];
         checks.extend(self.services(store, now).await);
         checks.extend(self.clock(store).await);
+        checks.extend(self.backup(store, now));
         checks.push(self.broker(bus).await);
         checks.extend(self.settings());
         checks.extend(self.sms().await);
@@ -118,10 +125,17 @@ impl Doctor {
 
     /// Checks that the database is reachable, has the right schema and accepts writes.
     pub async fn database(&self, store: &Store, now: Timestamp) -> Check {
-        if let Err(error) = store.check_schema().await {
-            return no_database(error);
+        match store.check_schema().await {
+            Ok(()) => {}
+            Err(error @ (StoreError::Schema(_) | StoreError::Query(_))) => return unusable_database(error),
+            Err(error) => return no_database(error),
         }
+        let is_newer = store.migrations().await.is_ok_and(|migrations| !migrations.unknown.is_empty());
         match (store.beat(DOCTOR, now).await, store.check_writes()) {
+            (Ok(()), _) if is_newer => {
+                Check::warning(DATABASE, "a newer release has extended it; this one still works on it")
+                    .with_remedy("Install the newer release here too.")
+            }
             // This database user may lack write permission here, which is fine.
             (Ok(()) | Err(StoreError::Query(_)), _) => {
                 Check::ok(DATABASE, "reached, and takes what is written")
@@ -163,6 +177,11 @@ impl Doctor {
             format!("this machine's and the database's are {} s apart", off.as_secs()),
         );
         (off > CLOCK_SKEW_MAX).then(|| check.with_remedy("Set the wrong one right, for instance with NTP."))
+    }
+
+    /// The age of the last nightly backup. `None` for PostgreSQL, whose backups Deskbell does not make.
+    pub fn backup(&self, store: &Store, now: Timestamp) -> Option<Check> {
+        Some(backups::check(&SqliteFile::at(store.file()?), &self.backup, now))
     }
 
     pub async fn broker(&self, bus: &Bus) -> Check {
@@ -214,6 +233,12 @@ impl Doctor {
                 )
                 .with_remedy("Run `deskbell doctor` with the settings of sms-notifier."),
             ],
+            Ok(SmsProviderSettings::DryRun { reason }) if self.needs_broker => vec![
+                Check::warning("SMS", format!("with these settings nothing is sent, only shown: {reason}"))
+                    .with_remedy(
+                        "Only the settings of sms-notifier count: run `deskbell doctor` with those.",
+                    ),
+            ],
             Ok(SmsProviderSettings::DryRun { reason }) => {
                 vec![Check::warning("SMS", format!("nothing is sent, only shown: {reason}"))]
             }
@@ -244,8 +269,19 @@ fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'stat
 }
 
 pub fn no_database(error: impl std::fmt::Display) -> Check {
+    Check::failed(DATABASE, error.to_string()).with_remedy(
+        "See that it runs and has room, and that DATABASE_URL has the right address and password.",
+    )
+}
+
+/// For an error that says itself what to do.
+pub fn unusable_database(error: impl std::fmt::Display) -> Check {
     Check::failed(DATABASE, error.to_string())
-        .with_remedy("Start it, free its disk, mend DATABASE_URL, or run `deskbell migrate`.")
+}
+
+/// For a SQLite file that the next start makes or brings up to date.
+pub fn database_not_yet(title: impl Into<String>) -> Check {
+    Check::warning(DATABASE, title).with_remedy("Start Deskbell, and run this again.")
 }
 
 pub fn no_broker(error: impl std::fmt::Display) -> Check {

@@ -22,6 +22,7 @@ mod twilio;
 mod values;
 mod warnings;
 
+use std::io::ErrorKind;
 use std::path::Path;
 
 use serde::de::DeserializeOwned;
@@ -40,7 +41,7 @@ pub use notifier::NotifierSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use reach::Reach;
 pub use sms_provider::{DryRunReason, SmsProviderSettings, SmsSender, TwilioAccount, TwilioApiKey};
-pub use storage::{BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
+pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
 pub use twilio::TwilioSettings;
 pub use warnings::{SettingsWarning, WarningTopic};
 
@@ -56,6 +57,7 @@ pub struct Settings {
     pub process: ProcessSettings,
     pub telemetry: TelemetrySettings,
     pub database: DatabaseSettings,
+    pub backup: BackupSettings,
     pub bus: BusSettings,
     pub outbox: OutboxSettings,
     pub http: HttpSettings,
@@ -84,8 +86,15 @@ impl Settings {
                 Some((name.into_string().ok()?, value.to_string_lossy().into_owned()))
             })
             .collect();
-        let dotenv = read_if_there(DOTENV_FILE, SettingsFormat::DotEnv)?;
         let named = environment.iter().find(|(name, _)| name == FILE_VARIABLE).map(|(_, path)| path.clone());
+        // An installed Deskbell's commands run in any folder, whose files may be another program's.
+        if let Some(path) = named.as_deref().filter(|path| path.ends_with(DOTENV_FILE)) {
+            return Self::from_sources(
+                [read_file(path, SettingsFormat::DotEnv, FILE_VARIABLE)?],
+                environment,
+            );
+        }
+        let dotenv = read_if_there(DOTENV_FILE, SettingsFormat::DotEnv)?;
         let named = named.or_else(|| dotenv::value_of(dotenv.as_ref()?, FILE_VARIABLE));
         let file = match named.filter(|path| !path.is_empty()) {
             Some(path) => Some(read_file(&path, SettingsFormat::Toml, FILE_VARIABLE)?),
@@ -113,6 +122,7 @@ impl Settings {
         let process = section(layers, "process");
         let telemetry = section(layers, "telemetry");
         let database = section(layers, "database");
+        let backup = section(layers, "backup");
         let bus = section(layers, "bus");
         let outbox = section(layers, "outbox");
         let http = section(layers, "http");
@@ -131,6 +141,7 @@ impl Settings {
             process: process?,
             telemetry: telemetry?,
             database: database?,
+            backup: backup?,
             bus: bus?,
             outbox: outbox?,
             http: http?,
@@ -200,16 +211,18 @@ fn read_if_there(path: &str, format: SettingsFormat) -> Result<Option<SettingsFi
 
 /// `named_by` is the name that the error reports.
 fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<SettingsFile, SettingsError> {
-    match std::fs::read_to_string(path) {
-        Ok(text) => Ok(SettingsFile { name: path.to_owned(), text, format }),
-        Err(error) => {
-            let is_other_text = error.kind() == std::io::ErrorKind::InvalidData;
-            let detail = if is_other_text { "save it as UTF-8".to_owned() } else { error.to_string() };
-            Err(SettingsError::new(vec![SettingProblem {
-                name: named_by.to_owned(),
-                origin: path.to_owned(),
-                detail: format!("the settings file cannot be read: {detail}"),
-            }]))
+    let detail = match std::fs::read_to_string(path) {
+        // UTF-16 without a byte order mark passes for UTF-8.
+        Ok(text) if !text.contains('\0') => return Ok(SettingsFile { name: path.to_owned(), text, format }),
+        Err(error) if error.kind() == ErrorKind::PermissionDenied => {
+            "you lack the permission; try with sudo".to_owned()
         }
-    }
+        Err(error) if error.kind() != ErrorKind::InvalidData => error.to_string(),
+        _ => "save it as UTF-8".to_owned(),
+    };
+    Err(SettingsError::new(vec![SettingProblem {
+        name: named_by.to_owned(),
+        origin: path.to_owned(),
+        detail: format!("the settings file cannot be read: {detail}"),
+    }]))
 }

@@ -1,12 +1,16 @@
 mod admin;
+mod backup;
+mod database;
 mod dead_letters;
 mod demo;
 mod doctor;
 mod healthcheck;
 mod migrate;
+mod move_to_postgres;
 mod run;
 
 use std::io::Write as _;
+use std::path::PathBuf;
 
 use clap::{Parser, Subcommand};
 use deskbell_runtime::Settings;
@@ -15,9 +19,9 @@ use tokio_util::sync::CancellationToken;
 
 /// Deskbell: a customer's chat rings the owner's phone.
 ///
-/// Settings come from deskbell.toml and from environment variables; see README.md.
+/// Settings come from .env and deskbell.toml in this folder, or the file that DESKBELL_CONFIG names, and from the environment.
 #[derive(Debug, Parser)]
-#[command(name = "deskbell", version)]
+#[command(name = "deskbell", version = env!("DESKBELL_BUILD"))]
 pub(crate) struct Arguments {
     #[command(subcommand)]
     command: Option<Command>,
@@ -37,6 +41,16 @@ enum Command {
     Healthcheck,
     /// Bring the database's schema up to date.
     Migrate,
+    /// Copy the SQLite database to a file; Deskbell may go on running.
+    Backup { file: PathBuf },
+    /// Put a backup in the place of the SQLite database; stop Deskbell first.
+    Restore { file: PathBuf },
+    /// Copy everything from SQLite to PostgreSQL; can be repeated until Deskbell has run there.
+    Move {
+        /// An empty database: postgres://user:password@host/database
+        #[arg(long, value_name = "URL")]
+        to: String,
+    },
     /// Users of the panel.
     #[command(subcommand)]
     Admin(admin::AdminCommand),
@@ -61,6 +75,9 @@ pub(crate) async fn execute(
         Command::SmsNotifier => deskbell_sms_notifier::run(settings, Faults::none(), shutdown).await,
         Command::Healthcheck => healthcheck::execute(&settings).await,
         Command::Migrate => migrate::execute(&settings, &shutdown).await,
+        Command::Backup { file } => backup::back_up(&settings, &file),
+        Command::Restore { file } => backup::restore(&settings, &file),
+        Command::Move { to } => move_to_postgres::execute(&settings, to, &shutdown).await,
         Command::Admin(command) => admin::execute(command, &settings, &shutdown).await,
         Command::DeadLetters(command) => dead_letters::execute(command, &settings, &shutdown).await,
         Command::Doctor => doctor::execute(&settings, &shutdown).await,

@@ -1,6 +1,7 @@
 //! Deskbell in one process: the three services on one store and one bus.
 
 mod own_store;
+mod upkeep;
 
 pub use own_store::{OwnStore, open_own_store};
 
@@ -57,7 +58,8 @@ pub async fn run_services(
         settings.public.chat_url,
         settings.public.admin_url,
     );
-    let result = run_all(chat, admin, notifier, &shutdown).await;
+    let (result, ()) =
+        tokio::join!(run_all(chat, admin, notifier, &shutdown), upkeep::run(&store, &shutdown));
     bus.close().await;
     // Releases the lock file; only now may another process use the database.
     drop(store);

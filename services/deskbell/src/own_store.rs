@@ -1,9 +1,10 @@
 //! The database of a process that runs all services.
 
-use std::fs::{File, TryLockError};
 use std::ops::Deref;
+use std::sync::Arc;
 
-use anyhow::{Context as _, bail};
+use anyhow::anyhow;
+use deskbell_backup::{InUse, Lock, NightlyBackups, SqliteFile};
 use deskbell_domain::Clock;
 use deskbell_relay::{open_store, open_store_unchecked};
 use deskbell_runtime::Settings;
@@ -14,7 +15,8 @@ use tokio_util::sync::CancellationToken;
 #[derive(Debug)]
 pub struct OwnStore {
     store: Store,
-    _lock: Option<File>,
+    pub(crate) lock: Option<Arc<Lock>>,
+    pub(crate) backups: Option<NightlyBackups>,
 }
 
 impl Deref for OwnStore {
@@ -34,45 +36,36 @@ pub async fn open_own_store(
     clock: &dyn Clock,
     shutdown: &CancellationToken,
 ) -> anyhow::Result<OwnStore> {
-    if !settings.database.is_sqlite() {
-        return Ok(OwnStore { store: open_store(settings, shutdown).await?, _lock: None });
-    }
+    let Some(file) = settings.database.file().map(SqliteFile::at) else {
+        return Ok(OwnStore { store: open_store(settings, shutdown).await?, lock: None, backups: None });
+    };
+    let lock = file.lock().map_err(|error| match error.downcast::<InUse>() {
+        Ok(in_use) => anyhow!("{in_use}, or give this one a DATABASE_URL of its own"),
+        Err(other) => other.context("DATABASE_URL"),
+    })?;
+    file.notice_older_copy()?;
+    let backups = NightlyBackups::of(&file, settings.backup.folder.as_deref(), settings.backup.days.into());
     let store = open_store_unchecked(settings, shutdown).await?;
-    let lock = lock_file_of(&store)?;
-    let was_empty = store.check_schema().await.is_err() && store.settings().await.is_err();
+    let was_empty = store.migrations().await?.is_empty;
     let migrations = store.migrate().await?.len();
     store.check_schema().await?;
-    if was_empty {
-        tracing::info!("this database is new: nothing is stored in it yet");
-    } else if migrations > 0 {
-        tracing::info!(
-            migrations,
-            "the database was brought up to date; the release before still works on it"
-        );
+    match backups.as_ref().and_then(NightlyBackups::newest) {
+        Some(backup) if was_empty => tracing::warn!(
+            "this database is new, but there are backups of an earlier one. To go on with that, stop Deskbell and run: \
+             deskbell restore {}",
+            backup.path.display()
+        ),
+        None if was_empty => tracing::info!("this database is new: nothing is stored in it yet"),
+        _ if migrations > 0 => {
+            tracing::info!(
+                migrations,
+                "the database was brought up to date; the release before still works on it"
+            );
+        }
+        _ => {}
     }
     if settings.bus.is_memory() {
         store.reclaim(clock.now()).await?;
     }
-    Ok(OwnStore { store, _lock: lock })
-}
-
-/// Locks a separate file, because SQLite has its own locks on the database. Released however the process ends.
-fn lock_file_of(store: &Store) -> anyhow::Result<Option<File>> {
-    let Some(database) = store.file() else { return Ok(None) };
-    // Different paths to the same database must share one lock.
-    let database = database.canonicalize().unwrap_or_else(|_| database.to_owned());
-    let mut path = database.as_os_str().to_owned();
-    path.push(".lock");
-    let file = File::create(&path).with_context(|| format!("cannot write {}", path.display()))?;
-    match file.try_lock() {
-        Ok(()) => Ok(Some(file)),
-        Err(TryLockError::WouldBlock) => bail!(
-            "another Deskbell runs on {}: stop it first, or give this one a DATABASE_URL of its own",
-            database.display()
-        ),
-        Err(TryLockError::Error(error)) => {
-            tracing::warn!(error = %error, "the disk has no locks: see that no other Deskbell runs on the same database");
-            Ok(None)
-        }
-    }
+    Ok(OwnStore { store, lock: Some(Arc::new(lock)), backups })
 }

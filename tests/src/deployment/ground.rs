@@ -8,7 +8,7 @@ use crate::{Mode, Setup};
 
 #[derive(Debug)]
 pub(super) struct Ground {
-    database_url: String,
+    pub(super) database_url: String,
     amqp_url: String,
     _database: Option<TestDatabase>,
     _vhost: Option<TestVhost>,

@@ -1,10 +1,11 @@
 use std::process::Output;
 
-use deskbell_e2e::{Deployment, Mode, Setup, stories};
+use deskbell_e2e::{Deployment, EVENTUALLY, Mode, SOON, Service, Setup, eventually, is_ready, stories};
 use deskbell_testkit::{TestDatabase, shared};
 
 stories! {
     all_is_well_where_it_is,
+    a_newer_schema_is_named,
 }
 
 fn said(output: &Output) -> String {
@@ -59,4 +60,50 @@ fn see_only_the_schema(database: &TestDatabase, user: &str, password: &str) {
     database
         .execute(&format!("CREATE ROLE {user} LOGIN PASSWORD '{password}'; {grant}"))
         .expect("a role can be made");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_fresh_folder_is_no_failure_and_stays_empty() {
+    let deskbell = Deployment::prepare(Mode::Embedded, Setup::ordinary()).await;
+    let said = deskbell.run(&["doctor"]).unwrap();
+    assert!(said.contains("note  Database: there is none at"), "{said}");
+    for command in [&["backup", "copy"][..], &["admin", "reset", "a@example.com"], &["dead-letters", "list"]]
+    {
+        assert!(deskbell.run(command).unwrap_err().contains("there is no database at"), "{command:?}");
+    }
+    assert_eq!(std::fs::read_dir(deskbell.folder()).unwrap().count(), 0);
+}
+
+async fn a_newer_schema_is_named(deskbell: &mut Deployment) {
+    deskbell
+        .database()
+        .execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000001')")
+        .await;
+    let said = deskbell.run(&["doctor"]).expect("this release still works on it");
+    assert!(said.contains("note  Database: a newer release"), "{said}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_installed_settings_file_is_the_only_one_that_is_read() {
+    let deskbell = Deployment::prepare(Mode::Embedded, Setup::ordinary()).await;
+    std::fs::write(deskbell.folder().join(".env"), "DESKBELL__OF__ANOTHER=program").unwrap();
+    let doctor_with = |content: &[u8]| {
+        std::fs::write(deskbell.folder().join("deskbell.env"), content).unwrap();
+        let mut command = deskbell.command("deskbell");
+        said(&command.arg("doctor").env("DESKBELL_CONFIG", "deskbell.env").output().unwrap())
+    };
+    let said = doctor_with(b"ENABLE_SMS_NOTIFICATIONS=false\r\n");
+    assert!(said.contains("nothing is sent, only shown"), "{said}");
+    for other_encoding in [&b"A\0=\0b\0"[..], b"\xff\xfeA\0=\0b\0", b"BUSINESS_NAME=M\xfcller"] {
+        assert!(doctor_with(other_encoding).contains("save it as UTF-8"), "{other_encoding:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_service_that_lacks_its_rights_is_not_ready_and_says_why() {
+    let mut deskbell = Deployment::start(Mode::Services, Setup::ordinary()).await;
+    deskbell.database().execute("REVOKE INSERT ON messages FROM chat_api").await;
+    let url = deskbell.url(Service::ChatApi);
+    eventually("chat-api is not ready", EVENTUALLY, async || (!is_ready(&url).await).then_some(())).await;
+    deskbell.process(Service::ChatApi).wait_for_line("apply deploy/postgres/roles.sql", SOON);
 }

@@ -1,8 +1,11 @@
-//! The first account is created through a link in the log.
+//! The first account is created through a link in the log, and got back through one from a command.
 
-use deskbell_e2e::{Admin, Deployment, Opening, SOON, Service, Setup, eventually, stories};
+use deskbell_e2e::{ADMIN_EMAIL, Admin, Deployment, Opening, SOON, Service, Setup, eventually, stories};
+use reqwest::Method;
+use serde_json::json;
 
 stories! {
+    whoever_is_locked_out_gets_a_link,
     the_link_in_the_log_makes_the_first_account_once with without_an_admin(),
     a_chat_that_nobody_is_texted_about_is_in_the_log with Setup::ordinary().without("OWNER_PHONE_NUMBER"),
 }
@@ -45,4 +48,23 @@ async fn a_chat_that_nobody_is_texted_about_is_in_the_log(deskbell: &mut Deploym
         log.contains("nobody is texted about this chat: add a phone number").then_some(())
     })
     .await;
+}
+
+async fn whoever_is_locked_out_gets_a_link(deskbell: &mut Deployment) {
+    let before = deskbell.admin().await;
+    let unknown = deskbell.run(&["admin", "reset", "olga@example.com"]).expect_err("there is no such user");
+    assert!(unknown.contains(&format!("administrators are: {ADMIN_EMAIL}")), "{unknown}");
+
+    let said = deskbell.run(&["admin", "reset", &ADMIN_EMAIL.to_uppercase()]).expect("there is such a user");
+    let link = said.lines().next().expect("the link comes first");
+    let password = "a password that is remembered";
+    Admin::accept(link, password).await.succeeded();
+    assert_eq!(Admin::accept(link, password).await.json()["code"], "invitation_used");
+    assert_eq!(before.send(Method::GET, "/api/v1/me", None).await.status, 401);
+    let after = Admin::log_in(
+        deskbell.url(Service::AdminApi),
+        &json!({ "email": ADMIN_EMAIL, "password": password }),
+    )
+    .await;
+    assert!(after.get("/api/v1/audit").await.to_string().contains("command line"));
 }

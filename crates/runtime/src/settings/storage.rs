@@ -1,3 +1,4 @@
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
@@ -22,6 +23,11 @@ impl DatabaseSettings {
         self.url.expose_secret().starts_with("sqlite:")
     }
 
+    /// `None` for PostgreSQL.
+    pub fn file(&self) -> Option<&Path> {
+        self.url.expose_secret().strip_prefix("sqlite://").map(Path::new)
+    }
+
     pub fn connect_timeout(&self) -> Duration {
         Duration::from_millis(self.connect_timeout_ms)
     }
@@ -32,6 +38,21 @@ impl Section for DatabaseSettings {
         check.scheme("url", &self.url, &["postgres://", "postgresql://", "sqlite://"]);
         check.within("pool_size", self.pool_size, 1, 1000);
         check.positive("connect_timeout_ms", self.connect_timeout_ms);
+    }
+}
+
+/// `[backup]`: the nightly backups of a SQLite database.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BackupSettings {
+    /// How many are kept; 0 makes none.
+    pub days: u16,
+    pub folder: Option<PathBuf>,
+}
+
+impl Section for BackupSettings {
+    fn check(&self, check: &mut Check<'_>) {
+        check.within("days", self.days, 0, 366);
     }
 }
 

@@ -33,6 +33,7 @@ enum Part {
     DeadLetters,
     Settings,
     Services,
+    Backup,
 }
 
 /// How a part stands.
@@ -247,6 +248,10 @@ impl HealthFacts<'_> {
 impl HealthItem {
     pub(crate) fn of_mail(check: &Check) -> Self {
         of_check(Part::Mail, check)
+    }
+
+    pub(crate) fn of_backup(check: &Check) -> Self {
+        of_check(Part::Backup, check)
     }
 
     pub(crate) fn of_chat_numbers(check: &Check) -> Self {

@@ -161,11 +161,12 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     let words = agent.get("/api/v1/health").await.ok(200)["words"].clone();
     let parts: Vec<&str> =
         words.as_array().unwrap().iter().map(|word| word["part"].as_str().unwrap()).collect();
-    assert_eq!(parts, ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);
+    assert_eq!(parts[7..], ["backup"][..usize::from(app.store.file().is_some())], "only of a SQLite file");
+    assert_eq!(parts[..7], ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);
     let status: Vec<&str> =
         words.as_array().unwrap().iter().map(|word| word["status"].as_str().unwrap()).collect();
     assert_eq!(
-        status,
+        status[..7],
         ["ok", "ok", "alarm", "ok", "ok", "warning", "ok"],
         "nobody to text, and links open here only"
     );

@@ -1,12 +1,12 @@
 use clap::Subcommand;
-use deskbell_admin_api::{create_admin, generated_password};
+use deskbell_admin_api::{create_admin, generated_password, reset_link};
 use deskbell_domain::SystemClock;
-use deskbell_relay::open_store;
 use deskbell_runtime::Settings;
+use deskbell_store::Store;
 use secrecy::ExposeSecret as _;
 use tokio_util::sync::CancellationToken;
 
-use super::say;
+use super::{database, say};
 
 /// What can be done about users.
 #[derive(Debug, Subcommand)]
@@ -16,6 +16,11 @@ pub(super) enum AdminCommand {
         /// The mail address to log in with.
         email: String,
     },
+    /// Show a link with which a user who is locked out chooses a new password.
+    Reset {
+        /// The mail address they log in with.
+        email: String,
+    },
 }
 
 pub(super) async fn execute(
@@ -23,11 +28,23 @@ pub(super) async fn execute(
     settings: &Settings,
     shutdown: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let AdminCommand::Create { email } = command;
-    let store = open_store(settings, shutdown).await?;
+    let store = database::open(settings, shutdown).await?;
+    match command {
+        AdminCommand::Create { email } => create(settings, &store, &email).await,
+        AdminCommand::Reset { email } => {
+            let link = reset_link(settings, &store, &SystemClock, &email).await?;
+            say(format_args!(
+                "{link}\n\nThis link works once, within a day. It sets a new password for {email}, and removes their \
+                 authenticator app and passkeys."
+            ))
+        }
+    }
+}
+
+async fn create(settings: &Settings, store: &Store, email: &str) -> anyhow::Result<()> {
     let given = settings.admin.password.clone();
     let password = given.clone().unwrap_or_else(|| generated_password().into());
-    create_admin(&store, &SystemClock, &email, password.clone()).await?;
+    create_admin(store, &SystemClock, email, password.clone()).await?;
     if given.is_some() {
         return say(format_args!("Added {email} with the password in ADMIN_PASSWORD."));
     }

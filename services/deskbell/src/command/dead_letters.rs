@@ -2,14 +2,13 @@ use anyhow::bail;
 use clap::Subcommand;
 use deskbell_domain::{DeadLetterId, EventId, SystemClock};
 use deskbell_events::EventName;
-use deskbell_relay::open_store;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use tokio_util::sync::CancellationToken;
 
-use super::say;
+use super::{database, say};
 
 /// Most dead letters that are shown or replayed at once.
 const PAGE: i64 = 1_000;
@@ -31,7 +30,7 @@ pub(super) async fn execute(
     settings: &Settings,
     shutdown: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let store = open_store(settings, shutdown).await?;
+    let store = database::open(settings, shutdown).await?;
     let letters = store.dead_letters(PAGE).await?;
     match command {
         DeadLettersCommand::List if letters.is_empty() => say("There are no dead letters."),

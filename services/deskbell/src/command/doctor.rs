@@ -1,10 +1,12 @@
 //! `deskbell doctor`: checks what an installation needs and says how to fix what is missing.
 
 use anyhow::bail;
-use deskbell_doctor::{Check, Doctor, Status, no_broker, no_database};
+use deskbell_backup::SqliteFile;
+use deskbell_doctor::{Check, Doctor, Status, database_not_yet, no_broker, no_database, unusable_database};
 use deskbell_domain::{Clock as _, SystemClock};
-use deskbell_relay::{open_bus, open_store};
+use deskbell_relay::{open_bus, open_store_unchecked};
 use deskbell_runtime::Settings;
+use deskbell_store::Store;
 use tokio_util::sync::CancellationToken;
 
 use super::say;
@@ -14,17 +16,16 @@ const DATABASE_TIMEOUT_MS: u64 = 5_000;
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
     let doctor = Doctor::new(settings);
-    let mut impatient = settings.clone();
-    impatient.process.startup_timeout_ms = DATABASE_TIMEOUT_MS.min(settings.process.startup_timeout_ms);
-    let store = open_store(&impatient, shutdown).await;
+    let store = open(settings, shutdown).await;
     let mut checks = match &store {
         Ok(store) => {
             let now = store.time().await.unwrap_or_else(|_| SystemClock.now());
             let database = doctor.database(store, now).await;
-            let others = [doctor.services(store, now).await, doctor.clock(store).await];
+            let others =
+                [doctor.services(store, now).await, doctor.clock(store).await, doctor.backup(store, now)];
             std::iter::once(database).chain(others.into_iter().flatten()).collect()
         }
-        Err(error) => vec![no_database(format_args!("{error:#}"))],
+        Err(check) => vec![check.clone()],
     };
     checks.push(broker(&doctor, settings).await);
     checks.extend(doctor.settings());
@@ -40,6 +41,27 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
         0 => Ok(()),
         bad => bail!("{bad} of these must be mended before Deskbell can do its job"),
     }
+}
+
+/// Fails with what is to be said about the database instead.
+async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store, Check> {
+    let file = settings.database.file().map(SqliteFile::at);
+    if let Some(file) = &file {
+        if !file.exists() {
+            return Err(database_not_yet(format!("there is none at {} yet", file.path().display())));
+        }
+        file.notice_older_copy().map_err(|error| unusable_database(format_args!("{error:#}")))?;
+    }
+    let mut impatient = settings.clone();
+    impatient.process.startup_timeout_ms = DATABASE_TIMEOUT_MS.min(settings.process.startup_timeout_ms);
+    let store = open_store_unchecked(&impatient, shutdown)
+        .await
+        .map_err(|error| no_database(format_args!("{error:#}")))?;
+    if file.is_some() && store.migrations().await.is_ok_and(|migrations| !migrations.pending.is_empty()) {
+        return Err(database_not_yet("it is not up to date yet"));
+    }
+    store.check_schema().await.map_err(unusable_database)?;
+    Ok(store)
 }
 
 async fn broker(doctor: &Doctor, settings: &Settings) -> Check {

@@ -1,3 +1,4 @@
+use deskbell_backup::SqliteFile;
 use deskbell_relay::open_store_unchecked;
 use deskbell_runtime::Settings;
 use tokio_util::sync::CancellationToken;
@@ -5,6 +6,9 @@ use tokio_util::sync::CancellationToken;
 use super::say;
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
+    if let Some(file) = settings.database.file() {
+        SqliteFile::at(file).notice_older_copy()?;
+    }
     let store = open_store_unchecked(settings, shutdown).await?;
     let applied = store.migrate().await?;
     if applied.is_empty() {

@@ -94,6 +94,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .into_iter()
         .chain(mails.as_ref().map(HealthItem::of_mail))
         .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
+        .chain(state.site.doctor.backup(&state.store, now).as_ref().map(HealthItem::of_backup))
         .collect(),
     }))
 }

@@ -1,0 +1,70 @@
+//! Moves the write-ahead log into the database, and notices when the database was swapped for an older copy.
+//!
+//! SQLite applies whatever `-wal` file it finds, which ruins a copy that was put beside the log of another state. So
+//! checkpoints are numbered, in the database's header (`user_version`) and afterwards in the lock file. Only a copy can
+//! have a lower number than the lock file; a crash leaves the same or a higher one.
+
+use std::fs::{self, File};
+use std::os::unix::fs::FileExt as _;
+
+use anyhow::{Context as _, ensure};
+use diesel::RunQueryDsl as _;
+use diesel::connection::SimpleConnection as _;
+use diesel::dsl::sql;
+use diesel::sql_types::Integer;
+
+use crate::{Lock, SqliteFile};
+
+/// SQLite, "Database File Format", 1.3.
+const USER_VERSION_OFFSET: u64 = 60;
+
+impl Lock {
+    /// Afterwards a plain copy of the file has all that was written before. Does nothing while a long read is under way.
+    pub fn checkpoint(&self) -> anyhow::Result<()> {
+        let mut connection = self.database.connect("mode=rw")?;
+        let number = self.database.last_checkpoint().saturating_add(1);
+        connection.batch_execute(&format!("PRAGMA synchronous = FULL; PRAGMA user_version = {number}"))?;
+        // Only a FULL checkpoint is sure to be synced. Writers wait while it waits for readers.
+        connection.batch_execute("PRAGMA busy_timeout = 50")?;
+        let (busy, _, _): (i32, i32, i32) =
+            sql::<(Integer, Integer, Integer)>("PRAGMA wal_checkpoint(FULL)").get_result(&mut connection)?;
+        if busy == 0 {
+            self.file.write_all_at(format!("{number:10}\n").as_bytes(), 0)?;
+        }
+        Ok(())
+    }
+}
+
+impl SqliteFile {
+    /// Finishes a restore that was done by hand, or fails if the copy lies beside the old log.
+    ///
+    /// Call it before this process opens the database: closing a file releases all the process's POSIX locks on it.
+    pub fn notice_older_copy(&self) -> anyhow::Result<()> {
+        let expected = self.last_checkpoint();
+        if self.number_in_header().is_none_or(|number| number >= expected) {
+            return Ok(());
+        }
+        let path = self.path.display();
+        ensure!(
+            self.log_bytes() == 0,
+            "{path} is an older copy, and the -wal file beside it would damage it. Stop Deskbell, delete {path}-wal and \
+             {path}-shm, and start it again. `deskbell restore FILE` does all that"
+        );
+        self.mark_as_restored(expected).with_context(|| {
+            format!("{path} was replaced by a file without Deskbell's data. Run `deskbell restore FILE`, or delete it to begin anew")
+        })?;
+        tracing::warn!("{path} was replaced by an older copy: what was written after that copy is gone");
+        Ok(())
+    }
+
+    pub(crate) fn last_checkpoint(&self) -> i32 {
+        let noted = fs::read_to_string(self.lock_path()).unwrap_or_default();
+        noted.trim().parse().unwrap_or(0)
+    }
+
+    fn number_in_header(&self) -> Option<i32> {
+        let mut number = [0; 4];
+        File::open(&self.path).ok()?.read_exact_at(&mut number, USER_VERSION_OFFSET).ok()?;
+        Some(i32::from_be_bytes(number))
+    }
+}

@@ -1,0 +1,79 @@
+//! The SQLite database as a file: its lock, checkpoints, backups and restores. Every function blocks.
+
+mod checkpoint;
+mod lock;
+mod nightly;
+mod restore;
+mod snapshot;
+
+pub use lock::{InUse, Lock};
+pub use nightly::{Backup, NightlyBackups};
+
+use std::fs::{self, File, OpenOptions};
+use std::io;
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, fchown};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, anyhow};
+use diesel::connection::SimpleConnection as _;
+use diesel::{Connection as _, SqliteConnection};
+use url::Url;
+
+/// The place of a database, whether it exists or not.
+#[derive(Clone, Debug)]
+pub struct SqliteFile {
+    /// Absolute, and no link: SQLite keeps its log beside the real file.
+    path: PathBuf,
+}
+
+impl SqliteFile {
+    pub fn at(path: &Path) -> Self {
+        let path = path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_else(|_| path.into());
+        Self { path }
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// False for an empty file too. True if that cannot be told, so that opening it says why.
+    pub fn exists(&self) -> bool {
+        fs::metadata(&self.path)
+            .map_or_else(|error| error.kind() != io::ErrorKind::NotFound, |file| file.len() > 0)
+    }
+
+    fn folder(&self) -> &Path {
+        self.path.parent().unwrap_or(&self.path)
+    }
+
+    fn with_suffix(&self, suffix: &str) -> PathBuf {
+        let mut path = self.path.clone().into_os_string();
+        path.push(suffix);
+        path.into()
+    }
+
+    /// The size of the write-ahead log.
+    fn log_bytes(&self) -> u64 {
+        fs::metadata(self.with_suffix("-wal")).map_or(0, |log| log.len())
+    }
+
+    /// Never creates the file. `options` are those of SQLite's URIs.
+    fn connect(&self, options: &str) -> anyhow::Result<SqliteConnection> {
+        let url = Url::from_file_path(&self.path).map_err(|()| anyhow!("the current folder is gone"))?;
+        let mut connection = SqliteConnection::establish(&format!("{url}?{options}"))
+            .with_context(|| format!("cannot open {}", self.path.display()))?;
+        connection.batch_execute("PRAGMA busy_timeout = 5000; PRAGMA trusted_schema = OFF")?;
+        Ok(connection)
+    }
+
+    /// What root leaves beside the database must stay usable for the service's own user.
+    fn give_to_owner(&self, file: &File) {
+        if let Ok(folder) = fs::metadata(self.folder()) {
+            let _only_root_may = fchown(file, Some(folder.uid()), Some(folder.gid()));
+        }
+    }
+}
+
+fn create_private(path: &Path) -> io::Result<File> {
+    OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)
+}

@@ -1,0 +1,68 @@
+//! Keeps a second process off a database. The lock is on a file of its own, because SQLite locks the database itself.
+
+use std::fs::{self, File, OpenOptions, TryLockError};
+use std::path::PathBuf;
+use std::{fmt, io};
+
+use anyhow::Context as _;
+
+use crate::{SqliteFile, create_private};
+
+/// Released however the process ends.
+#[derive(Debug)]
+pub struct Lock {
+    pub(crate) database: SqliteFile,
+    pub(crate) file: File,
+}
+
+/// Another process has the lock.
+#[derive(Debug)]
+pub struct InUse(PathBuf);
+
+impl SqliteFile {
+    /// Fails with [`InUse`] while Deskbell runs on it.
+    pub fn lock(&self) -> anyhow::Result<Lock> {
+        let path = self.lock_path();
+        let file = self.open_lock().with_context(|| format!("cannot write {}", path.display()))?;
+        match file.try_lock() {
+            Ok(()) => {}
+            Err(TryLockError::WouldBlock) => return Err(InUse(self.path.clone()).into()),
+            Err(TryLockError::Error(error)) => {
+                tracing::warn!(error = %error, "the disk has no locks: see that no other Deskbell runs on the same database");
+            }
+        }
+        if !self.exists() {
+            // It holds the checkpoint's number of a database that is gone.
+            file.set_len(0)?;
+        }
+        Ok(Lock { database: self.clone(), file })
+    }
+
+    pub(crate) fn lock_path(&self) -> PathBuf {
+        self.with_suffix(".lock")
+    }
+
+    fn open_lock(&self) -> io::Result<File> {
+        fs::create_dir_all(self.folder())?;
+        match create_private(&self.lock_path()) {
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+                OpenOptions::new().write(true).open(self.lock_path())
+            }
+            created => created.inspect(|file| self.give_to_owner(file)),
+        }
+    }
+}
+
+impl Lock {
+    pub const fn database(&self) -> &SqliteFile {
+        &self.database
+    }
+}
+
+impl fmt::Display for InUse {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "another Deskbell runs on {}: stop it first", self.0.display())
+    }
+}
+
+impl std::error::Error for InUse {}

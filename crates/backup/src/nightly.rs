@@ -1,0 +1,132 @@
+//! One backup for each day, named after it: `deskbell-2027-01-31.sqlite`. The folder is all the state there is.
+
+use std::cmp::Reverse;
+use std::fs::{self, DirBuilder};
+use std::os::unix::fs::DirBuilderExt as _;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+use anyhow::{Context as _, ensure};
+use jiff::civil::Date;
+use jiff::{SignedDuration, ZonedDateTime};
+
+use crate::SqliteFile;
+use crate::snapshot::UNFINISHED;
+
+/// A day's backup is due from this long after midnight.
+const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
+
+#[derive(Clone, Debug)]
+pub struct NightlyBackups {
+    database: SqliteFile,
+    folder: PathBuf,
+    /// How many are kept.
+    days: usize,
+}
+
+#[derive(Clone, Debug)]
+pub struct Backup {
+    pub path: PathBuf,
+    pub bytes: u64,
+    pub made_at: SystemTime,
+    day: Date,
+}
+
+impl NightlyBackups {
+    /// `None` if none are to be kept. The default folder is `backups`, beside the database.
+    pub fn of(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Option<Self> {
+        let folder =
+            folder.map_or_else(|| database.folder().join("backups"), |folder| SqliteFile::at(folder).path);
+        (days > 0).then(|| Self { database: database.clone(), folder, days })
+    }
+
+    pub fn folder(&self) -> &Path {
+        &self.folder
+    }
+
+    pub fn newest(&self) -> Option<Backup> {
+        self.list().into_iter().max_by_key(|backup| backup.made_at)
+    }
+
+    /// Makes the day's backup unless it is there, and deletes old ones. Returns the new one's path.
+    pub fn make_if_due(&self, now: &ZonedDateTime) -> anyhow::Result<Option<PathBuf>> {
+        let today = now.saturating_sub(DUE_AFTER).date();
+        let mut older = self.list();
+        if older.iter().any(|backup| backup.day == today) {
+            return Ok(None);
+        }
+        let folder = self.folder.display();
+        DirBuilder::new()
+            .recursive(true)
+            .mode(0o700)
+            .create(&self.folder)
+            .with_context(|| format!("cannot make {folder}"))?;
+        for (_, unfinished) in self.files().filter(|(rest, _)| rest.contains(UNFINISHED)) {
+            fs::remove_file(unfinished)?;
+        }
+        // Dates that a wrong clock has put into the future go first.
+        older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
+        let bytes = fs::metadata(&self.database.path)?.len() + self.database.log_bytes();
+        let disk = rustix::fs::statvfs(&self.folder)?;
+        let sizes: Vec<u64> = older.iter().map(|backup| backup.bytes).collect();
+        let free = disk.f_bavail.saturating_mul(disk.f_frsize);
+        ensure!(
+            free / 2 >= bytes,
+            "the disk of {folder} is too full: it needs twice the database's size free"
+        );
+        let path = self.folder.join(format!("{}{today}.sqlite", self.prefix()));
+        self.database.back_up(&path)?;
+        for old in older.iter().skip(fitting(&sizes, bytes, free).min(self.days - 1)) {
+            fs::remove_file(&old.path)?;
+        }
+        Ok(Some(path))
+    }
+
+    fn list(&self) -> Vec<Backup> {
+        let backup = |(rest, path): (String, PathBuf)| {
+            let day: Date = rest.strip_suffix(".sqlite")?.parse().ok()?;
+            let file = fs::metadata(&path).ok().filter(|_| rest == format!("{day}.sqlite"))?;
+            Some(Backup { day, bytes: file.len(), made_at: file.modified().ok()?, path })
+        };
+        self.files().filter_map(backup).collect()
+    }
+
+    /// The files whose names begin with the prefix, each with the rest of its name.
+    fn files(&self) -> impl Iterator<Item = (String, PathBuf)> {
+        let prefix = self.prefix();
+        let entries = fs::read_dir(&self.folder).into_iter().flatten().flatten();
+        entries.filter_map(move |entry| {
+            Some((entry.file_name().to_str()?.strip_prefix(&prefix)?.to_owned(), entry.path()))
+        })
+    }
+
+    fn prefix(&self) -> String {
+        format!("{}-", self.database.path.file_stem().unwrap_or_default().display())
+    }
+}
+
+/// How many of the older backups can stay beside a new one, if they must leave as much room free as they take.
+fn fitting(older: &[u64], new: u64, free: u64) -> usize {
+    let allowed = free.saturating_add(older.iter().sum()) / 2;
+    let mut taken = new;
+    older
+        .iter()
+        .take_while(|bytes| {
+            taken += **bytes;
+            taken <= allowed
+        })
+        .count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backups_leave_at_least_as_much_room_as_they_take() {
+        assert_eq!(fitting(&[10; 6], 10, 80), 6);
+        assert_eq!(fitting(&[10; 6], 10, 79), 5);
+        assert_eq!(fitting(&[10; 6], 10, 20), 3);
+        assert_eq!(fitting(&[], 10, 20), 0);
+    }
+}

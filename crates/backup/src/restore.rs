@@ -1,0 +1,63 @@
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, ensure};
+use diesel::connection::SimpleConnection as _;
+use jiff::Timestamp;
+
+use crate::snapshot::Snapshot;
+use crate::{Lock, SqliteFile};
+
+/// A new epoch makes open windows forget messages that the backup lacks. Notices that were waiting may have been sent since.
+/// `deploy/postgres/restored.sql` does the same.
+const RESTORED: &str = "\
+    UPDATE settings SET value = json_object('epoch', lower(hex(randomblob(16)))), version = version + 1 WHERE section = 'epoch'; \
+    UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
+
+impl Lock {
+    /// Puts a backup in the database's place, and returns where the database is kept. A bad backup changes nothing.
+    pub fn restore(&self, backup: &Path, now: Timestamp) -> anyhow::Result<Option<PathBuf>> {
+        let (database, backup) = (&self.database, SqliteFile::at(backup));
+        let shown = backup.path.display();
+        fs::File::open(&backup.path).with_context(|| format!("cannot read {shown}"))?;
+        ensure!(backup.path != database.path, "{shown} is the database itself: name a backup");
+        ensure!(
+            backup.is_sqlite(),
+            "{shown} is no backup: name a file that `deskbell backup` wrote, and unpack it if it is packed"
+        );
+        // An immutable file is read without writing beside it, but without its log too.
+        let mut source = backup.connect(if backup.log_bytes() > 0 { "mode=ro" } else { "immutable=1" })?;
+        let snapshot = Snapshot::take(&mut source, database)
+            .with_context(|| format!("{shown} was not restored, and nothing has changed"))?;
+        snapshot.copy.mark_as_restored(database.last_checkpoint()).with_context(|| {
+            format!("{shown} holds none of Deskbell's data, and nothing has changed: try another backup")
+        })?;
+        database.give_to_owner(&snapshot.file);
+        let kept = database.set_aside(now)?;
+        snapshot.put_at(database)?;
+        Ok(kept)
+    }
+}
+
+impl SqliteFile {
+    pub(crate) fn mark_as_restored(&self, checkpoint: i32) -> anyhow::Result<()> {
+        let statements = format!("BEGIN IMMEDIATE; {RESTORED}; PRAGMA user_version = {checkpoint}; COMMIT");
+        Ok(self.connect("mode=rw")?.batch_execute(&statements)?)
+    }
+
+    /// Renames it with its log. It may be damaged, so it is not opened.
+    fn set_aside(&self, now: Timestamp) -> anyhow::Result<Option<PathBuf>> {
+        let stamp = now.strftime("%Y-%m-%d-%H%M%S");
+        let mut names = (1..).map(|number| self.with_suffix(&format!(".replaced-{stamp}-{number}")));
+        let kept = Self { path: names.find(|name| !name.exists()).expect("there is no last number") };
+        let existed = self.exists();
+        if existed {
+            fs::rename(&self.path, &kept.path)?;
+        }
+        if self.log_bytes() > 0 {
+            fs::rename(self.with_suffix("-wal"), kept.with_suffix("-wal"))?;
+        }
+        let _not_always_there = fs::remove_file(self.with_suffix("-shm"));
+        Ok(existed.then_some(kept.path))
+    }
+}

@@ -1,0 +1,189 @@
+//! What can go wrong with the files. The stories do the same with a large database that is being written to.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+
+use deskbell_backup::{InUse, NightlyBackups, SqliteFile};
+use diesel::connection::SimpleConnection as _;
+use diesel::dsl::sql;
+use diesel::sql_types::Text;
+use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
+use jiff::Timestamp;
+use tempfile::TempDir;
+
+const NOW: Timestamp = Timestamp::UNIX_EPOCH;
+const NOTES: &str = "SELECT group_concat(note) FROM notes";
+const EPOCH: &str = "SELECT value FROM settings";
+
+struct Site {
+    folder: TempDir,
+    database: SqliteFile,
+}
+
+impl Site {
+    /// With the connection of a running Deskbell.
+    fn running() -> (Self, SqliteConnection) {
+        let folder = tempfile::Builder::new().prefix("a 100% #1 é?").tempdir().expect("a folder can be made");
+        let database = SqliteFile::at(&folder.path().join("deskbell.sqlite"));
+        let mut connection = open(database.path());
+        let schema = "PRAGMA journal_mode = WAL; CREATE TABLE settings (section, value, version); \
+            CREATE TABLE deliveries (state, resend); CREATE TABLE notes (note); INSERT INTO notes VALUES ('early'); \
+            INSERT INTO settings VALUES ('epoch', 'first', 1); INSERT INTO deliveries VALUES ('ready', NULL), ('sent', NULL)";
+        connection.batch_execute(schema).expect("the schema is right");
+        (Self { folder, database }, connection)
+    }
+
+    fn file(&self, name: &str) -> PathBuf {
+        self.folder.path().join(name)
+    }
+
+    /// Leaves the files as `kill -9` does.
+    fn kill(&self, connection: SqliteConnection) {
+        let files = ["deskbell.sqlite", "deskbell.sqlite-wal"].map(|name| self.file(name));
+        let contents = files.each_ref().map(|file| fs::read(file).expect("it is there"));
+        drop(connection);
+        for (file, content) in files.iter().zip(contents) {
+            fs::write(file, content).expect("it can be written");
+        }
+    }
+}
+
+fn open(path: &Path) -> SqliteConnection {
+    SqliteConnection::establish(&path.to_string_lossy()).expect("it can be opened")
+}
+
+fn ask(path: &Path, query: &str) -> String {
+    sql::<Text>(query).get_result(&mut open(path)).expect("it has the table")
+}
+
+fn write_late(connection: &mut SqliteConnection) {
+    connection.batch_execute("INSERT INTO notes VALUES ('late')").expect("it takes a note");
+}
+
+fn names_in(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).expect("it is a folder").flatten();
+    let mut names: Vec<_> = entries.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    names.sort();
+    names
+}
+
+#[test]
+fn a_backup_is_private_and_replaces_only_a_backup() {
+    let (site, mut connection) = Site::running();
+    let backup = site.file("backup");
+    site.database.back_up(&backup).unwrap();
+    write_late(&mut connection);
+    site.database.back_up(&backup).unwrap();
+    assert_eq!(ask(&backup, NOTES), "early,late");
+    assert_eq!(fs::metadata(&backup).unwrap().permissions().mode() & 0o777, 0o600);
+
+    fs::write(site.file(".env"), "TWILIO_AUTH_TOKEN=secret").unwrap();
+    std::os::unix::fs::symlink(site.database.path(), site.file("link")).unwrap();
+    for (name, said) in [
+        (".env", "is no backup"),
+        ("deskbell.sqlite", "belongs to a database"),
+        ("deskbell.sqlite-wal", "belongs to a database"),
+        ("link", "belongs to a database"),
+        ("", "is a folder"),
+        ("missing/backup", "cannot write into the folder"),
+    ] {
+        let error = site.database.back_up(&site.file(name)).unwrap_err().to_string();
+        assert!(error.contains(said), "{name}: {error}");
+    }
+}
+
+#[test]
+fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
+    let (site, mut connection) = Site::running();
+    site.database.back_up(&site.file("backup")).unwrap();
+    write_late(&mut connection);
+    let lock = site.database.lock().unwrap();
+    assert!(site.database.lock().unwrap_err().is::<InUse>());
+    site.kill(connection);
+
+    let kept = lock.restore(&site.file("backup"), NOW).unwrap().unwrap();
+    site.database.notice_older_copy().unwrap();
+    let (restored, epoch) = (site.database.path(), ask(site.database.path(), EPOCH));
+    assert_eq!(ask(restored, NOTES), "early");
+    assert_ne!(epoch, "first");
+    assert_eq!(ask(restored, "SELECT group_concat(state) FROM deliveries WHERE resend NOT NULL"), "ready");
+
+    lock.restore(&kept, NOW).unwrap();
+    assert_eq!(ask(restored, NOTES), "early,late", "with what was only in its log");
+    assert_eq!(ask(&kept, NOTES), "early,late", "a second restore keeps its own");
+    assert_ne!(ask(restored, EPOCH), epoch);
+}
+
+#[test]
+fn a_bad_backup_changes_nothing() {
+    let (site, connection) = Site::running();
+    fs::copy(site.database.path(), site.file("before-a-checkpoint")).unwrap();
+    site.database.back_up(&site.file("cut")).unwrap();
+    drop(connection);
+    fs::write(site.file("cut"), &fs::read(site.file("cut")).unwrap()[..6_000]).unwrap();
+    fs::write(site.file("packed"), [0x1f, 0x8b, 8, 0]).unwrap();
+    let lock = site.database.lock().unwrap();
+    let before = names_in(site.folder.path());
+    for (name, said) in [
+        ("before-a-checkpoint", "holds none of Deskbell's data"),
+        ("cut", "nothing has changed"),
+        ("packed", "unpack it"),
+        ("missing", "cannot read"),
+        ("deskbell.sqlite", "the database itself"),
+    ] {
+        let error = lock.restore(&site.file(name), NOW).unwrap_err().to_string();
+        assert!(error.contains(said), "{name}: {error}");
+    }
+    assert_eq!(names_in(site.folder.path()), before);
+    assert_eq!(ask(site.database.path(), EPOCH), "first");
+}
+
+#[test]
+fn a_copy_by_hand_is_whole_after_a_checkpoint_and_is_not_opened_beside_the_old_log() {
+    let (site, mut connection) = Site::running();
+    let lock = site.database.lock().unwrap();
+    lock.checkpoint().unwrap();
+    fs::copy(site.database.path(), site.file("copy")).unwrap();
+    lock.checkpoint().unwrap();
+    write_late(&mut connection);
+    site.kill(connection);
+    site.database.notice_older_copy().expect("a crash is no restore");
+
+    fs::copy(site.file("copy"), site.database.path()).unwrap();
+    let error = site.database.notice_older_copy().unwrap_err().to_string();
+    assert!(error.contains("deskbell.sqlite-wal"), "{error}");
+
+    fs::remove_file(site.file("deskbell.sqlite-wal")).unwrap();
+    site.database.notice_older_copy().unwrap();
+    let epoch = ask(site.database.path(), EPOCH);
+    assert_eq!(ask(site.database.path(), NOTES), "early");
+    assert_ne!(epoch, "first");
+    site.database.notice_older_copy().unwrap();
+    assert_eq!(ask(site.database.path(), EPOCH), epoch, "it is noticed once");
+}
+
+#[test]
+fn each_night_has_one_backup_and_the_last_ones_are_kept() {
+    let (site, _connection) = Site::running();
+    let nightly = NightlyBackups::of(&site.database, None, 3).unwrap();
+    let made_at =
+        |time: &str| nightly.make_if_due(&format!("{time}[America/New_York]").parse().unwrap()).unwrap();
+    assert!(made_at("2099-01-01T12:00").is_some(), "by a clock that is wrong");
+    assert!(made_at("2027-01-01T12:00").is_some());
+    assert!(made_at("2027-01-02T02:59").is_none());
+    for other in [
+        "deskbell-2027-01-01T10.sqlite",
+        "deskbell-2026-12-31.sqlite.7.unfinished",
+        "other-2020-01-01.sqlite",
+    ] {
+        fs::write(nightly.folder().join(other), "").unwrap();
+    }
+    for day in 2..=4 {
+        assert!(made_at(&format!("2027-01-0{day}T03:00")).is_some());
+    }
+    let days = ["01T10", "02", "03", "04"].map(|day| format!("deskbell-2027-01-{day}.sqlite"));
+    assert_eq!(names_in(nightly.folder()), [&days[..], &["other-2020-01-01.sqlite".to_owned()]].concat());
+    assert_eq!(ask(&nightly.newest().unwrap().path, NOTES), "early");
+    assert!(NightlyBackups::of(&site.database, None, 0).is_none());
+}

@@ -1,0 +1,58 @@
+use std::time::{Duration, UNIX_EPOCH};
+
+use deskbell_backup::{NightlyBackups, SqliteFile};
+use deskbell_domain::Timestamp;
+use deskbell_runtime::settings::BackupSettings;
+
+use crate::Check;
+
+const BACKUP: &str = "Backup";
+/// A day, and time for a second try.
+const LATE_AFTER_HOURS: u64 = 26;
+
+pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Timestamp) -> Check {
+    let Some(nightly) = NightlyBackups::of(database, settings.folder.as_deref(), settings.days.into()) else {
+        return Check::ok(BACKUP, "nightly backups are switched off");
+    };
+    let age = nightly.newest().map(|backup| {
+        let made_at = backup.made_at.duration_since(UNIX_EPOCH).unwrap_or_default();
+        now.since(Timestamp::from_micros(0).plus(made_at))
+    });
+    of_age(age, &nightly.folder().display().to_string())
+}
+
+fn of_age(age: Option<Duration>, folder: &str) -> Check {
+    let hours = age.map(|age| age.as_secs() / 3_600);
+    let title = match hours {
+        None => "there is no backup yet".to_owned(),
+        Some(0) => format!("the last backup is less than an hour old, in {folder}"),
+        Some(1) => format!("the last backup is an hour old, in {folder}"),
+        Some(hours @ ..48) => format!("the last backup is {hours} hours old, in {folder}"),
+        Some(hours) => format!("the last backup is {} days old, in {folder}", hours / 24),
+    };
+    if hours.is_some_and(|hours| hours < LATE_AFTER_HOURS) {
+        return Check::ok(BACKUP, title);
+    }
+    Check::warning(BACKUP, title).with_remedy(format!(
+        "Deskbell makes one each night while it runs. See that it may write to {folder}, and that the disk has room. The log says what failed."
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Status;
+
+    #[test]
+    fn a_missed_night_is_a_warning() {
+        for (hours, status, said) in [
+            (Some(25), Status::Ok, "25 hours old"),
+            (Some(26), Status::Warning, "26 hours old"),
+            (Some(80), Status::Warning, "3 days old"),
+            (None, Status::Warning, "no backup"),
+        ] {
+            let check = of_age(hours.map(Duration::from_hours), "backups");
+            assert!(check.status == status && check.title.contains(said), "{check:?}");
+        }
+    }
+}

@@ -1,0 +1,24 @@
+//! The database as commands open it, beside a Deskbell that may be running.
+
+use anyhow::ensure;
+use deskbell_backup::SqliteFile;
+use deskbell_runtime::Settings;
+use deskbell_store::Store;
+use tokio_util::sync::CancellationToken;
+
+pub(super) async fn open(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<Store> {
+    existing_file(settings)?;
+    deskbell_relay::open_store(settings, shutdown).await
+}
+
+/// `None` for PostgreSQL. A command in the wrong folder must not make a new database there.
+pub(super) fn existing_file(settings: &Settings) -> anyhow::Result<Option<SqliteFile>> {
+    let Some(file) = settings.database.file().map(SqliteFile::at) else { return Ok(None) };
+    ensure!(
+        file.exists(),
+        "there is no database at {}: run this in Deskbell's folder and with its settings, or start Deskbell once",
+        file.path().display()
+    );
+    file.notice_older_copy()?;
+    Ok(Some(file))
+}

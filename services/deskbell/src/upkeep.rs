@@ -1,0 +1,51 @@
+//! Checkpoints and nightly backups of SQLite. They go by the machine's clock, as the dates of files do.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_backup::NightlyBackups;
+use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_store::Store;
+use tokio::task::spawn_blocking;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+
+use crate::OwnStore;
+
+const INTERVAL: Duration = Duration::from_secs(15);
+const AFTER_FAILED_BACKUP: Duration = Duration::from_secs(15 * 60);
+
+pub(crate) async fn run(store: &OwnStore, stop: &CancellationToken) {
+    stop.run_until_cancelled(async { tokio::join!(checkpoints(store), backups(store)) }).await;
+}
+
+async fn checkpoints(store: &OwnStore) {
+    while let Some(lock) = store.lock.as_ref().map(Arc::clone) {
+        if let Ok(Err(error)) = spawn_blocking(move || lock.checkpoint()).await {
+            tracing::warn!(
+                error = format!("{error:#}"),
+                "the database's log was not moved into its file, trying again"
+            );
+        }
+        sleep(INTERVAL).await;
+    }
+}
+
+async fn backups(store: &OwnStore) {
+    while let Some(backups) = store.backups.clone() {
+        if let Err(error) = back_up_if_due(store, backups).await {
+            tracing::error!(error = format!("{error:#}"), "the nightly backup failed, trying again later");
+            sleep(AFTER_FAILED_BACKUP).await;
+        }
+        sleep(INTERVAL).await;
+    }
+}
+
+async fn back_up_if_due(store: &Store, backups: NightlyBackups) -> anyhow::Result<()> {
+    let zone = store.settings().await?.settings.local_time_zone();
+    let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?.to_zoned_datetime(zone);
+    if let Some(path) = spawn_blocking(move || backups.make_if_due(&now)).await?? {
+        tracing::info!("the database was backed up to {}", path.display());
+    }
+    Ok(())
+}

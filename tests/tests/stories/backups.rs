@@ -1,0 +1,163 @@
+//! Backup, restore and the move to PostgreSQL, with 100,000 messages and customers who go on writing.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use deskbell_e2e::{
+    Database, Deployment, EVENTUALLY, Load, Mode, OWNER, Opening, SOON, Service, Setup, eventually,
+};
+use deskbell_testkit::{postgres_program, shared};
+use serde_json::Value;
+use uuid::Uuid;
+
+const OLD_MESSAGES: u64 = 100_000;
+const FILL: &str = "BEGIN IMMEDIATE; \
+    WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < 1000) \
+    INSERT INTO conversations (id, start_client_message_id, token_hash, status, created_at, last_seq, last_message_at, unassigned_repeat) \
+    SELECT randomblob(16), randomblob(16), randomblob(32), 'closed', unixepoch() * 1000000, 100, unixepoch() * 1000000, 0 FROM numbers; \
+    WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < 100) \
+    INSERT INTO messages (conversation_id, seq, id, author, client_message_id, body, created_at) \
+    SELECT id, n, randomblob(16), 'agent', randomblob(16), 'It''s \"fixed\" \\ 💧' || char(10) || n, created_at FROM conversations, numbers; \
+    COMMIT";
+const INTACT: &str = "messages WHERE body LIKE 'It''s \"fixed\" _ 💧_' || seq";
+
+async fn large_and_busy() -> (Deployment, Load) {
+    let deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
+    deskbell.admin().await.change_settings(|settings| settings["daily_cap_segments"] = 100_000.into()).await;
+    deskbell.database().execute(FILL).await;
+    let load = Load::start(&deskbell.website, deskbell.ledger(), 2);
+    load.goes_on(10).await;
+    (deskbell, load)
+}
+
+fn acknowledged(deskbell: &Deployment) -> BTreeSet<Uuid> {
+    let sent = deskbell.ledger().sent().into_iter();
+    sent.filter(|message| message.acknowledged.is_some()).map(|message| message.client_message_id).collect()
+}
+
+/// It has the old messages and these, and no chat of which only a part was copied.
+async fn assert_whole(database: &Database, messages: &BTreeSet<Uuid>) {
+    let id = format!("'id', {}", database.text_of_id("client_message_id"));
+    let rows: Vec<Value> = database.rows(&id, "FROM messages WHERE author = 'visitor'").await;
+    let stored: BTreeSet<Uuid> = rows.iter().filter_map(|row| row["id"].as_str()?.parse().ok()).collect();
+    assert_eq!(messages.difference(&stored).count(), 0, "acknowledged messages are missing");
+    assert_eq!(database.count(INTACT).await, OLD_MESSAGES);
+    let torn = "conversations WHERE last_seq <> (SELECT count(*) FROM messages WHERE conversation_id = conversations.id)";
+    assert_eq!(database.count(torn).await, 0);
+}
+
+async fn epoch(database: &Database) -> Value {
+    database.rows("'epoch', value", "FROM settings WHERE section = 'epoch'").await.remove(0)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_backup_made_while_customers_write_is_restored() {
+    let (mut deskbell, load) = large_and_busy().await;
+    let (before, first_epoch) = (acknowledged(&deskbell), epoch(&deskbell.database()).await);
+    deskbell.run(&["backup", "copy.sqlite"]).unwrap();
+    load.stop().await;
+    let late = deskbell.website.begin(Opening::saying("After the backup")).await;
+    let refused = deskbell.run(&["restore", "copy.sqlite"]).unwrap_err();
+    assert!(refused.contains("stop it first"), "{refused}");
+
+    deskbell.kill9(Service::ChatApi);
+    deskbell.run(&["restore", "copy.sqlite"]).unwrap();
+    deskbell.start_all().await;
+    assert_whole(&deskbell.database(), &before).await;
+    assert_ne!(epoch(&deskbell.database()).await, first_epoch);
+    assert!(late.try_write(Uuid::new_v4(), "Still there?").await.is_err());
+    deskbell.website.begin(Opening::saying("After the restore")).await;
+    let is_texted =
+        async || deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("After the restore"));
+    eventually("the owner is texted", EVENTUALLY, is_texted).await;
+    deskbell.stop();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_site_moves_to_postgresql_and_is_backed_up_there() {
+    let (mut deskbell, load) = large_and_busy().await;
+    let (target, before, owner) = (shared::database(), acknowledged(&deskbell), deskbell.admin().await);
+    let move_there = ["move", "--to", target.url()];
+    let trial = deskbell.run(&move_there).unwrap();
+    assert!(trial.contains("Stop Deskbell, and run this command again"), "{trial}");
+    assert_whole(&Database::at(target.url()), &before).await;
+
+    load.goes_on(10).await;
+    deskbell.stop();
+    let (said, messages) = (deskbell.run(&move_there).unwrap(), deskbell.database().count("messages").await);
+    assert!(
+        said.contains(&format!("{messages:>10} {messages:>10}")) && said.contains("Set DATABASE_URL"),
+        "{said}"
+    );
+    let sqlite = format!("sqlite://{}", deskbell.folder().join("deskbell.sqlite").display());
+    deskbell.use_database(target.url());
+    deskbell.start_all().await;
+    load.goes_on(10).await;
+    assert_eq!(owner.get("/api/v1/me").await["role"], "admin", "nobody has to log in again");
+
+    let again = deskbell.command("deskbell").args(move_there).env("DATABASE_URL", sqlite).output().unwrap();
+    assert!(String::from_utf8_lossy(&again.stderr).contains("it is not overwritten"), "{again:?}");
+    back_up_and_restore_postgresql(&deskbell, target.url()).await;
+    load.stop().await;
+    // The checker would miss the texts about the old chats.
+    deskbell.database().execute("DELETE FROM conversations WHERE status = 'closed'").await;
+    deskbell.settled().await;
+    deskbell.check().await;
+    deskbell.stop();
+}
+
+/// As deploy/postgres/README.md says.
+async fn back_up_and_restore_postgresql(deskbell: &Deployment, url: &str) {
+    let (before, restored) = (acknowledged(deskbell), shared::database());
+    let pointer = deskbell.run(&["backup", "copy"]).expect_err("it points to pg_dump");
+    let dump = ["--format=custom", "--no-privileges", "--file=deskbell.dump"];
+    assert!(pointer.contains(&format!("pg_dump {}", dump.join(" "))), "{pointer}");
+    let restore = ["--exit-on-error", "--no-owner", "deskbell.dump"];
+    for (program, arguments, url) in [("pg_dump", dump, url), ("pg_restore", restore, restored.url())] {
+        let mut command = postgres_program(program).expect("it is installed");
+        let status = command.args(["--dbname", url]).args(arguments).current_dir(deskbell.folder()).status();
+        assert!(status.expect("it can be run").success(), "{program}");
+    }
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/postgres/restored.sql");
+    restored.execute_file(&script).expect("the script is right");
+    let restored = Database::at(restored.url());
+    assert_whole(&restored, &before).await;
+    assert_ne!(epoch(&restored).await, epoch(&deskbell.database()).await);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn copies_are_made_and_noticed_without_a_command() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
+    let admin = deskbell.admin().await;
+    eventually("Health tells the backup's age", SOON, async || {
+        admin
+            .get("/api/v1/health")
+            .await
+            .to_string()
+            .contains("The last backup is less than an hour old")
+            .then_some(())
+    })
+    .await;
+    let (file, copy) = (deskbell.folder().join("deskbell.sqlite"), deskbell.folder().join("by-hand"));
+    deskbell.website.begin(Opening::saying("Copied by hand")).await;
+    eventually("a copy by hand has the message", EVENTUALLY, async || {
+        fs::copy(&file, &copy).unwrap();
+        String::from_utf8_lossy(&fs::read(&copy).unwrap()).contains("Copied by hand").then_some(())
+    })
+    .await;
+
+    deskbell.kill9(Service::ChatApi);
+    let nightly = fs::read_dir(deskbell.folder().join("backups")).unwrap().next().unwrap().unwrap().path();
+    fs::copy(&nightly, &file).unwrap();
+    for command in ["run", "doctor", "migrate"] {
+        let refused = deskbell.run(&[command]).unwrap_err();
+        assert!(refused.contains("is an older copy"), "{command}: {refused}");
+    }
+
+    fs::remove_file(&file).unwrap();
+    deskbell.start_all().await;
+    let log = deskbell.process(Service::ChatApi).log();
+    assert!(log.contains(&format!("deskbell restore {}", nightly.display())), "{log}");
+    deskbell.stop();
+}
