@@ -1,6 +1,6 @@
 # Deskbell as three services on PostgreSQL and RabbitMQ, behind Caddy. How to use it: deploy/README.md.
 #
-#   cp deploy/compose.env.example .env     and fill it in
+#   deploy/make-env.sh example.com
 #   docker compose up --detach --build --scale chat-api=2 --scale sms-notifier=2 --scale admin-api=2
 
 x-hardened: &hardened
@@ -17,13 +17,12 @@ x-deskbell: &deskbell
   <<: *hardened
   image: deskbell:${DESKBELL_VERSION:-local}
 
-# One of the services. A stopping one first finishes what is in flight.
+# One of the services. A stopping one first finishes what is in flight. It takes as many open files as Docker allows, as Caddy
+# does: a fixed number would keep it from starting where the machine allows fewer.
 x-service: &service
   <<: *deskbell
   networks: [edge, data]
   mem_limit: 256m
-  # Each open chat window is a file.
-  ulimits: { nofile: { soft: 65536, hard: 65536 } }
   stop_grace_period: 40s
   volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro"]
   depends_on:
@@ -49,7 +48,6 @@ services:
     cap_add: [NET_BIND_SERVICE]
     networks: [edge]
     mem_limit: 256m
-    ulimits: { nofile: { soft: 262144, hard: 262144 } }
     ports: ["${HTTP_PORT:-80}:80", "${HTTPS_PORT:-443}:443", "${HTTPS_PORT:-443}:443/udp"]
     environment:
       PUBLIC_CHAT_URL: ${PUBLIC_CHAT_URL}
@@ -143,9 +141,9 @@ services:
       PGDATABASE: deskbell
       PGUSER: deskbell
       PGPASSWORD: ${POSTGRES_PASSWORD}
-      POSTGRES_CHAT_API_PASSWORD: ${POSTGRES_CHAT_API_PASSWORD:?run openssl rand -hex 24}
-      POSTGRES_ADMIN_API_PASSWORD: ${POSTGRES_ADMIN_API_PASSWORD:?run openssl rand -hex 24}
-      POSTGRES_SMS_NOTIFIER_PASSWORD: ${POSTGRES_SMS_NOTIFIER_PASSWORD:?run openssl rand -hex 24}
+      POSTGRES_CHAT_API_PASSWORD: ${POSTGRES_CHAT_API_PASSWORD:?run deploy/make-env.sh}
+      POSTGRES_ADMIN_API_PASSWORD: ${POSTGRES_ADMIN_API_PASSWORD:?run deploy/make-env.sh}
+      POSTGRES_SMS_NOTIFIER_PASSWORD: ${POSTGRES_SMS_NOTIFIER_PASSWORD:?run deploy/make-env.sh}
     volumes: ["./deploy/postgres:/deploy:ro"]
     depends_on:
       migrate: { condition: service_completed_successfully }
@@ -162,7 +160,7 @@ services:
     environment:
       POSTGRES_USER: deskbell
       POSTGRES_DB: deskbell
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?run openssl rand -hex 24}
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?run deploy/make-env.sh}
     volumes: ["postgres:/var/lib/postgresql/data"]
     healthcheck:
       # By TCP: while the first start prepares the database, the server listens on its socket only.
@@ -189,9 +187,9 @@ services:
         sh /deploy/with-passwords.sh /deploy/definitions.json >/var/lib/rabbitmq/definitions.json
         exec docker-entrypoint.sh rabbitmq-server
     environment:
-      RABBITMQ_CHAT_API_PASSWORD: ${RABBITMQ_CHAT_API_PASSWORD:?run openssl rand -hex 24}
-      RABBITMQ_ADMIN_API_PASSWORD: ${RABBITMQ_ADMIN_API_PASSWORD:?run openssl rand -hex 24}
-      RABBITMQ_SMS_NOTIFIER_PASSWORD: ${RABBITMQ_SMS_NOTIFIER_PASSWORD:?run openssl rand -hex 24}
+      RABBITMQ_CHAT_API_PASSWORD: ${RABBITMQ_CHAT_API_PASSWORD:?run deploy/make-env.sh}
+      RABBITMQ_ADMIN_API_PASSWORD: ${RABBITMQ_ADMIN_API_PASSWORD:?run deploy/make-env.sh}
+      RABBITMQ_SMS_NOTIFIER_PASSWORD: ${RABBITMQ_SMS_NOTIFIER_PASSWORD:?run deploy/make-env.sh}
     volumes:
       - ./deploy/rabbitmq:/deploy:ro
       - ./deploy/rabbitmq/rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf:ro
