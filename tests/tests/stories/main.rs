@@ -1,9 +1,11 @@
 //! End-to-end stories, run twice: in one process on SQLite, and as three services on PostgreSQL and RabbitMQ.
 
+mod backups;
 mod broker;
 mod callbacks;
 mod chat_numbers;
 mod chats;
+mod compose;
 mod crowds;
 mod demo;
 mod doctor;
@@ -17,6 +19,7 @@ mod owner;
 mod privacy;
 mod reaching;
 mod recipients;
+mod releases;
 mod short_way;
 mod side_by_side;
 mod sms_answers;

@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# Keeps what this release stores and offers in tests/releases/VERSION, for later releases to be tested against.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+[ $# -eq 1 ] || { echo "Name the release: scripts/record-release.sh 0.2.0" >&2; exit 2; }
+
+if [ -z "${DESKBELL_TEST_POSTGRES_URL:-}" ]; then
+  scripts/setup.sh
+  cargo build --quiet --workspace --bins
+  exec target/debug/with-servers scripts/record-release.sh "$1"
+fi
+PATH=$PWD/target/debug:$PWD/target/servers/bin:$PATH
+release=$PWD/tests/releases/$1
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+live_a_day() { # live_a_day DATABASE_URL
+  (cd "$work" && DATABASE_URL=$1 deskbell migrate >/dev/null)
+  DEMO_DATABASE_URL=$1 scripts/demo.sh >"$work/log" 2>&1 &
+  local demo=$!
+  until grep --quiet 'the demo is ready' "$work/log"; do
+    kill -0 $demo || { cat "$work/log" >&2; exit 1; }
+    sleep 1
+  done
+  kill $demo
+  wait $demo || true
+}
+
+mkdir -p "$release"
+live_a_day "sqlite://$work/deskbell.sqlite"
+(cd "$work" && DATABASE_URL=sqlite://deskbell.sqlite deskbell backup "$release/deskbell.sqlite")
+live_a_day "$DESKBELL_TEST_POSTGRES_URL"
+# Older versions of psql and PostgreSQL know neither of these lines.
+pg_dump --no-owner --no-privileges "$DESKBELL_TEST_POSTGRES_URL" |
+  grep --invert-match --extended-regexp '^(\\(un)?restrict |SET transaction_timeout)' >"$release/postgres.sql"
+cp web/api-client/openapi/*.json "$release"
+echo '{"email": "owner@brighthomes.example", "password": "demo-password"}' >"$release/login.json"

@@ -1,0 +1,155 @@
+//! The two promises to users of earlier releases, against what each of them left in `tests/releases`.
+
+mod openapi;
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use deskbell_e2e::{Admin, Database, Deployment, Mode, Opening, Service, Setup};
+use deskbell_testkit::shared;
+use serde_json::Value;
+
+/// For each kind of thing that people keep: its table, the columns that the API shows as they are, and the lists that show them.
+const KEPT: [(&str, &[&str], &str); 7] = [
+    ("conversations", &["id", "status"], "conversations/{id}"),
+    ("messages", &["id", "seq", "body"], "conversations/{id}/messages?limit=200"),
+    ("notes", &["id", "body"], "conversations/{id}/notes"),
+    ("deliveries", &["id", "kind"], "notifications/deliveries?conversation_id={id}"),
+    ("recipients", &["id", "name", "phone", "role"], "notifications/recipients"),
+    ("users", &["id", "email", "name", "role"], "users"),
+    ("audit", &["id", "action"], "audit?limit=200"),
+];
+
+fn releases() -> Vec<PathBuf> {
+    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")).expect("it is there");
+    let releases: Vec<PathBuf> = folders.flatten().map(|folder| folder.path()).collect();
+    assert!(!releases.is_empty());
+    releases
+}
+
+fn read_json(file: &Path) -> Value {
+    serde_json::from_slice(&fs::read(file).expect("it is there")).expect("it is JSON")
+}
+
+fn forgetting_nothing() -> Setup {
+    let keep = |setup: Setup, what| setup.with(&format!("DESKBELL__RETENTION__{what}_DAYS"), "0");
+    ["CONVERSATIONS", "DELIVERIES", "AUDIT"].into_iter().fold(Setup::ordinary(), keep)
+}
+
+/// The rows of each table, read before today's code has seen them.
+async fn stored_in(database: &Database) -> BTreeMap<&'static str, Vec<Value>> {
+    let mut stored = BTreeMap::new();
+    for (table, columns, _) in KEPT {
+        let pair = |column: &&str| match *column {
+            "id" => format!("'id', {}", database.text_of_id("id")),
+            column => format!("'{column}', {column}"),
+        };
+        let pairs: Vec<String> = columns.iter().map(pair).collect();
+        let of_a_chat = if table == "deliveries" { " WHERE conversation_id IS NOT NULL" } else { "" };
+        let mut rows: Vec<Value> =
+            database.rows(&pairs.join(", "), &format!("FROM {table}{of_a_chat}")).await;
+        for row in &mut rows {
+            let id: uuid::Uuid = row["id"].as_str().and_then(|id| id.parse().ok()).expect("it has an id");
+            row["id"] = id.to_string().into();
+        }
+        assert!(!rows.is_empty(), "the release's {table} is empty");
+        stored.insert(table, rows);
+    }
+    stored
+}
+
+/// Whether some object in `answer` has all the fields of `row`.
+fn shows(answer: &Value, row: &Value) -> bool {
+    let is_it =
+        row.as_object().is_some_and(|row| row.iter().all(|(name, value)| answer.get(name) == Some(value)));
+    is_it
+        || match answer {
+            Value::Array(items) => items.iter().any(|item| shows(item, row)),
+            Value::Object(fields) => fields.values().any(|field| shows(field, row)),
+            _ => false,
+        }
+}
+
+/// Returns the API's answers by table.
+async fn assert_shown(
+    deskbell: &Deployment,
+    release: &Path,
+    stored: &BTreeMap<&str, Vec<Value>>,
+) -> BTreeMap<&'static str, Value> {
+    let admin = Admin::log_in(deskbell.url(Service::AdminApi), &read_json(&release.join("login.json"))).await;
+    let mut shown = BTreeMap::new();
+    for (table, _, path) in KEPT {
+        let mut answers = Vec::new();
+        for chat in stored["conversations"].iter().take(if path.contains("{id}") { usize::MAX } else { 1 }) {
+            let path = path.replace("{id}", chat["id"].as_str().unwrap_or_default());
+            answers.push(admin.get(&format!("/api/v1/{path}")).await);
+        }
+        let answers = Value::Array(answers);
+        let missing: Vec<&Value> = stored[table].iter().filter(|row| !shows(&answers, row)).collect();
+        assert!(missing.is_empty(), "{} of {table} are not shown: {missing:#?}", release.display());
+        shown.insert(table, answers);
+    }
+    for settings in ["notifications/settings", "quick-replies", "site"] {
+        shown.insert(settings, admin.get(&format!("/api/v1/{settings}")).await);
+    }
+    shown
+}
+
+async fn assert_rings(deskbell: &Deployment) {
+    deskbell.website.begin(Opening::saying("After the upgrade").urgent()).await;
+    let is_texted =
+        async || deskbell.twilio.messages().into_iter().find(|text| text.body.contains("After the upgrade"));
+    deskbell_e2e::eventually("somebody is texted", deskbell_e2e::EVENTUALLY, is_texted).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn what_a_release_stored_in_sqlite_opens_and_moves() {
+    for release in releases() {
+        let mut deskbell = Deployment::prepare(Mode::Embedded, forgetting_nothing()).await;
+        fs::copy(release.join("deskbell.sqlite"), deskbell.folder().join("deskbell.sqlite")).unwrap();
+        let stored = stored_in(&deskbell.database()).await;
+        deskbell.run(&["backup", "before-the-upgrade"]).unwrap();
+        deskbell.run(&["restore", "before-the-upgrade"]).unwrap();
+        deskbell.start_all().await;
+        let on_sqlite = assert_shown(&deskbell, &release, &stored).await;
+        deskbell.stop();
+
+        let target = shared::database();
+        deskbell.run(&["move", "--to", target.url()]).unwrap();
+        deskbell.use_database(target.url());
+        deskbell.start_all().await;
+        let on_postgres = assert_shown(&deskbell, &release, &stored).await;
+        for at_rest in ["messages", "notes", "notifications/settings", "quick-replies", "site"] {
+            assert_eq!(on_postgres[at_rest], on_sqlite[at_rest], "{at_rest}");
+        }
+        assert_rings(&deskbell).await;
+        deskbell.stop();
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn what_a_release_stored_in_postgresql_opens() {
+    for release in releases() {
+        let (database, vhost) = (shared::database(), shared::vhost());
+        database.execute_file(&release.join("postgres.sql")).unwrap();
+        let stored = stored_in(&Database::at(database.url())).await;
+        let mut deskbell =
+            Deployment::start(Mode::Services, forgetting_nothing().on(database.url(), &vhost.url())).await;
+        assert_shown(&deskbell, &release, &stored).await;
+        assert_rings(&deskbell).await;
+        deskbell.stop();
+    }
+}
+
+#[test]
+fn every_call_of_a_release_still_works() {
+    let today = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/api-client/openapi");
+    for release in releases() {
+        for document in ["chat-api.json", "admin-api.json"] {
+            let breaks =
+                openapi::breaks(&read_json(&release.join(document)), &read_json(&today.join(document)));
+            assert!(breaks.is_empty(), "{document} of {}:\n{}", release.display(), breaks.join("\n"));
+        }
+    }
+}
