@@ -8,7 +8,8 @@ SHELL := /bin/bash
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: web ## Start Deskbell in one process on ports 8080, 8081 and 8082 (settings: .env)
+run: web ## Try Deskbell: one process on ports 8080, 8081 and 8082 (settings: .env)
+	@echo "This is for trying Deskbell out. To put it on a website, follow docs/hosting.md."
 	@exec cargo run --bin deskbell
 
 demo: web ## The same with a stand-in for Twilio on port 8090 and a company that has had a busy day
@@ -26,11 +27,14 @@ test-web: ## Only what runs in browsers, on the servers that `make test` has bui
 lint: rules ## Format, house rules, clippy
 	cargo clippy --workspace --all-targets --quiet -- -D warnings
 
-rules: ## Format, house rules, and licences if cargo-deny is installed
+rules: ## Format and house rules; licences, the Caddyfile and the alerts where their tools are installed
 	cargo fmt --all --check
 	scripts/rules.sh
 	@if cargo deny --version >/dev/null 2>&1; then cargo deny --offline check bans licenses sources; \
 	else echo "cargo-deny is not installed: licences and sources are not checked"; fi
+	@if [ -x target/servers/bin/caddy ]; then \
+	  target/servers/bin/caddy adapt --envfile deploy/demo.env --config deploy/caddy/Caddyfile >/dev/null; fi
+	@if command -v promtool >/dev/null; then promtool test rules deploy/prometheus/alerts.test.yml; fi
 
 advisories: ## Look for published holes in what this is built on (cargo-deny downloads their list)
 	cargo deny check advisories
@@ -51,5 +55,5 @@ fuzz: setup ## Send both APIs what their OpenAPI documents allow and do not (FUZ
 web: ## Build the widget and the panel, if node is here
 	@scripts/web.sh
 
-setup: ## Install what tests need and is missing (PostgreSQL, RabbitMQ)
+setup: ## Install what tests need and is missing (OLD_SERVERS=1: Debian's PostgreSQL and RabbitMQ)
 	@scripts/setup.sh

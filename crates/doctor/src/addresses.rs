@@ -59,7 +59,7 @@ pub(crate) fn proxies(warnings: &[SettingsWarning]) -> Check {
         let title =
             "the proxy in front does not pass WebSockets on, so chats are only looked at every few seconds";
         return Check::warning(PROXIES, title).with_remedy(
-            "Let it pass on the headers Upgrade and Connection, as deploy/README.md shows for nginx.",
+            "Let it pass on the headers Upgrade and Connection, as docs/hosting.md shows for nginx.",
         );
     }
     match warnings.iter().find(|warning| warning.topic == WarningTopic::Proxies) {

@@ -109,7 +109,7 @@ pub fn notice_handshake(headers: &HeaderMap) {
     if is_stripped && !was_stripped {
         tracing::warn!(
             "the proxy in front does not pass WebSockets on, so chats are only looked at every few seconds. Let it pass on \
-             the headers Upgrade and Connection, as deploy/README.md shows for nginx"
+             the headers Upgrade and Connection, as docs/hosting.md shows for nginx"
         );
     }
 }
