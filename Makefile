@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-.PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup
+.PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup package
 
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -51,6 +51,9 @@ simulate: ## New seeds of the notifier's simulation (FIRST; SEEDS for each of th
 
 fuzz: setup ## Send both APIs what their OpenAPI documents allow and do not (FUZZ_SEED, FUZZ_EXAMPLES)
 	@scripts/fuzz.sh $(ARGS)
+
+package: ## Make a Debian package and a tarball in target/package
+	@scripts/package.sh
 
 web: ## Build the widget and the panel, if node is here
 	@scripts/web.sh
