@@ -3,10 +3,10 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-.PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup package
+.PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup package package-test
 
 help: ## List these commands
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: web ## Try Deskbell: one process on ports 8080, 8081 and 8082 (settings: .env)
 	@echo "This is for trying Deskbell out. To put it on a website, follow docs/hosting.md."
@@ -54,6 +54,9 @@ fuzz: setup ## Send both APIs what their OpenAPI documents allow and do not (FUZ
 
 package: ## Make a Debian package and a tarball in target/package
 	@scripts/package.sh
+
+package-test: package ## Install that package into a minimal Debian and chat with it (needs root and debootstrap)
+	@scripts/package-test.sh
 
 web: ## Build the widget and the panel, if node is here
 	@scripts/web.sh

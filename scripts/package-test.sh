@@ -1,0 +1,99 @@
+#!/usr/bin/env bash
+# Installs the package of `make package` into a minimal Debian, chats with it, installs it again and purges it. Needs root.
+# That Debian is this machine's release from this machine's mirror, unless SUITE and MIRROR name others. PROGRAMS=folder takes
+# twilio-sim from there instead of building it.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+fail() { echo "$1" >&2; exit 1; }
+suite=${SUITE:-$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)}
+base=target/package-test/$suite
+root=target/package-test/root
+
+if [ "${1:-}" != isolated ]; then
+  [ "$(id -u)" -eq 0 ] || fail "this needs root: run it with sudo"
+  compgen -G 'target/package/*.deb' >/dev/null || fail "there is no package: run make package"
+  if [ -z "${PROGRAMS:-}" ]; then cargo build --quiet --locked --package deskbell-twilio-sim --bin twilio-sim; fi
+  mkdir -p $root
+  if [ ! -d "$base" ]; then
+    command -v debootstrap >/dev/null || fail "debootstrap is needed: apt-get install debootstrap"
+    # shellcheck disable=SC2016 # apt fills it in.
+    mirror=${MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' "Codename: $suite" | sed -n 1p)}
+    [ -n "$mirror" ] || fail "apt knows no mirror of Debian $suite: run apt-get update, or set SUITE and MIRROR"
+    echo "making a minimal Debian $suite, which later runs use again"
+    rm -rf "$base.new"
+    unshare --mount debootstrap --variant=minbase --include=adduser,ca-certificates,iproute2,systemd \
+      "$suite" "$base.new" "$mirror" >"$base.log" || fail "debootstrap failed: see $base.log"
+    mv "$base.new" "$base"
+  fi
+  # In namespaces of its own every port is free, and mounts and processes end with the script, however it ends.
+  exec unshare --mount --net --pid --fork --kill-child scripts/package-test.sh isolated
+fi
+# The first process of a namespace gets only the signals that it handles.
+trap 'exit 1' INT TERM
+
+inside() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot $root "$@"; }
+of_unit() { sed -n "s/^$1=//p" $root/usr/lib/systemd/system/deskbell.service; }
+get() { curl --silent --fail --noproxy '*' --max-time 5 "$@"; }
+answers() { # answers URL TEXT [CURL'S OPTIONS…]
+  [[ $(get "$1" "${@:3}") == *"$2"* ]]
+}
+check() { # check WHAT COMMAND…
+  "${@:2}" || fail "$(tail -n 20 $root/tmp/*.log)"$'\n'"FAILED: $1"
+  echo "ok: $1"
+}
+soon() { # soon COMMAND…
+  local deadline=$((SECONDS + 30))
+  until "$@"; do
+    [ $SECONDS -lt $deadline ] || return 1
+    sleep 0.2
+  done
+}
+not() { ! "$@"; }
+settings=/etc/deskbell/deskbell.env
+kept() { inside sha256sum "$@" /var/lib/deskbell/deskbell.sqlite; }
+
+mount -t tmpfs -o mode=755 tmpfs $root
+cp -a "$base/." $root
+mount -t proc proc $root/proc
+inside ip link set lo up
+cp target/package/*.deb $root/tmp/deskbell.deb
+touch $root/tmp/deskbell.log
+
+check 'it installs' inside dpkg --install /tmp/deskbell.deb
+check 'systemd has no complaint' test -z "$(inside systemd-analyze verify deskbell.service 2>&1 | tee $root/tmp/verify.log)"
+check 'it is enabled' inside systemctl --quiet is-enabled deskbell
+check 'settings and data are private' \
+  test "$(inside stat --printf '%U:%G %a ' $settings /var/lib/deskbell)" = 'root:deskbell 640 deskbell:deskbell 700 '
+
+chat=127.0.0.1:18300 panel=127.0.0.1:18301 notifier=127.0.0.1:18302 twilio=127.0.0.1:18303
+for setting in OWNER_PHONE_NUMBER=+14155552671 TWILIO_ACCOUNT_SID=AC00000000000000000000000000000000 TWILIO_AUTH_TOKEN=token \
+  TWILIO_PHONE_NUMBER=+15005550006 TWILIO_API_BASE_URL=http://$twilio \
+  CHAT_API_BIND=$chat ADMIN_API_BIND=$panel SMS_NOTIFIER_BIND=$notifier; do
+  sed -i -e "/^${setting%%=*}=/d" -e "1i $setting" $root$settings
+done
+TWILIO_SIM_BIND=$twilio TWILIO_SIM_AUTH_TOKEN=token "${PROGRAMS:-${CARGO_TARGET_DIR:-target}/debug}/twilio-sim" &>$root/tmp/twilio.log &
+read -ra command < <(of_unit ExecStart)
+inside start-stop-daemon --start --background --output /tmp/deskbell.log --make-pidfile --pidfile /run/deskbell.pid \
+  --chuid "$(of_unit User)" --chdir "$(of_unit WorkingDirectory)" --startas "${command[0]}" -- "${command[@]:1}"
+
+for service in $chat $panel; do check "$service becomes ready" soon answers "$service/readyz" ok; done
+check 'the panel is the real one' answers $panel/ '<div id="root">'
+check 'the widget is served' get --output /dev/null $chat/widget.js
+check 'the widget is the real one' not answers $chat/widget.js 'built without'
+check 'a chat is taken' answers $chat/api/v1/conversations visitor_token --header 'Content-Type: application/json' \
+  --data '{"client_message_id": "7d0c1f0e-5b1a-4c56-9d3e-2f6a8b4c1e90", "name": "Ada", "body": "My sink drips."}'
+check 'its SMS arrives' soon answers $twilio/control/messages 'My sink drips'
+check 'it stops in time' inside start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(of_unit TimeoutStopSec)"
+
+before=$(kept $settings)
+inside systemctl --quiet disable deskbell
+check 'it installs again' inside dpkg --install /tmp/deskbell.deb
+check 'settings and data are as they were' test "$(kept $settings)" = "$before"
+check 'what was disabled stays so' not inside systemctl --quiet is-enabled deskbell
+
+before=$(kept)
+check 'it is purged' inside dpkg --purge deskbell
+check 'the settings are gone' test ! -e $root/etc/deskbell
+check 'the data stay' test "$(kept)" = "$before"
+echo "everything passed"
