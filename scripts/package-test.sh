@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Installs the package of `make package` into a minimal Debian, chats with it, installs it again and purges it. Needs root.
-# That Debian is this machine's release from this machine's mirror, unless SUITE and MIRROR name others. PROGRAMS=folder takes
-# twilio-sim from there instead of building it.
+# That Debian is this machine's release from this machine's mirror, unless SUITE and MIRROR name others.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -13,7 +12,6 @@ root=target/package-test/root
 if [ "${1:-}" != isolated ]; then
   [ "$(id -u)" -eq 0 ] || fail "this needs root: run it with sudo"
   compgen -G 'target/package/*.deb' >/dev/null || fail "there is no package: run make package"
-  if [ -z "${PROGRAMS:-}" ]; then cargo build --quiet --locked --package deskbell-twilio-sim --bin twilio-sim; fi
   mkdir -p $root
   if [ ! -d "$base" ]; then
     command -v debootstrap >/dev/null || fail "debootstrap is needed: apt-get install debootstrap"
@@ -72,7 +70,7 @@ for setting in OWNER_PHONE_NUMBER=+14155552671 TWILIO_ACCOUNT_SID=AC000000000000
   CHAT_API_BIND=$chat ADMIN_API_BIND=$panel SMS_NOTIFIER_BIND=$notifier; do
   sed -i -e "/^${setting%%=*}=/d" -e "1i $setting" $root$settings
 done
-TWILIO_SIM_BIND=$twilio TWILIO_SIM_AUTH_TOKEN=token "${PROGRAMS:-${CARGO_TARGET_DIR:-target}/debug}/twilio-sim" &>$root/tmp/twilio.log &
+inside env TWILIO_SIM_BIND=$twilio TWILIO_SIM_AUTH_TOKEN=token /usr/lib/deskbell/twilio-sim &>$root/tmp/twilio.log &
 read -ra command < <(of_unit ExecStart)
 inside start-stop-daemon --start --background --output /tmp/deskbell.log --make-pidfile --pidfile /run/deskbell.pid \
   --chuid "$(of_unit User)" --chdir "$(of_unit WorkingDirectory)" --startas "${command[0]}" -- "${command[@]:1}"
@@ -85,6 +83,9 @@ check 'a chat is taken' answers $chat/api/v1/conversations visitor_token --heade
   --data '{"client_message_id": "7d0c1f0e-5b1a-4c56-9d3e-2f6a8b4c1e90", "name": "Ada", "body": "My sink drips."}'
 check 'its SMS arrives' soon answers $twilio/control/messages 'My sink drips'
 check 'it stops in time' inside start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(of_unit TimeoutStopSec)"
+check 'root can back it up' inside deskbell backup /tmp/copy.sqlite
+check 'root can restore it' inside deskbell restore /tmp/copy.sqlite
+check "the database is still the service's" test "$(inside stat --format %U /var/lib/deskbell/deskbell.sqlite)" = deskbell
 
 before=$(kept $settings)
 inside systemctl --quiet disable deskbell

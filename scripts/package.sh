@@ -1,12 +1,17 @@
 #!/usr/bin/env bash
-# Makes a Debian package, a tarball and their checksums in target/package. PROGRAMS=folder takes deskbell from there instead of
-# building it.
+# Makes a Debian package, a tarball and their checksums in target/package. PROGRAMS=folder takes deskbell and twilio-sim from
+# there instead of building them.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 command -v dpkg-shlibdeps >/dev/null || { echo "dpkg-shlibdeps is needed: apt-get install dpkg-dev" >&2; exit 1; }
-if [ -z "${PROGRAMS:-}" ]; then cargo build --release --locked --bin deskbell; fi
-program=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/release}/deskbell
+if [ -z "${PROGRAMS:-}" ]; then
+  # Web files that an earlier commit has left must not get in.
+  scripts/web.sh
+  cargo build --release --locked --bins --package deskbell --package deskbell-twilio-sim
+fi
+programs=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/release}
+program=$programs/deskbell
 [ -x "$program" ] || { echo "$program is no program: set PROGRAMS to the folder that holds deskbell, or unset it" >&2; exit 1; }
 version=$("$program" --version | cut -d ' ' -f 2)
 arch=$(dpkg --print-architecture)
@@ -19,22 +24,23 @@ rm -rf $out
 mkdir -p $out
 
 deb=$work/deb
-install -D "$program" "$deb/usr/lib/deskbell/deskbell"
+install -D -t "$deb/usr/lib/deskbell" "$program" "$programs/twilio-sim"
 install -D -t "$deb/usr/bin" deploy/debian/deskbell
 install -D -t "$deb/DEBIAN" deploy/debian/{postinst,prerm,postrm}
 install -D -m 644 -t "$deb/usr/lib/systemd/system" deploy/debian/deskbell.service
 install -D -m 644 -t "$deb/usr/share/deskbell" deploy/debian/deskbell.env
 install -D -m 644 .env.example "$deb/usr/share/doc/deskbell/env.example"
+install -m 644 -t "$deb/usr/share/doc/deskbell" docs/*.md
 install -D -m 644 LICENSE "$deb/usr/share/doc/deskbell/copyright"
 # dpkg-shlibdeps insists on a debian/control, be it empty.
 install -D /dev/null "$work/debian/control"
-libraries=$(env -C "$work" dpkg-shlibdeps -O deb/usr/lib/deskbell/deskbell)
+libraries=$(env -C "$work" dpkg-shlibdeps -O deb/usr/lib/deskbell/{deskbell,twilio-sim})
 sed -e "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBRARIES@/${libraries#*=}/" \
   -e "s/@SIZE@/$(du -sk --apparent-size "$deb/usr" | cut -f 1)/" deploy/debian/control >"$deb/DEBIAN/control"
 dpkg-deb --root-owner-group -Zzstd -z9 --build "$deb" $out
 
 name=deskbell-$version-linux-$arch
-install -D -t "$work/$name" "$program"
+install -D -t "$work/$name" "$program" "$programs/twilio-sim"
 install -m 644 -t "$work/$name" LICENSE deploy/debian/deskbell.env
 install -m 644 .env.example "$work/$name/env.example"
 sed -i 's|/usr/share/doc/deskbell/||' "$work/$name/deskbell.env"
