@@ -16,6 +16,7 @@ struct Scene {
     company: Company,
     due: Vec<Delivery>,
     conversations: ConversationsNow,
+    budget: SenderBudget,
     limit: usize,
     segment_time: Duration,
     texts_max: usize,
@@ -46,6 +47,7 @@ impl Scene {
             company,
             due,
             conversations: ConversationsNow::default(),
+            budget: SenderBudget::unused(),
             limit: 10,
             segment_time: Duration::ZERO,
             texts_max: 0,
@@ -83,7 +85,9 @@ impl Scene {
             plan_cap_warning: &|_, _, _| Vec::new(),
         };
         let (new, count) = (self.due.iter().map(|delivery| delivery.id).collect(), self.due.len());
-        let mut dispatch = Dispatch::new(&request, &self.company, SenderBudget::unused(), &new);
+        let later = choose(&mut Vec::new(), self.due.clone(), &request);
+        assert_eq!(later.len(), count.saturating_sub(self.limit), "no more are chosen than the limit");
+        let mut dispatch = Dispatch::new(&request, &self.company, self.budget, &new);
         dispatch.alerts(self.due, &self.conversations, RecentTexts::new(flood, &[], &[]));
         assert_eq!(dispatch.decided().count(), count, "a new notice that is not written is lost");
         assert!(dispatch.granted.iter().all(|(text, _)| text.delivery.state == DeliveryState::Sending));
@@ -103,6 +107,8 @@ fn each_notice_is_sent_or_has_a_fate() {
     answered.conversations.settled.extend(answered.due[0].conversation_id);
     let mut capped = Scene::fresh(&[NEW, NoticeKind::NewLink]);
     capped.company.settings.daily_cap_segments = 0;
+    let mut open_circuit = Scene::fresh(&[URGENT, NEW]);
+    open_circuit.budget.circuit_until = Some(NOW.plus(Duration::from_secs(30)));
     let night = [NEW, URGENT, NEW, URGENT, NEW].map(|kind| (kind, HOUR, HOUR));
     for (name, scene, texts, fates) in [
         ("fresh", Scene::fresh(&[NEW, NEW]), vec![1, 1], vec![]),
@@ -123,6 +129,7 @@ fn each_notice_is_sent_or_has_a_fate() {
             vec![1, 1],
             vec![(HeldBack, Some(ManyChats))],
         ),
+        ("an emergency tries an open circuit", open_circuit, vec![1], vec![(Left, None)]),
         ("no slot", Scene { limit: 1, ..Scene::fresh(&[NEW, NEW]) }, vec![1], vec![(Left, None)]),
         (
             "slow sender",
