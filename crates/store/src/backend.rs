@@ -7,7 +7,7 @@ use std::time::Duration;
 use diesel_async::pooled_connection::PoolError;
 use diesel_async::pooled_connection::deadpool::PoolError as GetError;
 
-use crate::error::{StoreError, StoreResult};
+use crate::error::{DAMAGED, StoreError, StoreResult};
 use crate::{pg, sqlite};
 
 #[derive(Clone, Debug)]
@@ -128,6 +128,9 @@ impl From<GetError> for StoreError {
         match error {
             GetError::Backend(PoolError::QueryError(error)) => error.into(),
             GetError::Timeout(_) => Self::Unavailable("no connection within the time allowed".to_owned()),
+            other if other.to_string().contains("disk image is malformed") => {
+                Self::Schema(DAMAGED.to_owned())
+            }
             other => Self::Unavailable(other.to_string()),
         }
     }

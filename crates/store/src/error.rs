@@ -57,13 +57,18 @@ impl From<diesel::result::Error> for StoreError {
     }
 }
 
+/// To be appended to the error.
 pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
-    if error.to_string().contains("permission denied") { LACKS_RIGHTS } else { "" }
+    match error.to_string() {
+        text if text.contains("permission denied") => {
+            ". Commands need the database's owner. A service needs its own user: apply deploy/postgres/roles.sql after each migration"
+        }
+        text if text.contains("has no equivalent in encoding") => ". The database needs the encoding UTF8",
+        _ => "",
+    }
 }
 
-const LACKS_RIGHTS: &str = ". See that DATABASE_URL names the right user: the owner for commands, its own for a service. After each \
-    migration, apply deploy/postgres/roles.sql";
-const DAMAGED: &str =
+pub(crate) const DAMAGED: &str =
     "the SQLite file is damaged: stop Deskbell, and run `deskbell restore FILE` with the newest backup";
 
 /// Transient failures that have no error kind of their own: shutdown, startup, lost connection, locks, full disk.

@@ -67,6 +67,11 @@ impl Store {
                 "Deskbell has already run on that PostgreSQL database, so it is not overwritten: name a new, empty one".to_owned(),
             ));
         }
+        if sql::<Text>("SHOW server_encoding").get_result::<String>(&mut target).await? != "UTF8" {
+            return Err(StoreError::Schema(
+                "that database needs the encoding UTF8: make it anew with that".to_owned(),
+            ));
+        }
         let mut source = SqliteConnection::establish(&file.to_string_lossy())
             .map_err(|error| StoreError::Unavailable(error.to_string()))?;
         let counts = begin_and_count(&mut source)?;
