@@ -7,7 +7,7 @@ fail() { echo "$1" >&2; exit 1; }
 
 # As it may be pasted from a browser.
 domain=$(tr '[:upper:]' '[:lower:]' <<<"${1:-}" | sed -E 's|^https?://||; s|^www\.||; s|\.?/?$||')
-[[ $# -eq 1 && $domain =~ ^[a-z0-9-]+(\.[a-z0-9-]+)*$ && $domain != -* ]] ||
+[[ $# -eq 1 && $domain =~ ^[a-z0-9-]+(\.[a-z0-9-]+)*$ && $domain != -* && $domain == *[a-z]* ]] ||
   fail "Name your domain, in ASCII letters (xn--… for others): deploy/make-env.sh example.com"
 [ ! -e .env ] || fail ".env exists, and the database may know its passwords: edit it, or move it away first"
 

@@ -37,9 +37,7 @@ impl Lock {
 
 impl SqliteFile {
     /// Finishes a restore that was done by hand, or fails if the copy lies beside the old log.
-    ///
-    /// Call it before this process opens the database: closing a file releases all the process's POSIX locks on it.
-    pub fn notice_older_copy(&self) -> anyhow::Result<()> {
+    pub(crate) fn notice_older_copy(&self) -> anyhow::Result<()> {
         let expected = self.last_checkpoint();
         if self.number_in_header().is_none_or(|number| number >= expected) {
             return Ok(());

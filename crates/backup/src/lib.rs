@@ -1,6 +1,7 @@
 //! The SQLite database as a file: its lock, checkpoints, backups and restores. Every function blocks.
 
 mod checkpoint;
+mod examine;
 mod lock;
 mod nightly;
 mod restore;

@@ -23,7 +23,9 @@ impl SqliteFile {
     /// Fails with [`InUse`] while Deskbell runs on it.
     pub fn lock(&self) -> anyhow::Result<Lock> {
         let path = self.lock_path();
-        let file = self.open_lock().with_context(|| format!("cannot write {}", path.display()))?;
+        let file = self.open_lock().with_context(|| {
+            format!("cannot write {}: the folder and its files have to belong to this user", path.display())
+        })?;
         match file.try_lock() {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => return Err(InUse(self.path.clone()).into()),

@@ -11,10 +11,10 @@ use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
 use crate::SqliteFile;
-use crate::snapshot::UNFINISHED;
 
 /// A day's backup is due from this long after midnight.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
+const EARLIER: &str = "earlier";
 
 #[derive(Clone, Debug)]
 pub struct NightlyBackups {
@@ -61,9 +61,6 @@ impl NightlyBackups {
             .mode(0o700)
             .create(&self.folder)
             .with_context(|| format!("cannot make {folder}"))?;
-        for (_, unfinished) in self.files().filter(|(rest, _)| rest.contains(UNFINISHED)) {
-            fs::remove_file(unfinished)?;
-        }
         // Dates that a wrong clock has put into the future go first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
         let bytes = fs::metadata(&self.database.path)?.len() + self.database.log_bytes();
@@ -74,30 +71,47 @@ impl NightlyBackups {
             free / 2 >= bytes,
             "the disk of {folder} is too full: it needs twice the database's size free"
         );
-        let path = self.folder.join(format!("{}{today}.sqlite", self.prefix()));
-        self.database.back_up(&path)?;
+        let path = self.folder.join(self.name_for(today));
+        self.database
+            .back_up(&path)
+            .with_context(|| format!("see that {folder} has room, and belongs to Deskbell's user"))?;
         for old in older.iter().skip(fitting(&sizes, bytes, free).min(self.days - 1)) {
             fs::remove_file(&old.path)?;
         }
         Ok(Some(path))
     }
 
-    fn list(&self) -> Vec<Backup> {
-        let backup = |(rest, path): (String, PathBuf)| {
-            let day: Date = rest.strip_suffix(".sqlite")?.parse().ok()?;
-            let file = fs::metadata(&path).ok().filter(|_| rest == format!("{day}.sqlite"))?;
-            Some(Backup { day, bytes: file.len(), made_at: file.modified().ok()?, path })
-        };
-        self.files().filter_map(backup).collect()
+    /// For a database that is new: takes the backups of the one before out of the rotation.
+    pub fn keep_as_earlier(&self) -> anyhow::Result<()> {
+        let earlier = self.folder.join(EARLIER);
+        for backup in self.list() {
+            fs::create_dir_all(&earlier)?;
+            let name = backup.path.file_name().unwrap_or_default();
+            // One of the same day is older, so it is more likely the one that is missed.
+            if !earlier.join(name).exists() {
+                fs::rename(&backup.path, earlier.join(name))?;
+            }
+        }
+        Ok(())
     }
 
-    /// The files whose names begin with the prefix, each with the rest of its name.
-    fn files(&self) -> impl Iterator<Item = (String, PathBuf)> {
-        let prefix = self.prefix();
-        let entries = fs::read_dir(&self.folder).into_iter().flatten().flatten();
-        entries.filter_map(move |entry| {
-            Some((entry.file_name().to_str()?.strip_prefix(&prefix)?.to_owned(), entry.path()))
-        })
+    /// The folder with an earlier database's backups, until somebody deletes it.
+    pub fn earlier(&self) -> Option<PathBuf> {
+        Some(self.folder.join(EARLIER)).filter(|folder| folder.exists())
+    }
+
+    fn list(&self) -> Vec<Backup> {
+        let backup = |entry: fs::DirEntry| {
+            let name = entry.file_name().into_string().ok()?;
+            let day: Date = name.strip_prefix(&self.prefix())?.strip_suffix(".sqlite")?.parse().ok()?;
+            let file = entry.metadata().ok().filter(|_| name == self.name_for(day))?;
+            Some(Backup { day, bytes: file.len(), made_at: file.modified().ok()?, path: entry.path() })
+        };
+        fs::read_dir(&self.folder).into_iter().flatten().flatten().filter_map(backup).collect()
+    }
+
+    fn name_for(&self, day: Date) -> String {
+        format!("{}{day}.sqlite", self.prefix())
     }
 
     fn prefix(&self) -> String {

@@ -19,10 +19,9 @@ impl Lock {
     pub fn restore(&self, backup: &Path, now: Timestamp) -> anyhow::Result<Option<PathBuf>> {
         let (database, backup) = (&self.database, SqliteFile::at(backup));
         let shown = backup.path.display();
-        fs::File::open(&backup.path).with_context(|| format!("cannot read {shown}"))?;
         ensure!(backup.path != database.path, "{shown} is the database itself: name a backup");
         ensure!(
-            backup.is_sqlite(),
+            backup.is_sqlite()?,
             "{shown} is no backup: name a file that `deskbell backup` wrote, and unpack it if it is packed"
         );
         // An immutable file is read without writing beside it, but without its log too.

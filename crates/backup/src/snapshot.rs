@@ -6,13 +6,13 @@ use std::path::Path;
 
 use anyhow::{Context as _, ensure};
 use diesel::connection::SimpleConnection as _;
-use diesel::dsl::sql;
 use diesel::sql_types::Text;
 use diesel::{RunQueryDsl as _, SqliteConnection, sql_query};
 
+use crate::examine::{quick_check, with_remedy};
 use crate::{SqliteFile, create_private};
 
-pub(crate) const UNFINISHED: &str = ".unfinished";
+const UNFINISHED: &str = ".deskbell-unfinished";
 const SQLITE_MAGIC: &[u8; 16] = b"SQLite format 3\0";
 
 /// A checked and synced copy under a temporary name. It is deleted unless it is put in place.
@@ -32,24 +32,34 @@ impl SqliteFile {
             "{shown} belongs to a database that Deskbell uses: name another file"
         );
         ensure!(!to.path.is_dir(), "{shown} is a folder: name a file, such as {shown}/backup.sqlite");
-        ensure!(!to.exists() || to.is_sqlite(), "{shown} exists and is no backup: name another file");
-        let snapshot = Snapshot::take(&mut self.connect("mode=rw")?, &to)?;
+        ensure!(!to.exists() || to.is_backup()?, "{shown} exists and is no backup: name another file");
+        let snapshot = self
+            .connect("mode=rw")
+            .and_then(|mut source| Snapshot::take(&mut source, &to))
+            .map_err(with_remedy)?;
         let bytes = snapshot.file.metadata()?.len();
         snapshot.put_at(&to)?;
         Ok(bytes)
     }
 
-    pub(crate) fn is_sqlite(&self) -> bool {
+    pub(crate) fn is_sqlite(&self) -> anyhow::Result<bool> {
+        let mut file =
+            File::open(&self.path).with_context(|| format!("cannot read {}", self.path.display()))?;
         let mut magic = [0; SQLITE_MAGIC.len()];
-        File::open(&self.path).and_then(|mut file| file.read_exact(&mut magic)).is_ok()
-            && magic == *SQLITE_MAGIC
+        Ok(file.read_exact(&mut magic).is_ok() && magic == *SQLITE_MAGIC)
+    }
+
+    fn is_backup(&self) -> anyhow::Result<bool> {
+        let has_our_tables =
+            |mut file: SqliteConnection| file.batch_execute("SELECT resend FROM deliveries LIMIT 0").is_ok();
+        Ok(self.is_sqlite()? && self.connect("immutable=1").is_ok_and(has_our_tables))
     }
 }
 
 impl Snapshot {
     pub(crate) fn take(source: &mut SqliteConnection, beside: &SqliteFile) -> anyhow::Result<Self> {
         let copy = SqliteFile { path: beside.with_suffix(&format!(".{}{UNFINISHED}", std::process::id())) };
-        let _left_by_a_killed_process = fs::remove_file(&copy.path);
+        remove_abandoned(beside.folder());
         let file = create_private(&copy.path)
             .with_context(|| format!("cannot write into the folder {}", copy.folder().display()))?;
         let snapshot = Self { copy, file };
@@ -58,8 +68,7 @@ impl Snapshot {
         let mut copy = snapshot.copy.connect("mode=rw")?;
         // Lower than the number of any checkpoint, so that it is known for a copy wherever it is put.
         copy.batch_execute("PRAGMA user_version = 0")?;
-        let verdict: String = sql::<Text>("PRAGMA quick_check(1)").get_result(&mut copy)?;
-        ensure!(verdict == "ok", "the database is damaged: {verdict}");
+        quick_check(&mut copy)?;
         Ok(snapshot)
     }
 
@@ -69,6 +78,18 @@ impl Snapshot {
             .with_context(|| format!("cannot write {}", place.path.display()))?;
         let _not_on_every_disk = File::open(place.folder()).and_then(|folder| folder.sync_all());
         Ok(())
+    }
+}
+
+/// Deletes the snapshots of processes that were killed.
+fn remove_abandoned(folder: &Path) {
+    let process_of = |name: &str| name.split_once(UNFINISHED)?.0.rsplit('.').next()?.parse::<u32>().ok();
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let Some(id) = entry.file_name().to_str().and_then(process_of) else { continue };
+        // In a container, the killed process had the same id.
+        if id == std::process::id() || !Path::new("/proc").join(id.to_string()).exists() {
+            let _maybe_somebody_elses = fs::remove_file(entry.path());
+        }
     }
 }
 

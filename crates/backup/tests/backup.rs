@@ -80,8 +80,10 @@ fn a_backup_is_private_and_replaces_only_a_backup() {
 
     fs::write(site.file(".env"), "TWILIO_AUTH_TOKEN=secret").unwrap();
     std::os::unix::fs::symlink(site.database.path(), site.file("link")).unwrap();
+    open(&site.file("shop.db")).batch_execute("CREATE TABLE orders (id)").unwrap();
     for (name, said) in [
         (".env", "is no backup"),
+        ("shop.db", "is no backup"),
         ("deskbell.sqlite", "belongs to a database"),
         ("deskbell.sqlite-wal", "belongs to a database"),
         ("link", "belongs to a database"),
@@ -103,7 +105,7 @@ fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
     site.kill(connection);
 
     let kept = lock.restore(&site.file("backup"), NOW).unwrap().unwrap();
-    site.database.notice_older_copy().unwrap();
+    site.database.check_before_opening().unwrap();
     let (restored, epoch) = (site.database.path(), ask(site.database.path(), EPOCH));
     assert_eq!(ask(restored, NOTES), "early");
     assert_ne!(epoch, "first");
@@ -148,18 +150,18 @@ fn a_copy_by_hand_is_whole_after_a_checkpoint_and_is_not_opened_beside_the_old_l
     lock.checkpoint().unwrap();
     write_late(&mut connection);
     site.kill(connection);
-    site.database.notice_older_copy().expect("a crash is no restore");
+    site.database.check_before_opening().expect("a crash is no restore");
 
     fs::copy(site.file("copy"), site.database.path()).unwrap();
-    let error = site.database.notice_older_copy().unwrap_err().to_string();
+    let error = site.database.check_before_opening().unwrap_err().to_string();
     assert!(error.contains("deskbell.sqlite-wal"), "{error}");
 
     fs::remove_file(site.file("deskbell.sqlite-wal")).unwrap();
-    site.database.notice_older_copy().unwrap();
+    site.database.check_before_opening().unwrap();
     let epoch = ask(site.database.path(), EPOCH);
     assert_eq!(ask(site.database.path(), NOTES), "early");
     assert_ne!(epoch, "first");
-    site.database.notice_older_copy().unwrap();
+    site.database.check_before_opening().unwrap();
     assert_eq!(ask(site.database.path(), EPOCH), epoch, "it is noticed once");
 }
 
@@ -174,7 +176,7 @@ fn each_night_has_one_backup_and_the_last_ones_are_kept() {
     assert!(made_at("2027-01-02T02:59").is_none());
     for other in [
         "deskbell-2027-01-01T10.sqlite",
-        "deskbell-2026-12-31.sqlite.7.unfinished",
+        "deskbell-2026-12-31.sqlite.4194305.deskbell-unfinished",
         "other-2020-01-01.sqlite",
     ] {
         fs::write(nightly.folder().join(other), "").unwrap();
@@ -186,4 +188,20 @@ fn each_night_has_one_backup_and_the_last_ones_are_kept() {
     assert_eq!(names_in(nightly.folder()), [&days[..], &["other-2020-01-01.sqlite".to_owned()]].concat());
     assert_eq!(ask(&nightly.newest().unwrap().path, NOTES), "early");
     assert!(NightlyBackups::of(&site.database, None, 0).is_none());
+}
+
+#[test]
+fn a_damaged_database_is_told_to_be_restored() {
+    let (site, connection) = Site::running();
+    drop(connection);
+    site.database.examine().unwrap();
+    let mut content = fs::read(site.database.path()).unwrap();
+    content[3 * 4_096..].fill(0xff);
+    fs::write(site.database.path(), &content).unwrap();
+    let mut errors =
+        vec![site.database.examine().unwrap_err(), site.database.back_up(&site.file("backup")).unwrap_err()];
+    content[..100].fill(0);
+    fs::write(site.database.path(), &content).unwrap();
+    errors.push(site.database.check_before_opening().unwrap_err());
+    assert!(errors.iter().all(|error| error.to_string().contains("`deskbell restore FILE`")), "{errors:?}");
 }

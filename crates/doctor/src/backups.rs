@@ -4,7 +4,7 @@ use deskbell_backup::{NightlyBackups, SqliteFile};
 use deskbell_domain::Timestamp;
 use deskbell_runtime::settings::BackupSettings;
 
-use crate::Check;
+use crate::{Check, Status};
 
 const BACKUP: &str = "Backup";
 /// A day, and time for a second try.
@@ -18,7 +18,16 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
         let made_at = backup.made_at.duration_since(UNIX_EPOCH).unwrap_or_default();
         now.since(Timestamp::from_micros(0).plus(made_at))
     });
-    of_age(age, &nightly.folder().display().to_string())
+    let check = of_age(age, &nightly.folder().display().to_string());
+    earlier_backups(&nightly).filter(|_| check.status == Status::Ok).unwrap_or(check)
+}
+
+/// A database that begins anew may have been lost.
+pub fn earlier_backups(nightly: &NightlyBackups) -> Option<Check> {
+    let title = format!("the backups of an earlier database are in {}", nightly.earlier()?.display());
+    Some(Check::warning(BACKUP, title).with_remedy(
+        "If chats are missing, stop Deskbell and run `deskbell restore FILE` with one of them. Then delete that folder.",
+    ))
 }
 
 fn of_age(age: Option<Duration>, folder: &str) -> Check {
@@ -41,7 +50,6 @@ fn of_age(age: Option<Duration>, folder: &str) -> Check {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Status;
 
     #[test]
     fn a_missed_night_is_a_warning() {

@@ -10,6 +10,7 @@ mod content;
 mod customers;
 mod mail;
 
+pub use backups::earlier_backups;
 pub use content::{chat_numbers, late_remedy, refusal};
 pub use mail::mails;
 

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use anyhow::anyhow;
+use anyhow::{Context as _, anyhow};
 use deskbell_backup::{InUse, Lock, NightlyBackups, SqliteFile};
 use deskbell_domain::Clock;
 use deskbell_relay::{open_store, open_store_unchecked};
@@ -43,26 +43,29 @@ pub async fn open_own_store(
         Ok(in_use) => anyhow!("{in_use}, or give this one a DATABASE_URL of its own"),
         Err(other) => other.context("DATABASE_URL"),
     })?;
-    file.notice_older_copy()?;
+    file.check_before_opening()?;
     let backups = NightlyBackups::of(&file, settings.backup.folder.as_deref(), settings.backup.days.into());
     let store = open_store_unchecked(settings, shutdown).await?;
     let was_empty = store.migrations().await?.is_empty;
     let migrations = store.migrate().await?.len();
     store.check_schema().await?;
-    match backups.as_ref().and_then(NightlyBackups::newest) {
-        Some(backup) if was_empty => tracing::warn!(
-            "this database is new, but there are backups of an earlier one. To go on with that, stop Deskbell and run: \
-             deskbell restore {}",
-            backup.path.display()
-        ),
-        None if was_empty => tracing::info!("this database is new: nothing is stored in it yet"),
-        _ if migrations > 0 => {
-            tracing::info!(
-                migrations,
-                "the database was brought up to date; the release before still works on it"
-            );
+    if was_empty {
+        tracing::info!("this database is new: nothing is stored in it yet");
+    } else if migrations > 0 {
+        tracing::info!(
+            migrations,
+            "the database was brought up to date; the release before still works on it"
+        );
+    }
+    if let Some(backups) = &backups {
+        if was_empty {
+            backups
+                .keep_as_earlier()
+                .with_context(|| format!("cannot write into {}", backups.folder().display()))?;
         }
-        _ => {}
+        if let Some(earlier) = deskbell_doctor::earlier_backups(backups) {
+            tracing::warn!("{}. {}", earlier.title, earlier.remedy.unwrap_or_default());
+        }
     }
     if settings.bus.is_memory() {
         store.reclaim(clock.now()).await?;

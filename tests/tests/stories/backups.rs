@@ -157,7 +157,12 @@ async fn copies_are_made_and_noticed_without_a_command() {
 
     fs::remove_file(&file).unwrap();
     deskbell.start_all().await;
+    let earlier = deskbell.folder().join("backups/earlier");
+    assert!(
+        earlier.join(nightly.file_name().unwrap()).exists(),
+        "the new database's backups will not push it out"
+    );
     let log = deskbell.process(Service::ChatApi).log();
-    assert!(log.contains(&format!("deskbell restore {}", nightly.display())), "{log}");
+    assert!(log.contains(&format!("an earlier database are in {}", earlier.display())), "{log}");
     deskbell.stop();
 }

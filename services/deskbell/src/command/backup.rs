@@ -1,6 +1,6 @@
 use std::path::Path;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use deskbell_backup::SqliteFile;
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
@@ -11,6 +11,7 @@ pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
     let file = database::existing_file(settings)?.context(
         "PostgreSQL has its own program for this: pg_dump --format=custom --no-privileges --file=deskbell.dump \"$DATABASE_URL\"",
     )?;
+    ensure!(to != Path::new("-"), "a backup cannot go to standard output: name a file");
     let bytes = file.back_up(to).context("no backup was made")?;
     say(format_args!(
         "Wrote {} ({} kB). It holds your customers' chats: keep it private.",

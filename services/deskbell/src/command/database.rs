@@ -19,6 +19,6 @@ pub(super) fn existing_file(settings: &Settings) -> anyhow::Result<Option<Sqlite
         "there is no database at {}: run this in Deskbell's folder and with its settings, or start Deskbell once",
         file.path().display()
     );
-    file.notice_older_copy()?;
+    file.check_before_opening()?;
     Ok(Some(file))
 }

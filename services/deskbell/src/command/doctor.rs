@@ -50,7 +50,9 @@ async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store
         if !file.exists() {
             return Err(database_not_yet(format!("there is none at {} yet", file.path().display())));
         }
-        file.notice_older_copy().map_err(|error| unusable_database(format_args!("{error:#}")))?;
+        file.check_before_opening()
+            .and_then(|()| file.examine())
+            .map_err(|error| unusable_database(format_args!("{error:#}")))?;
     }
     let mut impatient = settings.clone();
     impatient.process.startup_timeout_ms = DATABASE_TIMEOUT_MS.min(settings.process.startup_timeout_ms);

@@ -7,7 +7,7 @@ use super::say;
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
     if let Some(file) = settings.database.file() {
-        SqliteFile::at(file).notice_older_copy()?;
+        SqliteFile::at(file).check_before_opening()?;
     }
     let store = open_store_unchecked(settings, shutdown).await?;
     let applied = store.migrate().await?;

@@ -51,6 +51,9 @@ async fn open_target(url: String) -> anyhow::Result<Store> {
         StoreError::BadUrl(detail) => anyhow::anyhow!(detail),
         other => other.into(),
     })?;
-    target.migrate().await?;
+    target.ping().await?;
+    target.migrate().await.context(
+        "it has to be an empty database that its user owns (createdb --encoding=UTF8 --template=template0 --owner=USER NAME)",
+    )?;
     Ok(target)
 }

@@ -1,0 +1,69 @@
+//! What can be wrong with the files. SQLite's own errors do not say what to do.
+
+use std::fs::{self, OpenOptions};
+use std::io::ErrorKind;
+use std::os::unix::fs::MetadataExt as _;
+
+use anyhow::{Context as _, bail, ensure};
+use diesel::dsl::sql;
+use diesel::sql_types::Text;
+use diesel::{RunQueryDsl as _, SqliteConnection};
+
+use crate::SqliteFile;
+
+const RESTORE: &str = "stop Deskbell, and run `deskbell restore FILE` with the newest backup";
+
+impl SqliteFile {
+    /// Fails if this process cannot use the file, and finishes a restore that was done by hand.
+    ///
+    /// Call it before this process opens the database: closing a file releases all the process's POSIX locks on it.
+    pub fn check_before_opening(&self) -> anyhow::Result<()> {
+        if !self.exists() {
+            return Ok(());
+        }
+        let path = self.path.display();
+        match OpenOptions::new().write(true).open(&self.path) {
+            Ok(_) => ensure!(self.is_sqlite()?, "{path} is damaged, or no database: {RESTORE}"),
+            Err(error) if error.kind() == ErrorKind::PermissionDenied => {
+                bail!("this user may not write {path}: run commands with sudo, and {}", self.chown())
+            }
+            Err(error) => return Err(error).with_context(|| format!("DATABASE_URL: cannot write {path}")),
+        }
+        self.notice_older_copy()
+    }
+
+    /// Reads the whole database, and looks for files that only root can use.
+    pub fn examine(&self) -> anyhow::Result<()> {
+        if fs::metadata(self.folder())?.uid() != 0 {
+            for suffix in ["", "-wal", "-shm", ".lock"] {
+                let path = self.with_suffix(suffix);
+                let is_roots = fs::metadata(&path).is_ok_and(|file| file.uid() == 0);
+                ensure!(
+                    !is_roots,
+                    "{} belongs to root: unless Deskbell runs as root, {}",
+                    path.display(),
+                    self.chown()
+                );
+            }
+        }
+        self.connect("mode=rw").and_then(|mut database| quick_check(&mut database)).map_err(with_remedy)
+    }
+
+    fn chown(&self) -> String {
+        format!("give the files to Deskbell's user: sudo chown -R USER {}", self.folder().display())
+    }
+}
+
+pub(crate) fn quick_check(database: &mut SqliteConnection) -> anyhow::Result<()> {
+    let verdict: String = sql::<Text>("PRAGMA quick_check(1)").get_result(database)?;
+    ensure!(verdict == "ok", "the database is malformed");
+    Ok(())
+}
+
+/// For an error of the database that is in use.
+pub(crate) fn with_remedy(error: anyhow::Error) -> anyhow::Error {
+    if format!("{error:#}").contains("malformed") {
+        return anyhow::anyhow!("the SQLite file is damaged: {RESTORE}");
+    }
+    error
+}
