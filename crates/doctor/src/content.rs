@@ -50,7 +50,7 @@ async fn recipients(store: &Store) -> StoreResult<Check> {
         0 if !recipients.is_empty() => Check::failed(RECIPIENTS, "nobody on the list can be texted")
             .with_remedy("See in the panel, under Mobile Notifications, why, and what to do about it."),
         0 => Check::failed(RECIPIENTS, "nobody can be texted").with_remedy(
-            "Add the owner's number in the panel, or set OWNER_PHONE_NUMBER and start Deskbell again.",
+            "Add the owner's number in the panel, or set OWNER_PHONE_NUMBER, with + and country code, and start Deskbell again.",
         ),
         _ if !lost.is_empty() => {
             Check::warning(RECIPIENTS, format!("texts do not reach {} any more", lost.join(", ")))
@@ -62,7 +62,8 @@ async fn recipients(store: &Store) -> StoreResult<Check> {
 
 async fn users(store: &Store) -> StoreResult<Check> {
     Ok(match store.count_users().await? {
-        0 => Check::failed(USERS, "nobody can log in").with_remedy("Run `deskbell admin create EMAIL`."),
+        0 => Check::failed(USERS, "nobody can log in")
+            .with_remedy("Open the link in Deskbell's log, or run `deskbell admin create EMAIL`."),
         _ => Check::ok(USERS, "somebody can log in"),
     })
 }

@@ -158,9 +158,7 @@ impl Doctor {
         } else if store.check_writes().is_err() {
             Check::warning(SERVICES_NAME, "which are running is not known while the database takes nothing")
         } else if !is_running {
-            Check::warning(SERVICES_NAME, "Deskbell is not running").with_remedy(
-                "Start it. If it is running, its log says what keeps it from writing to the database.",
-            )
+            not_running()
         } else {
             let (services, are) = (missing.join(" and "), if missing.len() > 1 { "are" } else { "is" });
             Check::failed(SERVICES_NAME, format!("{services} {are} not running"))
@@ -267,6 +265,12 @@ fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'stat
         beats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= SILENT_AFTER)
     };
     SERVICES.into_iter().filter(|service| !is_running(service)).collect()
+}
+
+pub fn not_running() -> Check {
+    Check::warning(SERVICES_NAME, "Deskbell is not running").with_remedy(
+        "Start it. If you have, its log says what is wrong: with systemd, `journalctl -u deskbell`.",
+    )
 }
 
 pub fn no_database(error: impl std::fmt::Display) -> Check {

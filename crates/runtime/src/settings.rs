@@ -215,7 +215,7 @@ fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<Setti
         // UTF-16 without a byte order mark passes for UTF-8.
         Ok(text) if !text.contains('\0') => return Ok(SettingsFile { name: path.to_owned(), text, format }),
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {
-            "you lack the permission; try with sudo".to_owned()
+            "run commands with sudo; the package's service needs it to have the group deskbell and the mode 640".to_owned()
         }
         Err(error) if error.kind() != ErrorKind::InvalidData => error.to_string(),
         _ => "save it as UTF-8".to_owned(),

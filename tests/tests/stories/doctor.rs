@@ -74,6 +74,16 @@ async fn a_fresh_folder_is_no_failure_and_stays_empty() {
     assert_eq!(std::fs::read_dir(deskbell.folder()).unwrap().count(), 0);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_process_that_has_just_ended_is_not_said_to_run() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
+    let is_running = async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all are running"));
+    eventually("it is said to run", SOON, is_running).await;
+    deskbell.stop();
+    let said = deskbell.run(&["doctor"]).unwrap();
+    assert!(said.contains("Deskbell is not running"), "{said}");
+}
+
 async fn a_newer_schema_is_named(deskbell: &mut Deployment) {
     deskbell
         .database()

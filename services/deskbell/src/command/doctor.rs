@@ -1,18 +1,25 @@
 //! `deskbell doctor`: checks what an installation needs and says how to fix what is missing.
 
+use std::time::Duration;
+
 use anyhow::bail;
 use deskbell_backup::SqliteFile;
-use deskbell_doctor::{Check, Doctor, Status, database_not_yet, no_broker, no_database, unusable_database};
-use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_doctor::{
+    Check, Doctor, Status, database_not_yet, no_broker, no_database, not_running, unusable_database,
+};
+use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_relay::{open_bus, open_store_unchecked};
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
+use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-use super::say;
+use super::{healthcheck, say};
 
 /// Short, so that an unavailable database is reported and not waited for.
 const DATABASE_TIMEOUT_MS: u64 = 5_000;
+const STARTS_WITHIN: Duration = Duration::from_secs(3);
+const ASK_EVERY: Duration = Duration::from_millis(100);
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
     let doctor = Doctor::new(settings);
@@ -21,8 +28,11 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
         Ok(store) => {
             let now = store.time().await.unwrap_or_else(|_| SystemClock.now());
             let database = doctor.database(store, now).await;
-            let others =
-                [doctor.services(store, now).await, doctor.clock(store).await, doctor.backup(store, now)];
+            let others = [
+                services(&doctor, settings, store, now).await,
+                doctor.clock(store).await,
+                doctor.backup(store, now),
+            ];
             std::iter::once(database).chain(others.into_iter().flatten()).collect()
         }
         Err(check) => vec![check.clone()],
@@ -64,6 +74,21 @@ async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store
     }
     store.check_schema().await.map_err(unusable_database)?;
     Ok(store)
+}
+
+/// Heartbeats outlast their process, and this is often run right after a restart. With SQLite the process is on this
+/// machine, and can be asked.
+async fn services(doctor: &Doctor, settings: &Settings, store: &Store, now: Timestamp) -> Option<Check> {
+    let check = doctor.services(store, now).await?;
+    if !settings.database.is_sqlite() || check.status != Status::Ok {
+        return Some(check);
+    }
+    let comes_up = async {
+        while healthcheck::execute(settings).await.is_err() {
+            sleep(ASK_EVERY).await;
+        }
+    };
+    Some(timeout(STARTS_WITHIN, comes_up).await.map_or_else(|_| not_running(), |()| check))
 }
 
 async fn broker(doctor: &Doctor, settings: &Settings) -> Check {
