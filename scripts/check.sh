@@ -7,6 +7,6 @@ cd "$(dirname "$0")/.."
 part lint make --no-print-directory lint || true
 part units cargo test --quiet --workspace --lib || true
 if command -v npm >/dev/null; then
-  part web scripts/web.sh && part web-units npm run units --prefix web || true
+  part web scripts/web.sh && web_part web-units npm run units --prefix web || true
 fi
 finish
