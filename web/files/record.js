@@ -1,0 +1,71 @@
+/** Records a voice message. However a recording ends, what was said until then is kept. */
+
+import { newId } from "./prepare.js";
+
+/** @typedef {"stopped" | "full" | "interrupted"} Ending By the speaker, at the limit, or by a call or a dark screen. */
+/** @typedef {{ stop(): void, cancel(): void }} Recording */
+
+export const RECORDING_MAX_MS = 120_000;
+/** AAC first: old iPhones play nothing else. */
+const TYPES = ["audio/mp4;codecs=mp4a.40.2", "audio/webm;codecs=opus"];
+
+const type = () => TYPES.find((type) => globalThis.MediaRecorder?.isTypeSupported(type));
+
+/** False without https, and where the website forbids the microphone. */
+export function canRecord() {
+  const { featurePolicy } = /** @type {{ featurePolicy?: { allowsFeature(name: string): boolean } }} */ (
+    document
+  );
+  return Boolean(navigator.mediaDevices && type()) && featurePolicy?.allowsFeature("microphone") !== false;
+}
+
+/** `0:07` @type {(ms: number) => string} */
+export function minutes(ms) {
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+}
+
+/**
+ * Asks for the microphone, and rejects without it. `ended` is not called after `cancel`, and gets no draft if nothing was recorded.
+ * @type {(
+ *   tick: (ms: number) => void,
+ *   ended: (draft: import("./prepare.js").Draft | undefined, why: Ending) => void,
+ * ) => Promise<Recording>}
+ */
+export async function record(tick, ended) {
+  const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
+  const recorder = new MediaRecorder(microphone, { mimeType: type() ?? "", audioBitsPerSecond: 32_000 });
+  const awake = navigator.wakeLock?.request().catch(() => undefined);
+  const began = performance.now();
+  const length = () => Math.min(Math.round(performance.now() - began), RECORDING_MAX_MS);
+  /** @type {Ending | "cancelled"} */
+  let why = "interrupted";
+  /** @type {(reason: typeof why) => void} */
+  const end = (reason) => {
+    if (recorder.state === "inactive") return;
+    why = reason;
+    recorder.stop();
+  };
+  const leave = () => end("interrupted");
+  const timer = setInterval(() => (length() < RECORDING_MAX_MS ? tick(length()) : end("full")), 250);
+  /** @type {Blob[]} */
+  const pieces = [];
+  recorder.ondataavailable = ({ data }) => pieces.push(data);
+  recorder.onstop = () => {
+    clearInterval(timer);
+    document.removeEventListener("visibilitychange", leave);
+    for (const track of microphone.getTracks()) track.stop();
+    void awake?.then((lock) => lock?.release());
+    if (why === "cancelled") return;
+    const [blob, duration_ms] = [new Blob(pieces, { type: recorder.mimeType || type() || "" }), length()];
+    ended(
+      blob.size && duration_ms >= 500 ? { id: newId(), kind: "voice", blob, duration_ms } : undefined,
+      why,
+    );
+  };
+  document.addEventListener("visibilitychange", leave);
+  // A phone call mutes the microphone.
+  for (const track of microphone.getTracks()) track.onmute = leave;
+  recorder.start();
+  return { stop: () => end("stopped"), cancel: () => end("cancelled") };
+}
