@@ -9,7 +9,7 @@ export const RECORDING_MAX_MS = 120_000;
 /** AAC first: old iPhones play nothing else. */
 const TYPES = ["audio/mp4;codecs=mp4a.40.2", "audio/webm;codecs=opus"];
 
-const type = () => TYPES.find((type) => globalThis.MediaRecorder?.isTypeSupported(type));
+const type = () => TYPES.filter((type) => globalThis.MediaRecorder?.isTypeSupported(type))[0];
 
 /** False without https, and where the website forbids the microphone. */
 export function canRecord() {
@@ -27,12 +27,14 @@ export function minutes(ms) {
 
 /**
  * Asks for the microphone, and rejects without it. `ended` is not called after `cancel`, and gets no draft if nothing was recorded.
+ * `sofar` gets what there is each second, under the same id: a page that is left has no time for `ended`.
  * @type {(
  *   tick: (ms: number) => void,
  *   ended: (draft: import("./prepare.js").Draft | undefined, why: Ending) => void,
+ *   sofar?: (draft: import("./prepare.js").Draft) => void,
  * ) => Promise<Recording>}
  */
-export async function record(tick, ended) {
+export async function record(tick, ended, sofar) {
   const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
   const recorder = new MediaRecorder(microphone, { mimeType: type() ?? "", audioBitsPerSecond: 32_000 });
   const awake = navigator.wakeLock?.request().catch(() => undefined);
@@ -42,6 +44,7 @@ export async function record(tick, ended) {
   let why = "interrupted";
   /** @type {(reason: typeof why) => void} */
   const end = (reason) => {
+    if (reason === "cancelled") why = reason;
     if (recorder.state === "inactive") return;
     why = reason;
     recorder.stop();
@@ -50,22 +53,27 @@ export async function record(tick, ended) {
   const timer = setInterval(() => (length() < RECORDING_MAX_MS ? tick(length()) : end("full")), 250);
   /** @type {Blob[]} */
   const pieces = [];
-  recorder.ondataavailable = ({ data }) => pieces.push(data);
+  const id = newId();
+  /** @type {() => import("./prepare.js").Draft | undefined} */
+  const draft = () => {
+    const [blob, duration_ms] = [new Blob(pieces, { type: recorder.mimeType || type() || "" }), length()];
+    return blob.size && duration_ms >= 500 ? { id, kind: "voice", blob, duration_ms } : undefined;
+  };
+  recorder.ondataavailable = ({ data }) => {
+    pieces.push(data);
+    const part = recorder.state === "recording" && draft();
+    if (part) sofar?.(part);
+  };
   recorder.onstop = () => {
     clearInterval(timer);
     document.removeEventListener("visibilitychange", leave);
     for (const track of microphone.getTracks()) track.stop();
     void awake?.then((lock) => lock?.release());
-    if (why === "cancelled") return;
-    const [blob, duration_ms] = [new Blob(pieces, { type: recorder.mimeType || type() || "" }), length()];
-    ended(
-      blob.size && duration_ms >= 500 ? { id: newId(), kind: "voice", blob, duration_ms } : undefined,
-      why,
-    );
+    if (why !== "cancelled") ended(draft(), why);
   };
   document.addEventListener("visibilitychange", leave);
   // A phone call mutes the microphone.
   for (const track of microphone.getTracks()) track.onmute = leave;
-  recorder.start();
+  recorder.start(sofar && 1_000);
   return { stop: () => end("stopped"), cancel: () => end("cancelled") };
 }

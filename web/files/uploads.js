@@ -77,7 +77,8 @@ export class Uploads {
   }
 
   async #load() {
-    for (const { draft, bytes, type, at, chat } of (await this.#use((files) => files.getAll())) ?? []) {
+    const rows = (await this.#use((files) => files.getAll())) ?? [];
+    for (const { draft, bytes, type, at, chat } of rows.sort((one, other) => one.at - other.at)) {
       const blob = new Blob([bytes], { type });
       if (Date.now() - at > KEPT_MS) void this.#use((files) => files.delete(draft.id));
       else if (!this.all.has(draft.id))
@@ -88,7 +89,7 @@ export class Uploads {
   }
 
   async #send() {
-    const upload = [...this.all.values()].find(({ chat, state }) => chat && state === "waiting");
+    const upload = [...this.all.values()].filter(({ chat, state }) => chat && state === "waiting")[0];
     if (this.#request || !upload?.chat) return;
     clearTimeout(this.#timer);
     const request = new AbortController();
@@ -112,7 +113,7 @@ export class Uploads {
   async #store(upload) {
     const { blob, ...draft } = upload.draft;
     const row = { draft, bytes: await blob.arrayBuffer(), type: blob.type, at: upload.at, chat: upload.chat };
-    if (this.all.has(draft.id) && upload.state !== "sent")
+    if (this.all.get(draft.id) === upload && upload.state !== "sent")
       await this.#use((files) => files.put(row, draft.id));
   }
 
@@ -143,6 +144,9 @@ async function outcome(response) {
   const { status } = response;
   const { code = status === 413 ? "body_too_large" : "" } = await response.json().catch(() => ({}));
   const passes =
-    (status >= 500 && code !== "files_full") || [408, 429].includes(status) || code === "broken_body";
+    (status >= 500 && !/^files_(full|off)$/.test(code)) ||
+    status === 408 ||
+    status === 429 ||
+    code === "broken_body";
   return passes ? { state: "waiting" } : { state: "failed", code };
 }
