@@ -16,3 +16,5 @@ export type Problem = Schemas["Problem"];
 export type Contact = Schemas["Contact"];
 export type ChangeContact = Schemas["ChangeContact"];
 export type LinkOpened = Schemas["LinkOpened"];
+export type AnnouncedFile = Schemas["AnnouncedFile"];
+export type StoredFile = Schemas["File"];

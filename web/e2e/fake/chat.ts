@@ -1,11 +1,13 @@
 /** One conversation as chat-api keeps it, with levers that make it misbehave. */
 import { randomUUID } from "node:crypto";
 import type {
+  AnnouncedFile,
   ChangeContact,
   ClientFrame,
   Contact,
   Message,
   ServerFrame,
+  StoredFile,
   WidgetInfo,
 } from "@deskbell/api-client";
 import type { WebSocket } from "ws";
@@ -24,6 +26,8 @@ export class FakeChat {
     answers_by: [],
     text_terms: null,
     contact_first: true,
+    files_allowed: true,
+    reads_heic: false,
   };
   status: Extract<ServerFrame, { type: "status" }> = {
     type: "status",
@@ -65,12 +69,19 @@ export class FakeChat {
     this.token = token;
     if (!this.started) this.#note(request);
     this.started ??= request;
-    return this.store(request.client_message_id as string, request.body as string);
+    return this.store(
+      request.client_message_id as string,
+      request.body as string,
+      request.files as AnnouncedFile[],
+    );
   }
 
-  store(clientId: string, body: string): Message {
+  store(clientId: string, body: string, announced?: AnnouncedFile[]): Message {
     const known = this.log.find((message) => message.client_message_id === clientId);
-    return known ?? this.#append({ author: "visitor", body, client_message_id: clientId });
+    const files = announced?.map((file) => ({ ...file, state: "coming" as const }));
+    return (
+      known ?? this.#append({ author: "visitor", body, client_message_id: clientId, ...(files && { files }) })
+    );
   }
 
   changeContact(change: ChangeContact): void {
@@ -91,8 +102,12 @@ export class FakeChat {
     this.#append({ author: "visitor", body, via: "text" });
   }
 
-  agentSays(body: string): void {
-    this.#append({ author: "agent", body });
+  agentSays(body: string, files?: StoredFile[]): void {
+    this.#append({ author: "agent", body, ...(files && { files }) });
+  }
+
+  fileChanged(seq: number): void {
+    this.#tell({ type: "file", seq });
   }
 
   agentTypes(): void {
@@ -166,7 +181,7 @@ export class FakeChat {
       }
       case "send": {
         const { client_message_id } = frame;
-        const { id, seq, created_at } = this.store(client_message_id, frame.body);
+        const { id, seq, created_at } = this.store(client_message_id, frame.body, frame.files);
         return say({ type: "ack", client_message_id, id, seq, created_at });
       }
       case "seen":
@@ -175,7 +190,7 @@ export class FakeChat {
     }
   }
 
-  #append(part: Pick<Message, "author" | "body" | "client_message_id" | "via">): Message {
+  #append(part: Pick<Message, "author" | "body" | "client_message_id" | "via" | "files">): Message {
     const message = {
       id: randomUUID(),
       seq: this.log.length + 1,

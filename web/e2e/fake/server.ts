@@ -3,9 +3,11 @@ import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { extname } from "node:path";
+import type { SendMessage } from "@deskbell/api-client";
 import { WebSocketServer } from "ws";
 import type { Served } from "../../widget/src/contract.ts";
 import { FakeChat } from "./chat.ts";
+import { FakeFiles } from "./files.ts";
 
 const DIST = new URL("../../widget/dist/", import.meta.url);
 const TYPES: Record<string, string> = {
@@ -16,7 +18,7 @@ const TYPES: Record<string, string> = {
 };
 
 const CHAT_POLICY =
-  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self' blob:; connect-src 'self'; " +
   "require-trusted-types-for 'script'; trusted-types 'none'";
 
 type Json = (status: number, body: object) => void;
@@ -28,6 +30,7 @@ interface Page {
 
 export class FakeServer {
   chat = new FakeChat();
+  readonly files = new FakeFiles(this);
   /** Every connection is cut without an answer. */
   down = false;
   /** Answers to the API wait for this. */
@@ -111,6 +114,7 @@ export class FakeServer {
     response.setHeader("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE");
     response.setHeader("Access-Control-Expose-Headers", "Retry-After");
     if (request.method === "OPTIONS") return void response.writeHead(204).end();
+    if (pathname.includes("/files/")) return this.files.answer(request, response, pathname);
     if (pathname.startsWith("/api/")) return this.#api(request, response, pathname);
     if (pathname === "/chat" || pathname.startsWith("/c/")) return this.#chatPage(response);
     const page = this.#pages.get(pathname);
@@ -138,7 +142,7 @@ export class FakeServer {
   }
 
   #info(): object {
-    const { answers_by, text_terms, contact_first, ...earlier } = this.chat.info;
+    const { answers_by, text_terms, contact_first, files_allowed, reads_heic, ...earlier } = this.chat.info;
     return this.earlier ? earlier : this.chat.info;
   }
 
@@ -187,9 +191,11 @@ export class FakeServer {
     if (isContact) return this.#contact(request, json, text);
     if (path.startsWith("/api/v1/links/")) return this.#link(request, json);
     const body = JSON.parse(text) as Record<string, unknown>;
+    const { client_message_id, body: words, files } = body as SendMessage;
+    const store = () => this.chat.store(client_message_id, words, files);
     if (this.lostAnswers > 0) {
       this.lostAnswers -= 1;
-      this.chat.store(body.client_message_id as string, body.body as string);
+      store();
       return void request.socket.destroy();
     }
     if (path === "/api/v1/conversations") {
@@ -203,6 +209,6 @@ export class FakeServer {
     }
     if (request.headers.authorization !== `Bearer ${this.chat.token}`)
       return json(404, { code: "conversation_not_found" });
-    json(201, this.chat.store(body.client_message_id as string, body.body as string));
+    json(201, store());
   }
 }

@@ -9,6 +9,8 @@ import { build } from "esbuild";
 import { minify } from "terser";
 import { inlineCss } from "./inline-css.mjs";
 import { ownLists } from "./own-lists.mjs";
+import { LOADER_SHORT_NAMES, SHORT_NAMES } from "./short-names.mjs";
+import { withoutUnused } from "./unused.mjs";
 
 const root = new URL("..", import.meta.url);
 const dist = new URL("dist/", root);
@@ -27,47 +29,48 @@ const shared = {
 /** Every browser that has import() can read the loader, which offers a link where the window cannot be read. */
 const ANY_BROWSER = { target: "es2017", supported: { "dynamic-import": true } };
 
-async function bundle(entry, options) {
+async function bundle(entry, options, shortNames) {
   const { outputFiles } = await build({ ...shared, entryPoints: [path(new URL(entry, root))], ...options });
-  return shortened(outputFiles[0].text, options.format === "esm");
+  return shortened(outputFiles[0].text, options.format === "esm", shortNames);
 }
 
-async function shortened(text, module) {
+async function shortened(text, module, properties = false) {
   const compress = {
     passes: 5,
-    reduce_funcs: false,
+    reduce_funcs: module,
     pure_getters: true,
     sequences: false,
     hoist_vars: module,
+    hoist_funs: !module,
+    unsafe_methods: true,
     unsafe_arrows: true,
     keep_fargs: false,
     lhs_constants: false,
   };
-  const { code } = await minify(text, { module, ecma: 2022, compress });
+  const { code } = await minify(text, { module, ecma: 2022, compress, mangle: { properties } });
   return code;
 }
 
-/** The window is bundled twice: its lists can be taken from the page's hands only when everything is in one text. */
-async function bundleWindow(wordsHash) {
+/** Bundles twice: lists can be taken from the page's hands only when everything is in one text. */
+async function bundleDrawing(entry, jsx, define = {}) {
   const whole = await build({
     ...shared,
-    entryPoints: [path(new URL("src/window/main.tsx", root))],
+    entryPoints: [path(new URL(entry, root))],
     format: "esm",
     minify: false,
     tsconfigRaw: {},
     jsx: "transform",
     jsxFactory: "h",
     jsxFragment: "Fragment",
-    inject: [path(new URL("jsx.mjs", import.meta.url))],
-    define: { WORDS_HASH: JSON.stringify(wordsHash) },
+    inject: [path(new URL(jsx, root))],
+    define,
   });
-  const code = ownLists(whole.outputFiles[0].text);
   const { outputFiles } = await build({
     ...shared,
-    stdin: { contents: code, resolveDir: path(root) },
+    stdin: { contents: ownLists(withoutUnused(whole.outputFiles[0].text)), resolveDir: path(root) },
     format: "esm",
   });
-  return shortened(outputFiles[0].text, true);
+  return outputFiles[0].text;
 }
 
 /** For a name that changes with the content, so that the file may be kept for ever. */
@@ -101,9 +104,18 @@ for (const file of await readdir(new URL("src/window/words/", root)))
   modules.set(file.replace(".ts", ""), await bundle(`src/window/words/${file}`, { format: "esm" }));
 const wordsHash = hashOf([...modules.values()].join());
 
-const window = await bundleWindow(wordsHash);
+const files = await shortened(await bundleDrawing("src/files/files.ts", "src/files/jsx.ts"), true);
+const filesHash = hashOf(files);
+await emit(`widget/files-${filesHash}.js`, files);
+
+const hashes = { WORDS_HASH: JSON.stringify(wordsHash), FILES_HASH: JSON.stringify(filesHash) };
+const window = await shortened(
+  await bundleDrawing("src/window/main.tsx", "build/jsx.mjs", hashes),
+  true,
+  SHORT_NAMES,
+);
 const extras = await bundle("src/extras/extras.ts", { format: "esm", ...ANY_BROWSER });
-// The window has the hash of the words, so this stands for every language.
+// The window has the hashes of the words and of the part for files, so this stands for them, too.
 const hash = hashOf(window + extras);
 await emit(`widget/extras-${hash}.js`, extras);
 // Loaders of earlier releases ask for this one.
@@ -116,12 +128,16 @@ for (const [locale, module] of modules) {
   const code = window.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
   await emit(`widget/window${locale === "en" ? "" : `-${locale}`}-${hash}.js`, code);
 }
-const loader = await bundle("src/loader/loader.ts", {
-  format: "iife",
-  tsconfigRaw: {},
-  ...ANY_BROWSER,
-  define: { PARTS_HASH: JSON.stringify(hash) },
-});
+const loader = await bundle(
+  "src/loader/loader.ts",
+  {
+    format: "iife",
+    tsconfigRaw: {},
+    ...ANY_BROWSER,
+    define: { PARTS_HASH: JSON.stringify(hash) },
+  },
+  LOADER_SHORT_NAMES,
+);
 // The server fills it in. Whoever joins scripts may put it behind one that ends without a semicolon.
 await writeFile(new URL("widget.js", dist), `;${loader}`);
 

@@ -26,7 +26,7 @@ export function map(list, change) {
 
 export function filter(list, test) {
   const left = [];
-  forEach(list, (one) => test(one) && push(left, one));
+  forEach(list, (one, i) => test(one, i) && push(left, one));
   return left;
 }
 

@@ -2,6 +2,7 @@
 // calls in its code, and in the libraries within, become calls of the functions in lists.mjs.
 import { fileURLToPath } from "node:url";
 import { parse } from "acorn";
+import { edited, nameOf, visit } from "./syntax.mjs";
 
 const LISTS = fileURLToPath(new URL("lists.mjs", import.meta.url));
 
@@ -43,28 +44,4 @@ export function ownLists(code) {
     }
   });
   return `import * as lists from ${JSON.stringify(LISTS)};\n${edited(code, edits)}`;
-}
-
-function nameOf(node) {
-  return node.type === "MemberExpression" && !node.computed ? node.property.name : undefined;
-}
-
-function visit(node, look) {
-  look(node);
-  for (const part of Object.values(node)) {
-    for (const child of Array.isArray(part) ? part : [part]) {
-      if (typeof child?.type === "string") visit(child, look);
-    }
-  }
-}
-
-/** The outer of two edits at one place was found first and stands first. */
-function edited(code, edits) {
-  let text = "";
-  let done = 0;
-  for (const edit of edits.sort((a, b) => a.from - b.from)) {
-    text += code.slice(done, edit.from) + edit.text;
-    done = edit.to;
-  }
-  return text + code.slice(done);
 }

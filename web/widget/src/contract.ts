@@ -146,5 +146,8 @@ export const VISITOR_KEY = "deskbell:visitor";
 /** Where the browser keeps who the visitor is; its presence means that there is a conversation to come back to. */
 export const IDENTITY_KEY = "deskbell:identity";
 
+/** Says that there may be files that are not sent yet. They are in the IndexedDB database named `STORED`. */
+export const FILES_KEY = "deskbell:files";
+
 /** In the storage of the tab, while its window is open. */
 export const OPEN_KEY = "deskbell:open";

@@ -1,6 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { LOCALES } from "../src/contract.ts";
+import { WORDS } from "../src/files/context.ts";
 import { localeOf } from "../src/loader/words.ts";
 import { backAt, duration } from "../src/window/format.ts";
 import { words as en } from "../src/window/words/en.ts";
@@ -17,6 +18,12 @@ test.each(others)("%s leaves a place for a value where English does", async (loc
   for (const [name, text] of Object.entries(en)) {
     expect(words[name]?.split("%").length, name).toBe(text.split("%").length);
   }
+});
+
+test.each(others)("%s leaves the same places in what is said of files", (locale) => {
+  const places = (words: object) =>
+    Object.entries(words).map(([name, text]) => [name, text.split("%").length]);
+  expect(places(WORDS[locale])).toEqual(places(WORDS.en));
 });
 
 test("a language tag leads to its language, an unknown one to English", () => {

@@ -116,6 +116,9 @@ export function received(step: Step, frame: ServerFrame): void {
         closed: frame.closed,
       };
       return;
+    case "file":
+      step.state.fileNews += 1;
+      return;
     case "error":
       return troubled(step, frame);
   }
@@ -131,6 +134,7 @@ function welcomed(step: Step, frame: Extract<ServerFrame, { type: "welcome" }>):
   }
   state.epoch = frame.epoch;
   state.connection = "live";
+  state.fileNews += 1;
   state.historyUpTo ??= frame.last_seq;
   state.seenByAgent = Math.max(state.seenByAgent, frame.seen_by_agent);
   step.effects.push({ type: "cancel", name: "welcome" });
@@ -157,6 +161,7 @@ function acknowledged(step: Step, frame: Extract<ServerFrame, { type: "ack" }>):
     seq: frame.seq,
     author: "visitor",
     body: pending.body,
+    files: pending.files,
     createdAt: frame.created_at,
     clientId: pending.clientId,
   });

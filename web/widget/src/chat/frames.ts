@@ -17,6 +17,7 @@ const SHAPES: Record<ServerFrame["type"], Record<string, (value: unknown) => boo
   typing: { author: isAuthor },
   seen: { author: isAuthor, seq: isNumber },
   status: { open: isFlag, closed: isFlag },
+  file: { seq: isSeq },
   error: { code: isText },
 };
 
@@ -45,6 +46,7 @@ export function messageFrom(wire: ApiMessage): Message {
     author: wire.author,
     body: wire.body,
     createdAt: wire.created_at,
+    files: wire.files,
   };
   if (wire.client_message_id) message.clientId = wire.client_message_id;
   return message;

@@ -1,4 +1,5 @@
 /** Sends what the visitor wrote: one message at a time, in order, until each is stored exactly once. */
+import type { SendMessage } from "@deskbell/api-client";
 import type { Pending, Refusal, Step, Stored } from "./state.ts";
 import { type Message, withMessage } from "./timeline.ts";
 
@@ -13,6 +14,11 @@ export const ADOPT_AFTER_MS = 15_000;
 
 export function pendingFrom(stored: Stored, foreign: boolean): Pending {
   return { ...stored, phase: "queued", attempts: 0, foreign };
+}
+
+/** The message as the server takes it. */
+export function wire({ clientId, body, urgent, files }: Pending): SendMessage {
+  return { client_message_id: clientId, body, ...(urgent && { urgent }), ...(files && { files }) };
 }
 
 export function pendingOf({ state }: Step, clientId: string | undefined): Pending | undefined {
@@ -60,8 +66,7 @@ export function pump(step: Step): void {
   if (conversationId === null) {
     step.effects.push({ type: "start", identity, pending: next });
   } else if (connection === "live" && next.attempts === 0) {
-    const frame = { type: "send", client_message_id: next.clientId, body: next.body } as const;
-    step.effects.push({ type: "send", frame: next.urgent ? { ...frame, urgent: true } : frame });
+    step.effects.push({ type: "send", frame: { type: "send", ...wire(next) } });
     step.effects.push({ type: "timer", name: "ack", ms: ACK_TIMEOUT_MS });
   } else {
     step.effects.push({ type: "append", conversationId, token, pending: next });
@@ -109,7 +114,7 @@ export function refused(step: Step, clientId: string, refusal: Extract<Refusal, 
   step.effects.push({ type: "cancel", name: "ack" });
   if (step.state.identity?.conversationId === null && refusal.fields.length > 0) {
     let body = "";
-    for (const one of step.state.outbox) body += (body && "\n\n") + one.body;
+    for (const one of step.state.outbox) body += (body && one.body && "\n\n") + one.body;
     step.state.rejected = { body, fields: refusal.fields };
     step.state.outbox = [];
   } else {

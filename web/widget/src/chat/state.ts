@@ -1,5 +1,5 @@
 /** What one tab knows of the visitor's conversation, and the words in which it is told and in which it asks. */
-import type { ClientFrame, Contact, ServerFrame, WidgetInfo } from "@deskbell/api-client";
+import type { AnnouncedFile, ClientFrame, Contact, ServerFrame, WidgetInfo } from "@deskbell/api-client";
 import type { Message, Timeline } from "./timeline.ts";
 
 /** What the visitor says of themselves. */
@@ -30,6 +30,7 @@ export interface Pending {
   clientId: string;
   body: string;
   urgent: boolean;
+  files?: AnnouncedFile[] | undefined;
   /** When it was written; the order in which messages are sent. */
   writtenAt: number;
   /** `unsent` could not be delivered and may be tried again, `refused` was rejected for what it says. */
@@ -80,6 +81,8 @@ export interface ChatState {
   /** A first message that was refused, with the fields at fault. */
   rejected: { body: string; fields: readonly string[] } | null;
   paused: boolean;
+  /** Grows whenever a file may have arrived or been removed. */
+  fileNews: number;
 }
 
 export type TimerName =
@@ -103,7 +106,7 @@ export type ContactOutcome = { kind: "stored"; contact: Contact } | Refusal;
 
 export type ChatEvent =
   | { type: "restored" | "shared"; identity: Identity | null; outbox: readonly Stored[] }
-  | { type: "submitted"; clientId: string; body: string; urgent: boolean; visitor?: Given }
+  | ({ type: "submitted"; visitor?: Given | undefined } & Omit<Stored, "writtenAt">)
   | { type: "contact_given"; given: Given | undefined }
   | { type: "contact_wanted" }
   | { type: "contact_answered"; given: Given | undefined; outcome: ContactOutcome }
@@ -123,7 +126,7 @@ export type ChatEvent =
   | { type: "informed"; info: WidgetInfo | null };
 
 /** The part of a pending message that outlives the page. */
-export type Stored = Pick<Pending, "clientId" | "body" | "urgent" | "writtenAt">;
+export type Stored = Pick<Pending, "clientId" | "body" | "urgent" | "files" | "writtenAt">;
 
 export type Effect =
   | { type: "connect"; conversationId: string }

@@ -53,6 +53,7 @@ export const INITIAL: ChatState = {
   gone: false,
   rejected: null,
   paused: false,
+  fileNews: 0,
 };
 
 export function step(before: ChatState, event: ChatEvent, env: Env): { state: ChatState; effects: Effect[] } {
@@ -170,8 +171,8 @@ function submitted(current: Step, event: Extract<ChatEvent, { type: "submitted" 
   }
   requeue(current);
   amend(current, () => true, { foreign: false });
-  const { clientId, body, urgent } = event;
-  enqueue(current, pendingFrom({ clientId, body, urgent, writtenAt: current.now }, false));
+  const { clientId, body, urgent, files } = event;
+  enqueue(current, pendingFrom({ clientId, body, urgent, files, writtenAt: current.now }, false));
   if (state.connection === "off") connect(current);
   pump(current);
 }

@@ -1,14 +1,17 @@
 /** The stored messages of a conversation: each number once, in order. */
+import type { AnnouncedFile } from "@deskbell/api-client";
 
 export interface Message {
   id: string;
   seq: number;
   author: "visitor" | "agent";
-  /** Empty if it came by text message and the words are withheld. */
+  /** Empty if it has only files, or if it came by text message and the words are withheld. */
   body: string;
   createdAt: string;
   /** Set for the visitor's own messages; it is also what a message was known by before it was stored. */
   clientId?: string;
+  /** As they were at first. What becomes of them is read by the part that shows them. */
+  files?: AnnouncedFile[] | undefined;
 }
 
 export interface Timeline {

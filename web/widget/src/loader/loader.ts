@@ -119,12 +119,11 @@ function load(served: Served): Api {
     note.hidden = true;
   };
 
-  const loaded = async () => {
-    const language = options.locale === "en" ? "" : `-${options.locale}`;
-    return (
-      chat || part<WindowModule>(`window${language}`).then((module) => (chat ||= module.start(launcher)))
+  const loaded = async () =>
+    chat ||
+    part<WindowModule>(options.locale === "en" ? "window" : `window-${options.locale}`).then(
+      (module) => (chat ||= module.start(launcher)),
     );
-  };
   const warm = () => loaded().catch(() => {});
 
   const open = (opening?: Opening) => {
@@ -179,6 +178,7 @@ function load(served: Served): Api {
       // At once and here, for the page may go away in the next moment.
       try {
         for (const key in localStorage) if (key.startsWith(STORED)) localStorage.removeItem(key);
+        indexedDB.deleteDatabase(STORED);
       } catch {}
       options.visitor = {};
       // biome-ignore lint/complexity/useOptionalChain: it is longer in what old browsers read
@@ -256,5 +256,7 @@ if (!queued || !("open" in queued)) {
     link.href = contactOfPage();
     link.textContent = WORDS.en[1];
   }
-  if (api && queued) for (let i = 0; i < queued.length; i += 1) api.push(queued[i] as Call);
+  // An element with the id "deskbell" is no list.
+  // biome-ignore lint/complexity/useOptionalChain: it is longer in what old browsers read
+  if (api && queued && queued.length) for (const call of queued) api.push(call);
 }

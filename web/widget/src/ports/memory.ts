@@ -33,8 +33,8 @@ export function browserMemory(changedElsewhere: () => void): BrowserMemory {
   return {
     load: () => ({ identity: readIdentity(), outbox: readPending() }),
     saveIdentity: (identity) => write(IDENTITY_KEY, identity && JSON.stringify(identity)),
-    savePending: ({ clientId, body, urgent, writtenAt }) =>
-      write(PENDING + clientId, JSON.stringify({ clientId, body, urgent, writtenAt })),
+    savePending: ({ clientId, body, urgent, files, writtenAt }) =>
+      write(PENDING + clientId, JSON.stringify({ clientId, body, urgent, files, writtenAt })),
     dropPending: (clientId) => write(PENDING + clientId, null),
     announce: () => attempt(() => channel?.postMessage(0)),
     draft: () => attempt(() => localStorage.getItem(DRAFT)) ?? "",
@@ -46,6 +46,7 @@ export function browserMemory(changedElsewhere: () => void): BrowserMemory {
     clear: () =>
       attempt(() => {
         for (const key in localStorage) if (key.startsWith(STORED)) localStorage.removeItem(key);
+        indexedDB.deleteDatabase(STORED);
       }),
   };
 }
@@ -66,11 +67,11 @@ function readPending(): Saved["outbox"] {
   return outbox.sort((a, b) => a.writtenAt - b.writtenAt);
 }
 
-function read(key: string): unknown {
+export function read(key: string): unknown {
   return attempt(() => JSON.parse(localStorage.getItem(key) ?? "null"));
 }
 
-function write(key: string, value: string | null): void {
+export function write(key: string, value: string | null): void {
   attempt(() => (value === null ? localStorage.removeItem(key) : localStorage.setItem(key, value)));
 }
 

@@ -12,6 +12,7 @@ import type {
 } from "@deskbell/api-client";
 import type { Outcome, Server } from "../chat/engine.ts";
 import { messageFrom } from "../chat/frames.ts";
+import { wire } from "../chat/outbox.ts";
 import type { Pending, Refusal } from "../chat/state.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -84,10 +85,6 @@ async function request(url: URL, method: string, token?: string, body?: unknown)
   } catch {
     return null;
   }
-}
-
-function wire({ clientId, body, urgent }: Pending): SendMessage {
-  return { client_message_id: clientId, body, ...(urgent && { urgent }) };
 }
 
 function succeeded(answer: Answer | null): answer is Answer & { status: 200 | 201 } {

@@ -1,5 +1,7 @@
 /** The one box in which a message is written, called urgent and sent. */
 import type { ComponentChildren, TargetedEvent } from "preact";
+import { canRecord } from "../../../files/record.js";
+import { Icon } from "./icons.tsx";
 import { Emergency } from "./notices.tsx";
 import type { View } from "./view.ts";
 
@@ -25,7 +27,7 @@ interface Props extends View {
   children: ComponentChildren;
 }
 
-export function Box({ state: { info }, words, urgent, setUrgent, idle, children }: Props) {
+export function Box({ state: { info }, words, files, urgent, setUrgent, idle, children }: Props) {
   const ticked = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);
     // After a tap one writes on: a phone would close its keyboard.
@@ -34,10 +36,24 @@ export function Box({ state: { info }, words, urgent, setUrgent, idle, children 
   return (
     <>
       <p class="hint" role="status">
-        {urgent && words.urgentHint} {urgent && <Emergency {...{ info, words }} />}
+        {urgent && words.urgentHint} {urgent && <Emergency {...{ info, words }} />}{" "}
+        {files?.stuck && files.asked && words.filesWait}
       </p>
       <div class="box">
+        {files?.part?.tray()}
         {children}
+        {info?.files_allowed && files && (
+          <>
+            <button type="button" class="icon" aria-label={words.attach} onClick={files.choose}>
+              <Icon name="camera" />
+            </button>
+            {canRecord() && (
+              <button type="button" class="icon" aria-label={words.voice} onClick={files.record}>
+                <Icon name="microphone" />
+              </button>
+            )}
+          </>
+        )}
         {info?.urgent_allowed && (
           <label>
             <input type="checkbox" name="urgent" checked={urgent} onChange={ticked} />

@@ -5,7 +5,7 @@ import type { Item } from "./items.ts";
 import { linked } from "./links.tsx";
 import type { View } from "./view.ts";
 
-interface Props extends Pick<View, "words" | "options" | "act"> {
+interface Props extends View {
   item: Item;
   /** The last of the visitor's own; it alone says how far it got. */
   newest: boolean;
@@ -13,7 +13,7 @@ interface Props extends Pick<View, "words" | "options" | "act"> {
   focusComposer: () => void;
 }
 
-export function Bubble({ item, newest, words, options, act, agent, focusComposer }: Props) {
+export function Bubble({ item, newest, words, options, act, files, agent, focusComposer }: Props) {
   const { author, body, at, phase, seen } = item;
   const troubled = useRef(false);
   const pressed = useRef(false);
@@ -38,9 +38,20 @@ export function Bubble({ item, newest, words, options, act, agent, focusComposer
   return (
     <div class={`item ${author}${failed ? " failed" : ""}`}>
       <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
-      <p class="bubble" dir="auto">
-        {body ? linked(body, author === "agent") : <i>{words.byText}</i>}
-      </p>
+      {(body || !item.files) && (
+        <p class="bubble" dir="auto">
+          {body ? linked(body, author === "agent") : <i>{words.byText}</i>}
+        </p>
+      )}
+      {item.files &&
+        (files?.part?.show(item.files, at, author === "agent" && agent) ?? (
+          <p class="bubble">
+            <i>
+              {item.files[0]?.kind === "voice" ? words.voice : words.attach} ·{" "}
+              {files?.stuck ? words.offline : words.connecting}
+            </i>
+          </p>
+        ))}
       {troubled.current && (
         <p class="meta trouble row">
           {phase === "refused" ? words.refused : words.failed}

@@ -6,11 +6,12 @@ import { fill } from "./format.ts";
 import { excess, type View } from "./view.ts";
 
 export function Composer(view: View & { field: RefObject<HTMLTextAreaElement | null> }) {
-  const { words, draft, act, field } = view;
+  const { words, draft, act, field, files } = view;
+  const hint = files?.part?.hint();
   const [text, setText] = useState(draft);
   const [urgent, setUrgent] = useState(false);
   const over = excess(text);
-  const idle = !text.trim() || over > 0;
+  const idle = !(text.trim() || hint) || over > 0;
 
   useLayoutEffect(() => {
     if (field.current) grow(field.current);
@@ -23,7 +24,7 @@ export function Composer(view: View & { field: RefObject<HTMLTextAreaElement | n
   const send = (event: Event) => {
     event.preventDefault();
     field.current?.focus();
-    if (idle) return;
+    if (idle || files?.part?.defer()) return;
     act.send(text.trim(), urgent);
     setText("");
     setUrgent(false);
@@ -42,7 +43,7 @@ export function Composer(view: View & { field: RefObject<HTMLTextAreaElement | n
           aria-label={words.message}
           aria-describedby="over"
           aria-invalid={over > 0}
-          placeholder={words.write}
+          placeholder={hint ?? words.write}
           onInput={(event) => change(event.currentTarget.value)}
           onKeyDown={onEnter(send)}
         />

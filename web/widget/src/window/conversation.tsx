@@ -46,10 +46,11 @@ export function Conversation(view: View) {
   useLayoutEffect(follow.current, [items.length, agentTypes, asking, newest?.phase]);
   // What the visitor wrote or called up themselves is always shown.
   useLayoutEffect(toEnd, [own.length, called]);
-  // The window may shrink while the reader is at the end: the keyboard opens, the composer grows.
+  // The window may shrink while the reader is at the end: the keyboard opens, the composer grows. Files may be drawn late.
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => follow.current());
     observer.observe(scroller.current as HTMLDivElement);
+    observer.observe(part("[role=log]") as Element);
     return () => observer.disconnect();
   }, []);
   useLayoutEffect(() => {
@@ -104,7 +105,7 @@ export function Conversation(view: View) {
               <Fragment key={item.key}>
                 {item.newDay && <h3 class="day">{day(item.at, new Date(), options.locale)}</h3>}
                 <Bubble
-                  {...{ item, words, options, act, agent }}
+                  {...{ ...view, item, agent }}
                   newest={item === newest}
                   focusComposer={() => composer.current?.focus()}
                 />

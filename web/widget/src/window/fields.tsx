@@ -24,7 +24,8 @@ export const mailsOnly = (info: WidgetInfo | null) => answersBy(info, "mail") &&
 
 /** Only the fields that are drawn are checked. */
 export function useFields(view: View, needsName: boolean, handIn: (given: Given, body: string) => void) {
-  const { state, options, words, draft, typed, act } = view;
+  const { state, options, words, draft, typed, act, files } = view;
+  const hasFiles = files?.part?.hint();
   const { rejected, info } = state;
   const said = state.contact ? named(state.contact) : state.identity?.visitor;
   const known = { ...options.visitor, ...said, ...typed };
@@ -64,7 +65,7 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
     const found: Field[] = [];
     const phone = text("phone");
     const digitsMin = (phone !== doubted && info?.phone_digits_min) || PHONE_DIGITS_MIN;
-    if (!text("body") || excess(text("body"))) found.push("body");
+    if (!(text("body") || hasFiles) || excess(text("body"))) found.push("body");
     if (needsName && !text("name")) found.push("name");
     if (!EMAIL.test(text("email"))) found.push("email");
     if (phone.replace(/\P{N}/gu, "").length < digitsMin) found.push("phone");
@@ -89,7 +90,8 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
     setWrong(wrong.filter((one) => one !== name || problems().some((field) => field === one)));
   };
 
-  const isWrong = (name: Field) => wrong.some((one) => one === name);
+  const isWrong = (name: Field) =>
+    wrong.some((one) => one === name) && !(name === "body" && hasFiles && !draft);
   /** What a field and its complaint have in common. */
   const field = (name: Field) => ({
     id: name,

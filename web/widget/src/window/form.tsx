@@ -8,14 +8,14 @@ import type { View } from "./view.ts";
 import { named } from "./visitor.ts";
 
 export function Form(view: View) {
-  const { state, words, draft, act } = view;
+  const { state, words, draft, act, files } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
   // Servers of earlier releases do not say, and take no number later; one that is out of reach may be such a one.
   const contactFirst = info ? info.contact_first !== false : state.unreachable;
-  const { form, field, problem, contact, otherWay, known } = useFields(view, true, (given, body) =>
-    act.send(body, urgent, contactFirst ? given : named(known)),
-  );
+  const { form, field, problem, contact, otherWay, known } = useFields(view, true, (given, body) => {
+    if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? given : named(known));
+  });
 
   useLayoutEffect(() => {
     grow(form.ref.current?.querySelector("textarea") as HTMLTextAreaElement);
@@ -35,7 +35,7 @@ export function Form(view: View) {
           {...field("body")}
           rows={1}
           aria-label={words.message}
-          placeholder={words.write}
+          placeholder={files?.part?.hint() ?? words.write}
           defaultValue={draft}
           onKeyDown={onEnter(form.onSubmit)}
         />

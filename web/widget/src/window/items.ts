@@ -1,5 +1,6 @@
 /** What the conversation shows: the stored messages, then those on their way. */
 import type { ChatState, Pending } from "../chat/state.ts";
+import type { Message } from "../chat/timeline.ts";
 import { midnight } from "./format.ts";
 
 const GROUP_MS = 5 * 60_000;
@@ -8,42 +9,33 @@ export interface Item {
   key: string;
   author: "visitor" | "agent";
   body: string;
+  files: Message["files"];
   at: Date;
   phase: Pending["phase"] | "stored";
-  seen: boolean;
+  seen?: boolean;
   /** The first of a day, unless the chat began today. */
-  newDay: boolean;
+  newDay?: boolean;
   /** The last of what one person wrote in one go. */
-  last: boolean;
+  last?: boolean;
 }
 
 export function itemsOf({ timeline, outbox, seenByAgent }: ChatState): Item[] {
   const items: Item[] = [];
-  for (const { clientId, id, author, body, createdAt, seq } of timeline.messages) {
-    const key = clientId ?? id;
-    items.push(item(key, author, body, new Date(createdAt), "stored", seq <= seenByAgent));
+  for (const { clientId, id, author, body, files, createdAt, seq } of timeline.messages) {
+    const at = new Date(createdAt);
+    items.push({ key: clientId ?? id, author, body, files, at, phase: "stored", seen: seq <= seenByAgent });
   }
-  for (const { clientId, body, writtenAt, phase } of outbox) {
-    items.push(item(clientId, "visitor", body, new Date(writtenAt), phase, false));
+  for (const { clientId, body, files, writtenAt, phase } of outbox) {
+    items.push({ key: clientId, author: "visitor", body, files, at: new Date(writtenAt), phase });
   }
   for (let i = 0; i < items.length; i += 1) {
     const current = items[i] as Item;
     const previous = items[i - 1];
+    current.last = true;
     current.newDay = midnight(previous?.at ?? new Date()) !== midnight(current.at);
     if (previous && !current.newDay && previous.author === current.author) {
       previous.last = current.at.getTime() - previous.at.getTime() > GROUP_MS;
     }
   }
   return items;
-}
-
-function item(
-  key: string,
-  author: Item["author"],
-  body: string,
-  at: Date,
-  phase: Item["phase"],
-  seen: boolean,
-): Item {
-  return { key, author, body, at, phase, seen, newDay: false, last: true };
 }

@@ -1,17 +1,19 @@
 /** Starts the window: joins the engine with the browser and draws what it says. */
 import { render } from "preact";
+import { newId } from "../../../files/prepare.js";
 import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL, unread } from "../chat/step.ts";
 import { type ChatWindow, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
 import { browserMemory } from "../ports/memory.ts";
-import { uuid, visitorToken } from "../ports/random.ts";
+import { visitorToken } from "../ports/random.ts";
 import { httpServer } from "../ports/server.ts";
 import { openSocket } from "../ports/socket.ts";
 import { onWake } from "../ports/wake.ts";
 import { addStyle } from "../style.ts";
 import { App } from "./app.tsx";
 import { drawBadge } from "./badge.ts";
+import { keepFiles } from "./files.ts";
 import { fill } from "./format.ts";
 import { tell, watchNews } from "./news.ts";
 import { keepOpenness, wasOpen } from "./openness.ts";
@@ -72,6 +74,7 @@ export function start(launcher: Launcher): ChatWindow {
   let next = nobody();
   let sound = memory.sound();
 
+  const files = keepFiles(launcher, mount, api, schedule, belong);
   const openness = options.page ? null : keepOpenness(() => open && act.close());
 
   const act: Actions = {
@@ -84,13 +87,16 @@ export function start(launcher: Launcher): ChatWindow {
       draft = "";
       memory.saveDraft("");
       belong();
-      engine.dispatch({
-        type: "submitted",
-        clientId: uuid(),
-        body,
-        urgent,
-        ...(contact && { visitor: contact }),
-      });
+      const announced = files.part?.hand();
+      if (body || announced)
+        engine.dispatch({
+          type: "submitted",
+          clientId: newId(),
+          body,
+          urgent,
+          files: announced,
+          visitor: contact,
+        });
     },
     give: (given) => engine.dispatch({ type: "contact_given", given }),
     readContact: () => engine.dispatch({ type: "contact_wanted" }),
@@ -144,13 +150,14 @@ export function start(launcher: Launcher): ChatWindow {
     // The server was out of reach when the window was opened, and is back.
     if (state.unreachable && state.connection === "live") inform();
     if (isStranger) recognise();
+    files.follow(state, open && !isStranger);
     const count = unread(state);
     if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     heard = count;
     showOnButton(open, open ? 0 : count, fill(words.unread, `${count}`), state.presence?.agent ?? "");
     const seen = isStranger
       ? { state: { ...INITIAL, info: state.info, unreachable: state.unreachable, busy: true }, ...next }
-      : { state, draft, typed };
+      : { state, draft, typed, files };
     render(open ? <App {...{ ...seen, options, words, sound, takesFocus, act }} key={visit} /> : null, mount);
   }
   let returned: ChatState["rejected"] = null;
@@ -213,6 +220,7 @@ export function start(launcher: Launcher): ChatWindow {
     draft = "";
     typed = {};
     visit = {};
+    files.forget();
     engine.dispatch({ type: "left" });
     share();
   }
@@ -243,7 +251,7 @@ export function start(launcher: Launcher): ChatWindow {
       act.typed(next.draft);
       next = nobody();
       if (sent) act.send(...sent);
-    } else if (identity || draft) belong();
+    } else if (identity || draft || files.part?.hint()) belong();
   }
 
   /** Draws in the language that is wanted now, as soon as its words are there. */

@@ -1,6 +1,7 @@
 /** What every part of the window is given. */
 import type { ChatState, Given } from "../chat/state.ts";
 import type { Options } from "../contract.ts";
+import type { Files } from "./files.ts";
 import type { Words } from "./words.ts";
 
 export interface View {
@@ -14,6 +15,8 @@ export interface View {
   /** Not while the window is open only because it was on the page before. */
   takesFocus: boolean;
   act: Actions;
+  /** Not for somebody who waits until the visitor before them is gone. */
+  files?: Files;
 }
 
 export interface Contact {

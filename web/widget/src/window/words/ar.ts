@@ -66,6 +66,9 @@ export const words: Words = {
   contact: "تواصل معنا بطريقة أخرى",
   unread: "% جديدة",
   tooLong: "أطول بمقدار %",
+  attach: "صورة أو PDF",
+  voice: "رسالة صوتية",
+  filesWait: "الصور والرسائل الصوتية تحتاج اتصالًا. اترك الصفحة مفتوحة.",
   soundOn: "تشغيل الصوت",
   soundOff: "إيقاف الصوت",
 };

@@ -65,6 +65,9 @@ export const words: Words = {
   contact: "Anders Kontakt aufnehmen",
   unread: "% neu",
   tooLong: "% Zeichen zu lang",
+  attach: "Foto oder PDF",
+  voice: "Sprachnachricht",
+  filesWait: "Fotos und Sprachnachrichten brauchen eine Verbindung. Bitte lassen Sie diese Seite offen.",
   soundOn: "Ton einschalten",
   soundOff: "Ton ausschalten",
 };

@@ -63,6 +63,9 @@ export const words = {
   contact: "Contact us another way",
   unread: "% new",
   tooLong: "Too long by %",
+  attach: "Photo or PDF",
+  voice: "Voice message",
+  filesWait: "Photos and voice messages need a connection. Please keep this page open.",
   soundOn: "Turn sound on",
   soundOff: "Turn sound off",
 };

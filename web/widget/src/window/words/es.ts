@@ -65,6 +65,9 @@ export const words: Words = {
   contact: "Contáctanos de otra forma",
   unread: "% nuevos",
   tooLong: "Sobran % caracteres",
+  attach: "Foto o PDF",
+  voice: "Mensaje de voz",
+  filesWait: "Las fotos y los mensajes de voz necesitan conexión. Deja esta página abierta.",
   soundOn: "Activar sonido",
   soundOff: "Desactivar sonido",
 };

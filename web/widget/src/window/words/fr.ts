@@ -65,6 +65,9 @@ export const words: Words = {
   contact: "Nous contacter autrement",
   unread: "% nouveaux",
   tooLong: "% caractères en trop",
+  attach: "Photo ou PDF",
+  voice: "Message vocal",
+  filesWait: "Les photos et les messages vocaux demandent une connexion. Gardez cette page ouverte.",
   soundOn: "Activer le son",
   soundOff: "Couper le son",
 };

@@ -65,6 +65,9 @@ export const words: Words = {
   contact: "Fale conosco de outra forma",
   unread: "% novas",
   tooLong: "% caracteres a mais",
+  attach: "Foto ou PDF",
+  voice: "Mensagem de voz",
+  filesWait: "Fotos e mensagens de voz precisam de conexão. Deixe esta página aberta.",
   soundOn: "Ativar som",
   soundOff: "Desativar som",
 };

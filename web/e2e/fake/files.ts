@@ -1,0 +1,73 @@
+/** The bytes of the chat's files, and their addresses. */
+import { randomUUID } from "node:crypto";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { StoredFile } from "@deskbell/api-client";
+import type { FakeChat } from "./chat.ts";
+
+const TYPES = { photo: "image/jpeg", document: "application/pdf", voice: "audio/wav" };
+
+export class FakeFiles {
+  /** Each upload that was taken. */
+  received: Buffer[] = [];
+  /** The next uploads are answered with these. */
+  refusals: { status: number; code: string }[] = [];
+  /** Uploads wait for this. */
+  gate: Promise<void> = Promise.resolve();
+  #bytes = new Map<string, Buffer>();
+  #hour = 0;
+
+  constructor(readonly server: { chat: FakeChat; url: string }) {}
+
+  /** A file for a message of the company; without bytes it is still coming. */
+  make(kind: StoredFile["kind"], bytes?: Buffer, more: Partial<StoredFile> = {}): StoredFile {
+    const file: StoredFile = { id: randomUUID(), kind, state: "coming", ...more };
+    if (bytes) this.arrive(file, bytes);
+    return file;
+  }
+
+  /** Without telling anybody. */
+  arrive(file: StoredFile, bytes: Buffer): void {
+    this.#bytes.set(file.id, bytes);
+    file.state = "here";
+    file.url = `${this.server.url}/files/${file.id}/${this.#hour}`;
+    if (file.kind === "photo") file.small_url = file.url;
+  }
+
+  /** The addresses given so far run out. */
+  expire(): void {
+    this.#hour += 1;
+    for (const { file } of this.#all()) {
+      const bytes = this.#bytes.get(file.id);
+      if (bytes) this.arrive(file, bytes);
+    }
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
+    const [id = "", hour] = path.split("/files/")[1]?.split("/") ?? [];
+    const found = this.#all().find(({ file }) => file.id === id);
+    const json = (status: number, body: object) => void response.writeHead(status).end(JSON.stringify(body));
+    if (!found) return json(404, { code: "file_not_found" });
+    const { file, seq } = found;
+    if (request.method === "GET") {
+      if (Number(hour) !== this.#hour) return json(410, {});
+      return void response.writeHead(200, { "Content-Type": TYPES[file.kind] }).end(this.#bytes.get(id));
+    }
+    const chunks: Buffer[] = [];
+    request.on("data", (chunk) => chunks.push(chunk));
+    await new Promise((resolve) => request.on("end", resolve));
+    await this.gate;
+    if (request.headers.authorization !== `Bearer ${this.server.chat.token}`)
+      return json(404, { code: "conversation_not_found" });
+    const refusal = this.refusals.shift();
+    if (refusal) return json(refusal.status, refusal);
+    const bytes = Buffer.concat(chunks);
+    this.received.push(bytes);
+    this.arrive(file, bytes);
+    this.server.chat.fileChanged(seq);
+    json(201, file);
+  }
+
+  #all() {
+    return this.server.chat.log.flatMap(({ seq, files = [] }) => files.map((file) => ({ seq, file })));
+  }
+}

@@ -1,0 +1,192 @@
+import { expectAccessible } from "../accessible.ts";
+import { expect, test } from "../fixtures.ts";
+import { arrive, choose, expectDrawn, kept, PDF, photo, press, withExif } from "../window-files.ts";
+
+test.beforeEach(({ server, site, visitor }) => arrive({ server, site, visitor }));
+
+test("a photo alone begins a chat, shows at once, and is not called sent before it is", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  let pass = () => {};
+  server.files.gate = new Promise((resolve) => {
+    pass = resolve;
+  });
+  expect(server.requests.join()).not.toContain("/widget/files-");
+  await choose(page, await photo(page), PDF);
+  await expect(page.locator("#body")).toHaveAttribute("placeholder", "Add a few words if you like");
+  await expectDrawn(page.getByRole("img", { name: "Photo 1" }));
+  await expectAccessible(page);
+  await press(page, "Remove: Offer.pdf");
+  await press(page, "Send");
+  await expectDrawn(visitor.log.getByRole("img", { name: /^Your photo, \d/ }));
+  await expect.poll(() => server.chat.log).toMatchObject([{ body: "", files: [{ kind: "photo" }] }]);
+  await expect(page.getByText("Sending photo…")).toBeVisible();
+  await expect(page.getByText("· Sent")).toBeHidden();
+  await expect(page.locator(".bubble, .tray li")).toHaveCount(0);
+  pass();
+  await expect(page.getByRole("link", { name: /^Your photo/ })).toHaveAttribute("href", /\/files\//);
+  await expect(page.getByText("· Sent")).toBeVisible();
+  await expect.poll(() => kept(page)).toBe(0);
+  await expectAccessible(page);
+});
+
+test("a photo leaves the phone small, upright and without its place, also when Send is pressed at once", async ({
+  page,
+  server,
+}) => {
+  await choose(page, withExif(await photo(page, 4000, 3000), "12 Harbor Street"));
+  await page.locator("#body").fill("Here is the leak");
+  await page.keyboard.press("Enter");
+  await expect.poll(() => server.files.received.length).toBe(1);
+  expect(server.chat.log).toMatchObject([{ body: "Here is the leak", files: [{ state: "here" }] }]);
+  const bytes = server.files.received[0] as Buffer;
+  expect(bytes.toString("latin1")).not.toMatch(/Exif|Harbor/);
+  const seen = await page.evaluate(async (text) => {
+    const picture = await createImageBitmap(await (await fetch(`data:image/jpeg;base64,${text}`)).blob());
+    const context = new OffscreenCanvas(picture.width, picture.height).getContext("2d");
+    context?.drawImage(picture, 0, 0);
+    return [picture.width, picture.height, (context?.getImageData(1500, 10, 1, 1).data[0] ?? 0) > 200];
+  }, bytes.toString("base64"));
+  expect(seen).toEqual([1536, 2048, true]);
+});
+
+test("a photo outlasts reloads and a cut network, and arrives once", async ({ page, server, visitor }) => {
+  await visitor.writeFirst();
+  await choose(page, await photo(page));
+  await expect.poll(() => kept(page)).toBe(1);
+  await visitor.reload();
+  await expectDrawn(page.locator(".tray"));
+  await expect(page.locator(".who")).toContainText("Dana");
+  server.die();
+  await page.context().setOffline(true);
+  await press(page, "Send");
+  await expect(page.getByText("The photo goes when you are online again.")).toBeVisible();
+  await page.goto("about:blank");
+  await page.context().setOffline(false);
+  server.down = false;
+  await page.goBack();
+  await expect(page.getByRole("link", { name: /^Your photo/ })).toBeVisible();
+  expect([server.chat.log.length, server.files.received.length]).toEqual([2, 1]);
+  await expect(page.locator(".tray li")).toHaveCount(0);
+});
+
+test("a refused file says why, and is tried again or removed; the words stay sent", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  server.files.refusals = [
+    { status: 503, code: "files_full" },
+    { status: 415, code: "unreadable_file" },
+  ];
+  await choose(page, await photo(page), PDF);
+  await visitor.writeFirst("Both of them");
+  await expect(page.getByRole("alert")).toHaveText([
+    "This photo could not be sent: Files cannot be sent right now. Describe it in words.",
+    "This PDF could not be sent: This is not a photo or a PDF. Please choose another file.",
+  ]);
+  await expect(page.getByText("· Sent")).toBeVisible();
+  await page.getByRole("button", { name: "Remove" }).last().click();
+  await expect(page.getByRole("alert")).toHaveCount(1);
+  await press(page, "Try again");
+  await expect(page.getByRole("link", { name: /^Your photo/ })).toBeVisible();
+  await expect.poll(() => kept(page)).toBe(0);
+  await visitor.reload();
+  await expect(page.getByText("The PDF did not arrive.")).toBeVisible();
+});
+
+test("what cannot be sent is said before: other files, HEIC, more than ten", async ({ page, server }) => {
+  await choose(page, Buffer.from("<html>"));
+  await expect(page.getByRole("alert")).toContainText("This is not a photo or a PDF.");
+  await choose(page, Buffer.from("\0\0\0\x18ftypheic"));
+  await expect(page.getByRole("alert")).toContainText("(HEIC) cannot be read here");
+  await choose(page, ...Array.from({ length: 11 }, () => PDF));
+  await expect(page.getByRole("alert")).toHaveText("Ten at a time, please.");
+  await press(page, "Send");
+  await expect.poll(() => server.files.received.length).toBe(10);
+  expect(server.chat.log[0]?.files).toHaveLength(10);
+});
+
+test("files are dropped and pasted; copied text stays text", async ({ page }) => {
+  const cancelled = await page.locator("#body").evaluate((field) => {
+    const hand = (type: string, isText = false) => {
+      const data = new DataTransfer();
+      data.items.add(new File(["%PDF-1.4"], `${type}.pdf`));
+      if (isText) for (const kind of ["text/html", "text/plain"]) data.setData(kind, "Words");
+      const init = {
+        bubbles: true,
+        composed: true,
+        cancelable: true,
+        dataTransfer: data,
+        clipboardData: data,
+      };
+      return !field.dispatchEvent(
+        type === "drop" ? new DragEvent(type, init) : new ClipboardEvent(type, init),
+      );
+    };
+    return [hand("paste", true), hand("drop"), hand("paste")];
+  });
+  expect(cancelled).toEqual([false, true, true]);
+  await expect(page.locator(".tray li")).toHaveText(["drop.pdf", "paste.pdf"]);
+});
+
+test("while the part cannot be fetched, that is said, no bubble is empty and nothing is lost", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  await visitor.writeFirst("Hello");
+  await page.route("**/widget/files-*", (route) => route.abort());
+  server.chat.agentSays("", [server.files.make("photo", await photo(page))]);
+  server.chat.visitorTexts("");
+  await expect(page.locator(".bubble")).toHaveText([
+    "Hello",
+    /^Photo or PDF · No connection/,
+    "You answered by text message",
+  ]);
+  await choose(page, PDF);
+  await expect(page.getByText("Photos and voice messages need a connection.")).toBeVisible();
+  await page.unroute("**/widget/files-*");
+  await expect(page.locator(".tray li")).toHaveText("Offer.pdf");
+  await expectDrawn(visitor.log);
+  await expect(page.locator(".bubble")).toHaveText(["Hello", "You answered by text message"]);
+});
+
+test("a first message that comes back to the form brings its files", async ({ page, server }) => {
+  server.refusals.push({ status: 422, body: { errors: [{ pointer: "/body" }] } });
+  await choose(page, PDF);
+  await page.locator("#body").fill("Hello");
+  await press(page, "Send");
+  await expect(page.locator("#body")).toHaveAttribute("aria-invalid", "true");
+  await press(page, "Send");
+  await expect.poll(() => server.files.received).toEqual([PDF]);
+});
+
+test("a visitor who is forgotten leaves no file behind, also where the window is not loaded", async ({
+  page,
+  visitor,
+}) => {
+  await choose(page, PDF);
+  await expect.poll(() => kept(page)).toBe(1);
+  await page.evaluate("deskbell.reset()");
+  await expect(page.locator(".tray li")).toHaveCount(0);
+  await expect.poll(() => kept(page)).toBe(0);
+
+  await choose(page, PDF);
+  await expect.poll(() => kept(page)).toBe(1);
+  await press(page, "Minimise chat");
+  await page.reload();
+  await expect(visitor.button).toBeVisible();
+  await page.evaluate("deskbell.reset()");
+  await expect.poll(() => kept(page)).toBe(0);
+});
+
+test("there is no camera where files are turned off", async ({ page, server, visitor }) => {
+  await expect(page.locator(".box > .icon")).toHaveCount(2);
+  server.chat.info.files_allowed = false;
+  await visitor.reload();
+  await expect(page.locator("[name=urgent]")).toBeVisible();
+  await expect(page.locator(".box > .icon")).toHaveCount(0);
+});

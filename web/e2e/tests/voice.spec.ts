@@ -1,0 +1,125 @@
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../accessible.ts";
+import { expect, test } from "../fixtures.ts";
+import { arrive, kept, press } from "../window-files.ts";
+
+test.use({
+  permissions: ["microphone"],
+  launchOptions: [
+    ({ launchOptions }, use) =>
+      use({ ...launchOptions, args: [...(launchOptions.args ?? []), "--use-fake-device-for-media-stream"] }),
+    { scope: "worker" },
+  ],
+});
+
+test.beforeEach(({ page }) =>
+  page.addInitScript(() => {
+    const tracks: MediaStreamTrack[] = [];
+    const ask = navigator.mediaDevices?.getUserMedia.bind(navigator.mediaDevices);
+    Object.assign(window, { lights: () => tracks.map(({ readyState }) => readyState) });
+    if (!ask) return;
+    navigator.mediaDevices.getUserMedia = async (wanted) => {
+      const stream = await ask(wanted);
+      tracks.push(...stream.getTracks());
+      return stream;
+    };
+  }),
+);
+
+async function speak(page: Page): Promise<void> {
+  await press(page, "Voice message");
+  await expect(page.getByRole("timer")).toHaveText(/^0:0[1-9] of 2:00$/);
+}
+
+test("a recording is heard, then sent without words, on the chat's own page", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  server.chat.info.contact_first = false;
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${server.url}/chat`);
+  await speak(page);
+  await expect(page.getByRole("button", { name: "Stop" })).toBeFocused();
+  await expectAccessible(page);
+  await press(page, "Stop");
+  await expect(page.getByRole("button", { name: "Send" })).toBeFocused();
+  expect(await page.evaluate("lights()")).toEqual(["ended"]);
+  await expect(page.getByRole("alert")).toHaveCount(0);
+  await press(page, "Play");
+  await expect(page.getByRole("slider")).not.toHaveValue("0");
+  await expectAccessible(page);
+  await press(page, "Send");
+  await expect(visitor.log.getByRole("group", { name: /^Your voice message/ })).toBeVisible();
+  await expect.poll(() => server.files.received[0]?.length).toBeGreaterThan(500);
+  expect(server.chat.log).toMatchObject([
+    { body: "", files: [{ kind: "voice", duration_ms: expect.any(Number) }] },
+  ]);
+});
+
+test("Cancel and Delete turn the microphone off and keep nothing", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  await arrive({ server, site, visitor });
+  await speak(page);
+  await expect.poll(() => kept(page)).toBe(1);
+  await press(page, "Cancel");
+  await expect.poll(() => page.evaluate("lights()")).toEqual(["ended"]);
+  await speak(page);
+  await press(page, "Stop");
+  await press(page, "Delete");
+  await expect(page.getByRole("slider")).toHaveCount(0);
+  await expect.poll(() => kept(page)).toBe(0);
+  expect(await page.evaluate("lights()")).toEqual(["ended", "ended"]);
+  expect(server.chat.log).toEqual([]);
+});
+
+test("a recording ends at two minutes, and says so", async ({ page, server, site, visitor }) => {
+  await page.clock.install();
+  await arrive({ server, site, visitor });
+  await speak(page);
+  await expect.poll(() => kept(page)).toBe(1);
+  await page.clock.fastForward(109_000);
+  await expect(page.getByRole("timer")).toHaveCSS("color", "rgb(179, 38, 30)");
+  await page.clock.fastForward(10_000);
+  await expect(page.getByRole("alert")).toHaveText("Recording ended at 2:00. Send it?");
+});
+
+test("what was said stays when the window is closed or the page is left", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  await arrive({ server, site, visitor });
+  await speak(page);
+  await expect.poll(() => kept(page)).toBe(1);
+  await visitor.reload();
+  await expect(page.getByRole("alert")).toHaveText(/^Recording ended at 0:0\d. Send it\?$/);
+  await speak(page);
+  await press(page, "Minimise chat");
+  await expect.poll(() => page.evaluate("lights()")).toEqual(["ended"]);
+  await visitor.open();
+  await expect(page.getByRole("slider")).toHaveCount(2);
+});
+
+test.describe("without leave to use the microphone", () => {
+  test.use({ permissions: [] });
+
+  test("the visitor is told, and can write", async ({ page, server, site, visitor }) => {
+    await arrive({ server, site, visitor });
+    await press(page, "Voice message");
+    await expect(page.getByRole("alert")).toContainText(
+      "Your browser does not let this page use the microphone.",
+    );
+    await expect(page.locator("#body")).toBeFocused();
+  });
+
+  test("a website that forbids it has only the camera", async ({ page, server, site, visitor }) => {
+    await arrive({ server, site, visitor }, { "Permissions-Policy": "microphone=()" });
+    await expect(page.locator(".box > .icon")).toHaveAccessibleName("Photo or PDF");
+  });
+});

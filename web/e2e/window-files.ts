@@ -1,0 +1,79 @@
+/** Files for the window's tests, made on the spot, and what a visitor does with them. */
+import type { Locator, Page } from "@playwright/test";
+import type { FakeServer } from "./fake/server.ts";
+import { expect, type Visitor } from "./fixtures.ts";
+import { withChat } from "./website.ts";
+
+export const PDF = Buffer.from("%PDF-1.4\n%%EOF\n");
+
+/** A JPEG whose left half is red and whose right half is blue. */
+export async function photo(page: Page, width = 400, height = 300): Promise<Buffer> {
+  const address = await page.evaluate(
+    (size) => {
+      const canvas = Object.assign(document.createElement("canvas"), size);
+      const context = canvas.getContext("2d") as CanvasRenderingContext2D;
+      for (const [half, colour] of ["red", "blue"].entries()) {
+        context.fillStyle = colour;
+        context.fillRect((half * size.width) / 2, 0, size.width / 2, size.height);
+      }
+      return canvas.toDataURL("image/jpeg");
+    },
+    { width, height },
+  );
+  return Buffer.from(address.split(",")[1] ?? "", "base64");
+}
+
+/** As a phone held upright writes it: to be turned to the right, and with a place whose name is `place`. */
+export function withExif(jpeg: Buffer, place: string): Buffer {
+  const orientation = "011200030000000100060000";
+  const toGps = "882500040000000100000026";
+  const area = `001c0007${place.length.toString(16).padStart(8, "0")}00000038`;
+  const tiff = Buffer.from(`4d4d002a000000080002${orientation}${toGps}000000000001${area}00000000`, "hex");
+  const exif = Buffer.concat([Buffer.from("Exif\0\0"), tiff, Buffer.from(place)]);
+  return Buffer.concat([Buffer.from([0xff, 0xd8, 0xff, 0xe1, 0, exif.length + 2]), exif, jpeg.subarray(2)]);
+}
+
+/** Half a minute of silence. */
+export function sound(): Buffer {
+  const head = "52494646a4a9030057415645666d74201000000001000100401f0000401f0000010008006461746180a90300";
+  return Buffer.concat([Buffer.from(head, "hex"), Buffer.alloc(240_000, 128)]);
+}
+
+/** Opens the window on a website of another origin. */
+export async function arrive(
+  { server, site, visitor }: { server: FakeServer; site: FakeServer; visitor: Visitor },
+  headers: Record<string, string> = {},
+): Promise<void> {
+  server.chat.info.contact_first = false;
+  site.page("/", withChat(server), headers);
+  await visitor.page.goto(site.url);
+  await visitor.open();
+  await expect(visitor.page.locator("[name=urgent]")).toBeVisible();
+}
+
+export async function choose(page: Page, ...files: Buffer[]): Promise<void> {
+  const chooser = page.waitForEvent("filechooser");
+  await page.locator(".box > .icon").first().click();
+  const mimeType = "application/octet-stream";
+  await (await chooser).setFiles(files.map((buffer) => ({ name: "Offer.pdf", mimeType, buffer })));
+}
+
+export const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+export async function expectDrawn(picture: Locator): Promise<void> {
+  const red = (canvas: HTMLCanvasElement) => canvas.getContext("2d")?.getImageData(5, 5, 1, 1).data[0];
+  await expect.poll(() => picture.locator("canvas").evaluate(red)).toBeGreaterThan(200);
+}
+
+/** How many files the browser keeps. */
+export const kept = (page: Page) =>
+  page.evaluate(async () => {
+    if (!(await indexedDB.databases()).some(({ name }) => name === "deskbell:")) return 0;
+    const done = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => request.addEventListener("success", () => resolve(request.result)));
+    const database = await done(indexedDB.open("deskbell:"));
+    const hasStore = database.objectStoreNames.length > 0;
+    const count = hasStore ? done(database.transaction("files").objectStore("files").count()) : 0;
+    database.close();
+    return count;
+  });

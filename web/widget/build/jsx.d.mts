@@ -1,0 +1,3 @@
+import type { VNode } from "preact";
+
+export function h(type: unknown, props: object | null, ...children: unknown[]): VNode;

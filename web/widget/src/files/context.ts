@@ -1,0 +1,48 @@
+/** What all pieces of this part share. */
+import type { Host, Scene } from "./contract.ts";
+import { words as ar } from "./words/ar.ts";
+import { words as de } from "./words/de.ts";
+import { words as en } from "./words/en.ts";
+import { words as es } from "./words/es.ts";
+import { words as fr } from "./words/fr.ts";
+import { words as pt } from "./words/pt.ts";
+
+export type Words = Record<keyof typeof en, string>;
+
+/** All in one file: a second one could be missing when the network goes. */
+export const WORDS: Record<Scene["locale"], Words> = { en, es, fr, de, pt, ar };
+
+export class Context {
+  scene: Scene = {
+    identity: null,
+    info: null,
+    messages: [],
+    open: false,
+    paused: true,
+    locale: "en",
+    news: 0,
+    complete: false,
+    offline: false,
+  };
+
+  constructor(readonly host: Host) {}
+
+  get words(): Words {
+    return WORDS[this.scene.locale];
+  }
+
+  /** A request about the visitor's conversation. */
+  async fetch(path: string, init: RequestInit & { headers?: Record<string, string> }): Promise<Response> {
+    const { identity, paused } = this.scene;
+    if (paused || !identity?.conversationId) throw new Error("not now");
+    return fetch(new URL(`conversations/${identity.conversationId}/${path}`, this.host.api), {
+      ...init,
+      headers: { ...init.headers, Authorization: `Bearer ${identity.token}` },
+      credentials: "omit",
+    });
+  }
+
+  element(selector: string): HTMLElement | null {
+    return this.host.root.querySelector(selector);
+  }
+}
