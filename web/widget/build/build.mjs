@@ -42,6 +42,8 @@ async function shortened(text, module, properties = false) {
     sequences: false,
     hoist_vars: module,
     hoist_funs: !module,
+    if_return: !module,
+    join_vars: !module,
     unsafe_methods: true,
     unsafe_arrows: true,
     keep_fargs: false,

@@ -244,8 +244,8 @@ function contactOfPage(): string {
 }
 
 const page = window as unknown as { deskbell?: Api | Call[] };
-const queued = page.deskbell;
-if (!queued || !("open" in queued)) {
+const queued = page.deskbell || [];
+if (!("open" in queued)) {
   let api: Api | undefined;
   try {
     api = load(__SERVED__);
@@ -257,6 +257,5 @@ if (!queued || !("open" in queued)) {
     link.textContent = WORDS.en[1];
   }
   // An element with the id "deskbell" is no list.
-  // biome-ignore lint/complexity/useOptionalChain: it is longer in what old browsers read
-  if (api && queued && queued.length) for (const call of queued) api.push(call);
+  if (api && queued.length) for (const call of queued) api.push(call);
 }
