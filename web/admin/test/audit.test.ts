@@ -29,6 +29,12 @@ const said = (...lines: Line[]) => rows(...lines).map(({ who, did }) => `${who} 
 const setting = (name: string, from: unknown, to: unknown) =>
   said(line("settings.update", { [name]: { from, to } }));
 
+test("a file that was removed is named by its kind, if that was written down", () => {
+  const removed = (detail: object) => said(line("conversation.remove_file", detail, { customer: "Maria" }));
+  expect(removed({ kind: "document" })).toEqual(["Dana removed a PDF from the chat with Maria"]);
+  expect(removed({})).toEqual(["Dana removed a file from the chat with Maria"]);
+});
+
 test("people have their names, however the server wrote them down", () => {
   const actors = ["luis@harbor.example", "Lena (by SMS link)", "first start", "command line", "x@y.example"];
   const told = rows(...actors.map((actor) => line("user.log_out", {}, { actor, actor_id: null })));

@@ -12,6 +12,9 @@ export type Assign = Schemas["Assign"];
 export type Counts = Schemas["ConversationCounts"];
 export type FollowUp = Schemas["FollowUp"];
 export type Message = Schemas["Message"];
+/** A photo, a PDF or a voice message. */
+export type ChatFile = Schemas["File"];
+export type AnnouncedFile = Schemas["AnnouncedFile"];
 export type Note = Schemas["Note"];
 export type Delivery = Schemas["Delivery"];
 export type TimelineEntry = Schemas["TimelineEntry"];

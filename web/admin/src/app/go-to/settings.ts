@@ -18,6 +18,7 @@ export const SETTINGS: Readonly<Record<string, readonly (readonly [string, strin
   "/website": [
     ["look", "Colour, corner and greeting", "color position language words beside button label"],
     ["beginning", "Phone number for emergencies", "ask name first form"],
+    ["files", "Customers may send photos, files and voice messages", "pictures PDF upload microphone"],
     [
       "install",
       "Put it on your website",

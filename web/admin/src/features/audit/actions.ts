@@ -1,4 +1,5 @@
 /** What each action of the server is in words. They go on after the person's name. */
+import { fileIn } from "../inbox/words.ts";
 import { changeIn, parts, type Tellers } from "./differences.ts";
 import type { Line, Names } from "./names.ts";
 import { quickReplies } from "./quick-replies.ts";
@@ -97,6 +98,7 @@ const CHATS: Readonly<Record<string, Action>> = {
   "conversation.block": (facts) => [say`blocked ${chat(facts)}`],
   "conversation.reopen": (facts) => [say`reopened ${chat(facts)}`],
   "conversation.delete": () => [say`deleted a chat`],
+  "conversation.remove_file": (facts) => [say`removed ${fileIn(facts.detail)} from ${chat(facts)}`],
   "conversation.revoke_links": (facts) => [say`ended the links to ${chat(facts)}`],
   "customer.delete": ({ detail: { conversations } }) => [
     say`deleted a customer with ${conversations === 1 ? "their chat" : `${plain(conversations)} chats`}`,

@@ -91,6 +91,7 @@ export const OF_WINDOW: Tellers = {
     greeting: value("Greeting", quoted),
     locale: value("Language", language, "that of the page"),
     contact_first: onOff("Ask for name and number first"),
+    files_allowed: onOff("Customers may send photos, files and voice messages"),
     label: value("A few words beside the button", quoted),
     hidden_on: list("Not on these pages"),
   }),

@@ -22,6 +22,7 @@ const PARTS: Readonly<Record<string, string>> = {
   sms: "Texts",
   chat_numbers: "Numbers that customers text",
   notices: "Texts on their way",
+  files: "Photos and files",
   dead_letters: "Messages set aside",
   settings: "Links and addresses",
   public_addresses: "Links and addresses",

@@ -1,5 +1,5 @@
 /** What happened, in plain words. */
-import type { Conversation, Delivery } from "../../api/types.ts";
+import type { ChatFile, Conversation, Delivery } from "../../api/types.ts";
 import { kindNamed } from "../notifications/kinds.ts";
 import { goesOutAt } from "../notifications/waiting.ts";
 import { isForCustomer, isMail } from "../notifications/way.ts";
@@ -124,6 +124,17 @@ export function outcomeOf(delivery: Delivery): Outcome {
   }
 }
 
+export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {
+  photo: "photo",
+  document: "PDF",
+  voice: "voice message",
+};
+
+/** What a change was about: "a photo". */
+export function fileIn(detail: unknown): string {
+  return `a ${FILE_NOUNS[(detail as ChatFile | null)?.kind as ChatFile["kind"]] ?? "file"}`;
+}
+
 /** Who did what: "Luis Ortega took the chat". */
 export function changeOf(
   action: string,
@@ -162,6 +173,8 @@ export function changeOf(
       return `${who} unblocked the number`;
     case "conversation.reopen":
       return `${who} reopened the chat`;
+    case "conversation.remove_file":
+      return `${who} removed ${fileIn(detail)}`;
     case "conversation.revoke_links":
       return `${who} withdrew the links to the chat`;
     default:

@@ -12,6 +12,10 @@ const FIELDS: Readonly<Record<string, [string, (site: Site) => unknown]>> = {
   "widget/greeting": ["Greeting", ({ widget }) => widget.greeting],
   emergency_phone: ["Phone number for emergencies", (site) => site.emergency_phone],
   "widget/contact_first": ["Ask for name and number first", ({ widget }) => widget.contact_first ?? false],
+  "widget/files_allowed": [
+    "Customers may send photos, files and voice messages",
+    ({ widget }) => widget.files_allowed ?? true,
+  ],
   "widget/hidden_on": ["Not on these pages", pagesOf],
   allowed_origins: ["Websites that may use it", (site) => site.allowed_origins],
 };

@@ -1,9 +1,10 @@
-/** How the chat looks, and how it begins. */
+/** How the chat looks, how it begins, and what customers may send. */
 import type { Position, Site } from "../../api/types.ts";
 import { Choice, type Option } from "../../ui/choice.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { useFileStorage } from "../health/queries.ts";
 import { ColourField } from "./colour-field.tsx";
 import styles from "./page.module.css";
 
@@ -87,6 +88,25 @@ export function Beginning({ draft, errors, onChange, disabled }: Props & { disab
           onChange={({ target }) => onChange({ ...draft, emergency_phone: target.value || null })}
         />
       </div>
+    </Section>
+  );
+}
+
+export function Files({ draft, onChange, disabled }: Omit<Props, "errors"> & { disabled: boolean }) {
+  const hasNoPlace = useFileStorage() === null;
+  return (
+    <Section title="Photos and files" anchor="files">
+      <Switch
+        label="Customers may send photos, files and voice messages"
+        hint={
+          hasNoPlace
+            ? "There is no place for files yet. Whoever runs the server has to set DESKBELL__FILES__STORE."
+            : "When this is off, you can still send them."
+        }
+        checked={draft.widget.files_allowed ?? true}
+        disabled={disabled}
+        onChange={(files_allowed) => onChange(withWidget(draft, { files_allowed }))}
+      />
     </Section>
   );
 }

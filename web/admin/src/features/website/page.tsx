@@ -12,7 +12,7 @@ import { useDraft } from "./draft.ts";
 import { HiddenPages } from "./hidden-pages.tsx";
 import { InstallSteps } from "./install-steps.tsx";
 import { Installed, InstalledLine } from "./installed.tsx";
-import { Beginning, Look, withWidget } from "./look.tsx";
+import { Beginning, Files, Look, withWidget } from "./look.tsx";
 import { Origins } from "./origins-editor.tsx";
 import { OwnButton } from "./own-button.tsx";
 import { OwnPage } from "./own-page.tsx";
@@ -53,6 +53,7 @@ export function WebsitePage() {
           <div>
             <fieldset className={styles.all} disabled={locked} aria-label="What visitors are asked">
               <Beginning draft={draft} errors={errors} onChange={set} disabled={locked} />
+              <Files draft={draft} onChange={set} disabled={locked} />
             </fieldset>
             <Section title="Put it on your website" anchor="install">
               <Installed site={site} allow={allow} />

@@ -7,6 +7,7 @@ import { Fold } from "../../../ui/fold.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
+import { useFileStorage } from "../../health/queries.ts";
 import { onEnter } from "../enter.ts";
 import { KINDS, TYPES } from "../kinds.ts";
 import { useSettled } from "../settled.ts";
@@ -38,6 +39,7 @@ export function Preview({
   readOnly,
   recipients,
 }: Part & { recipients: readonly Recipient[] }) {
+  const takesFiles = Boolean(useFileStorage());
   const [example, setExample] = useState(EXAMPLE);
   const { business_name, other_scripts = "as_written" } = value;
   const typed = { business_name, other_scripts, ...example };
@@ -74,6 +76,12 @@ export function Preview({
           disabled={readOnly}
           onChange={(on) => set({ other_scripts: on ? "as_written" : "named" })}
         />
+        {takesFiles && (
+          <small>
+            If you answer by text, pictures arrive in the US and Canada only. To send a photo from anywhere
+            else, open the link in the text.
+          </small>
+        )}
       </div>
       <OtherWords example={example} onChange={(change) => setExample({ ...example, ...change })} />
     </Section>
