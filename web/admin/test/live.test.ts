@@ -249,3 +249,29 @@ test("one's own typing is not told back to oneself", () => {
   it.do(typing("luis"));
   expect(it.state.threads[ID]?.agentTypes?.name).toBe("luis");
 });
+
+describe("files", () => {
+  const photo = (seq: number, state: "coming" | "here" | "removed", at = 1_000_000) =>
+    message(seq, {
+      files: [{ id: `f${seq}`, kind: "photo", state }],
+      created_at: new Date(at).toISOString(),
+    });
+  const reads = (effects: Effect[]) =>
+    effects.flatMap((effect) => (effect.type === "load" ? [[effect.afterSeq, effect.limit]] : []));
+
+  test("one that is awaited is looked for, for an hour", () => {
+    const it = live(photo(1, "coming", -3_000_000), photo(2, "here"), photo(3, "coming"), message(4));
+    expect(reads(it.do({ type: "timer", name: "reread" }))).toEqual([[2, 1]]);
+  });
+
+  test("all are read again after a new connection", () => {
+    const it = live(message(1), photo(2, "here"), photo(3, "coming"), message(4));
+    expect(reads(it.do(welcome()))).toContainEqual([1, 2]);
+  });
+
+  test("an answer that was overtaken brings no removed photo back", () => {
+    const it = live(photo(1, "coming"));
+    it.do(loaded(0, photo(1, "removed")), loaded(0, photo(1, "here")));
+    expect(it.state.threads[ID]?.messages).toEqual([photo(1, "removed")]);
+  });
+});

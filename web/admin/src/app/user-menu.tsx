@@ -1,11 +1,14 @@
 /** Who is logged in, and whether they are there to answer. On a phone it also leads to the pages without a tab. */
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
+import { lazy, useState } from "react";
 import { api, the } from "../api/client.ts";
 import type { Me } from "../api/types.ts";
 import { coming, inHours, time, tomorrowMorning } from "../features/inbox/time.ts";
+import { filesOf, forgetAllFiles } from "../live/kept-files.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { MenuButton, type MenuEntry } from "../ui/menu-button.tsx";
+import { Late, part } from "../ui/part.tsx";
 import { useNow } from "../ui/time.tsx";
 import { toastError } from "../ui/toast.tsx";
 import type { Place } from "./navigation.ts";
@@ -14,14 +17,18 @@ import { useIsPhone } from "./screen.ts";
 import { meQuery, useMe } from "./session.ts";
 import styles from "./sidebar.module.css";
 
+const LogOutDialog = lazy(part(() => import("./log-out-dialog.tsx")));
+
 export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
-  const { name, away_until } = useMe();
+  const { id, name, away_until } = useMe();
+  const [isAsked, ask] = useState(false);
   const now = useNow();
   const isPhone = useIsPhone();
   const navigate = useNavigate();
   const logOut = useMutation({
     mutationFn: () => api.DELETE("/api/v1/session"),
     onSuccess: async () => {
+      await forgetAllFiles();
       queries.clear();
       await navigate({ to: "/login" });
     },
@@ -29,33 +36,44 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
   const away = away_until && Date.parse(away_until) > now ? away_until : null;
   const state = away ? `Back ${coming(away, now)}` : "Available";
   return (
-    <MenuButton
-      className={styles.user}
-      label={`${name}, ${state}: more`}
-      side="top"
-      entries={[
-        isPhone
-          ? withoutTab.map(({ to, label, icon }) => ({ icon, label, run: () => void navigate({ to }) }))
-          : [],
-        useAvailability(away !== null),
-        [
-          { icon: "person", label: "Your profile", run: () => void navigate({ to: "/profile" }) },
-          { icon: "leave", label: "Log out", run: () => logOut.mutate() },
-        ],
-      ]}
-    >
-      <Avatar name={name} />
-      <span className={styles.words}>
-        <bdi>{name}</bdi>
-        <small>
-          <span className="dot" data-off={away ? "" : undefined} />
-          {state}
-        </small>
-      </span>
-      <span className={styles.tab} aria-hidden="true">
-        {away ? "Away" : "More"}
-      </span>
-    </MenuButton>
+    <>
+      <MenuButton
+        className={styles.user}
+        label={`${name}, ${state}: more`}
+        side="top"
+        entries={[
+          isPhone
+            ? withoutTab.map(({ to, label, icon }) => ({ icon, label, run: () => void navigate({ to }) }))
+            : [],
+          useAvailability(away !== null),
+          [
+            { icon: "person", label: "Your profile", run: () => void navigate({ to: "/profile" }) },
+            {
+              icon: "leave",
+              label: "Log out",
+              run: () => (filesOf(id).hasUnsent ? ask(true) : logOut.mutate()),
+            },
+          ],
+        ]}
+      >
+        <Avatar name={name} />
+        <span className={styles.words}>
+          <bdi>{name}</bdi>
+          <small>
+            <span className="dot" data-off={away ? "" : undefined} />
+            {state}
+          </small>
+        </span>
+        <span className={styles.tab} aria-hidden="true">
+          {away ? "Away" : "More"}
+        </span>
+      </MenuButton>
+      {isAsked && (
+        <Late onMissing={() => logOut.mutate()}>
+          <LogOutDialog run={() => logOut.mutateAsync()} onClose={() => ask(false)} />
+        </Late>
+      )}
+    </>
   );
 }
 

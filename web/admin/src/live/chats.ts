@@ -1,5 +1,5 @@
 /** Open chats: which are followed, how their messages are read, and how a gap is healed. */
-import type { Conversation } from "../api/types.ts";
+import type { Conversation, Message } from "../api/types.ts";
 import { settle } from "./outbox.ts";
 import type { LiveEvent, Step } from "./state.ts";
 import { before, hasGap, newThread, startingWith, type Thread, withMessages } from "./thread.ts";
@@ -10,6 +10,7 @@ const PAGE = 100;
 const GAP_TIMEOUT_MS = 1_500;
 const LOAD_AGAIN_MS = 3_000;
 const TYPING_SHOWN_MS = 5_000;
+const FILE_AWAITED_MS = 3_600_000;
 
 export const GAP = "gap:";
 export const TYPING = "typing:";
@@ -96,7 +97,29 @@ export function resume(step: Step, id: string): void {
   const thread = step.state.threads[id];
   if (thread?.phase !== "ready") return loadEnd(step, id);
   load(step, id, Math.max(0, thread.upTo - 1));
+  readAgain(step, id, ({ seq, files }) => files !== undefined && seq < thread.upTo);
   follow(step, id);
+}
+
+/** Reads messages that are here once more, for what has become of their files. Neighbours share a request. */
+export function readAgain(step: Step, conversationId: string, which: (message: Message) => boolean): void {
+  let wanted = (step.state.threads[conversationId]?.messages ?? []).filter(which).map(({ seq }) => seq);
+  while (wanted[0] !== undefined) {
+    const afterSeq = wanted[0] - 1;
+    const upTo = Math.max(...wanted.filter((seq) => seq <= afterSeq + PAGE));
+    step.effects.push({ type: "load", conversationId, afterSeq, limit: upTo - afterSeq });
+    wanted = wanted.filter((seq) => seq > upTo);
+  }
+}
+
+/** Whether files of a message that are not here may still come. */
+export const isAwaited = (writtenAt: string, now: number) => now - Date.parse(writtenAt) < FILE_AWAITED_MS;
+
+/** The frame that tells of a file can be lost. */
+export function lookForFiles(step: Step): void {
+  const waits = ({ files = [], created_at }: Message) =>
+    files.some(({ state }) => state === "coming") && isAwaited(created_at, step.now);
+  for (const id of step.state.recent) readAgain(step, id, waits);
 }
 
 export function messaged(step: Step, id: string, message: Parameters<typeof settle>[2]): void {

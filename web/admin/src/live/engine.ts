@@ -1,5 +1,5 @@
 /** Runs the steps against the world. All that waits, asks or remembers is passed in. */
-import type { Conversation, Message } from "../api/types.ts";
+import type { AnnouncedFile, Conversation, Message } from "../api/types.ts";
 import type { Kept } from "../app/kept.ts";
 import { parseFrame } from "./frames.ts";
 import { type Effect, type LiveEvent, type LiveState, NOTHING, type Refusal, type Stored } from "./state.ts";
@@ -23,7 +23,7 @@ export interface Ports {
     afterSeq: number,
     limit: number,
   ): Promise<{ messages: Message[]; has_more: boolean }>;
-  storeAnswer(id: string, clientId: string, body: string): Promise<Message>;
+  storeAnswer(answer: Stored): Promise<Message>;
   refusalOf(error: unknown): Refusal | "expired";
   /** Answers that are not known to be stored, by their ids. */
   memory: Kept<Stored>;
@@ -35,7 +35,7 @@ export interface Ports {
 
 export type News = Extract<
   Effect,
-  { type: "reread" | "expired" | "changed" | "deleted" | "noted" | "delivered" }
+  { type: "reread" | "expired" | "changed" | "deleted" | "noted" | "delivered" | "announced" }
 >;
 
 export class Engine {
@@ -72,8 +72,9 @@ export class Engine {
     this.#timers.clear();
   }
 
-  write(conversationId: string, body: string): void {
-    this.dispatch({ type: "written", clientId: this.ports.newId(), conversationId, body });
+  write(conversationId: string, body: string, files: AnnouncedFile[]): void {
+    const clientId = this.ports.newId();
+    this.dispatch({ type: "written", clientId, conversationId, body, ...(files.length > 0 && { files }) });
   }
 
   open(conversation: Conversation): void {
@@ -152,9 +153,9 @@ export class Engine {
   }
 
   async #post({ pending }: Extract<Effect, { type: "post" }>): Promise<void> {
-    const { clientId, conversationId, body } = pending;
+    const { clientId } = pending;
     try {
-      const message = await this.ports.storeAnswer(conversationId, clientId, body);
+      const message = await this.ports.storeAnswer(pending);
       this.dispatch({ type: "stored", clientId, message });
     } catch (error) {
       const refusal = this.ports.refusalOf(error);

@@ -34,6 +34,7 @@ const SHAPES: Record<ServerFrame["type"], Check> = {
   conversation: hasAll({ conversation: isConversation }),
   deleted: hasAll({ conversation_id: isText }),
   message: hasAll({ conversation_id: isText, message: isMessage }),
+  file: hasAll({ conversation_id: isText, seq: isSeq }),
   typing: hasAll({ conversation_id: isText, author: isAuthor }),
   seen: hasAll({ conversation_id: isText, author: isAuthor, seq: isSeq }),
   delivery: hasAll({ conversation_id: isTextOrNull, event_id: isText }),

@@ -4,6 +4,7 @@ import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation } from "../api/types.ts";
 import { leave } from "../app/expiry.ts";
 import type { News } from "./engine.ts";
+import { filesOf } from "./kept-files.ts";
 import { outdate, show } from "./late-answers.ts";
 
 interface World {
@@ -24,8 +25,10 @@ export function spread(news: News, world: World): void {
     case "changed":
       learn(queries, news.conversation, world.userId);
       return;
+    case "announced":
+      return filesOf(world.userId).move(news.fileIds, "announced");
     case "deleted":
-      return forget(queries, news.conversationId);
+      return forget(queries, news.conversationId, world.userId);
     case "noted":
       return outdate(queries, ["timeline", news.conversationId]);
     case "delivered":
@@ -53,7 +56,8 @@ export function learn(queries: QueryClient, conversation: Conversation, userId: 
 }
 
 /** A conversation that was deleted: asked for anew, the chat on the screen says that it is gone. */
-export function forget(queries: QueryClient, id: string): void {
+export function forget(queries: QueryClient, id: string, userId: string): void {
+  filesOf(userId).forget(id);
   outdate(queries, ["conversations"]);
   outdate(queries, ["counts"]);
   outdate(queries, ["follow-ups"]);

@@ -76,6 +76,8 @@ export function settle(step: Step, conversationId: string, message: Message): vo
   const thread = step.state.threads[conversationId];
   if (thread?.phase === "ready")
     step.state.threads = { ...step.state.threads, [conversationId]: withMessages(thread, [message]) };
+  if (message.author === "agent" && message.files)
+    step.effects.push({ type: "announced", fileIds: message.files.map(({ id }) => id) });
   if (!step.state.outbox.some(({ clientId }) => clientId === message.client_message_id)) return;
   discard(step, message.client_message_id);
 }

@@ -1,9 +1,8 @@
 /** The world as the engine needs it: the socket, HTTP and the browser's storage. */
 import { api, the } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
-import { Kept } from "../app/kept.ts";
 import type { Ports, SocketEvents } from "./engine.ts";
-import type { Stored } from "./state.ts";
+import { keptAnswers } from "./kept-answers.ts";
 
 export function browserPorts(userId: string, tell: Ports["tell"]): Ports {
   return {
@@ -14,15 +13,15 @@ export function browserPorts(userId: string, tell: Ports["tell"]): Ports {
           params: { path: { id }, query: { after_seq, limit } },
         }),
       ),
-    storeAnswer: (id, client_message_id, body) =>
+    storeAnswer: ({ conversationId: id, clientId, body, files }) =>
       the(
         api.POST("/api/v1/conversations/{id}/messages", {
           params: { path: { id } },
-          body: { client_message_id, body },
+          body: { client_message_id: clientId, body, ...(files && { files }) },
         }),
       ),
     refusalOf,
-    memory: new Kept(`deskbell:answer:${userId}:`, (value) => (isStored(value) ? value : null)),
+    memory: keptAnswers(userId),
     random: Math.random,
     newId,
     tell,
@@ -58,12 +57,9 @@ function openSocket(events: SocketEvents) {
 function refusalOf(error: unknown): ReturnType<Ports["refusalOf"]> {
   if (!(error instanceof Problem)) return { kind: "passing", retryAfterMs: 0 };
   if (error.status === 401) return "expired";
+  // Waiting for room would hold up the answers behind it.
+  if (error.code === "files_off" || error.code === "files_full")
+    return { kind: "refused", reason: "The server takes no files now. Edit it, and send the words alone." };
   if (error.isPassing) return { kind: "passing", retryAfterMs: (error.retryAfterS ?? 0) * 1000 };
   return { kind: "refused", reason: error.fields.body ?? error.message };
-}
-
-function isStored(value: unknown): value is Stored {
-  const { clientId, conversationId, body, writtenAt } = (value ?? {}) as Record<string, unknown>;
-  const texts = [clientId, conversationId, body].every((text) => typeof text === "string");
-  return texts && typeof writtenAt === "number";
 }

@@ -5,6 +5,7 @@ import { createContext, type ReactNode, use, useEffect, useRef, useState, useSyn
 import { followUpsQuery } from "../conversations/queries.ts";
 import { announce, waitingQuery, watchFollowUps } from "./announce.ts";
 import { Engine } from "./engine.ts";
+import { filesOf } from "./kept-files.ts";
 import { mendLateAnswers } from "./late-answers.ts";
 import { spread } from "./news.ts";
 import { browserPorts } from "./ports.ts";
@@ -37,6 +38,7 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
     };
   }, [engine]);
 
+  useEffect(() => filesOf(userId).resume(), [userId]);
   useEffect(() => mendLateAnswers(queries, userId), [queries, userId]);
   const { data: followUps } = useQuery(followUpsQuery);
   useEffect(

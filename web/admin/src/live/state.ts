@@ -1,6 +1,6 @@
 /** What a panel knows beyond its lists: the open chats, what is to be sent, who else is there. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Conversation, Message } from "../api/types.ts";
+import type { AnnouncedFile, Conversation, Message } from "../api/types.ts";
 import type { ClientFrame, ServerFrame } from "./frames.ts";
 import type { Thread } from "./thread.ts";
 
@@ -12,6 +12,8 @@ export interface Pending {
   clientId: string;
   conversationId: string;
   body: string;
+  /** Their bytes follow once it is stored. */
+  files?: AnnouncedFile[];
   /** When it was written; the order in which answers of a chat are sent. */
   writtenAt: number;
   /**
@@ -25,7 +27,7 @@ export interface Pending {
 }
 
 /** The part of a pending answer that outlives the page. */
-export type Stored = Pick<Pending, "clientId" | "conversationId" | "body" | "writtenAt">;
+export type Stored = Pick<Pending, "clientId" | "conversationId" | "body" | "files" | "writtenAt">;
 
 export type Link = "off" | "connecting" | "live" | "waiting" | "ended";
 
@@ -83,7 +85,7 @@ export type LiveEvent =
       hasMore: boolean;
     }
   | { type: "not_loaded"; conversationId: string; afterSeq: number }
-  | { type: "written"; clientId: string; conversationId: string; body: string }
+  | ({ type: "written" } & Omit<Stored, "writtenAt">)
   | { type: "written_elsewhere"; answer: Stored }
   | { type: "retried" | "discarded" | "settled_elsewhere"; clientId: string }
   | { type: "stored"; clientId: string; message: Message }
@@ -103,6 +105,7 @@ export type Effect =
   | { type: "cancel"; name: string }
   | { type: "reread" }
   | { type: "expired" }
+  | { type: "announced"; fileIds: readonly string[] }
   | { type: "changed"; conversation: Conversation }
   | { type: "noted" | "deleted"; conversationId: string }
   | { type: "delivered"; conversationId: string | null; eventId: string };

@@ -8,9 +8,11 @@ import {
   hear,
   loaded,
   loadOlder,
+  lookForFiles,
   messaged,
   notLoaded,
   open,
+  readAgain,
   resume,
   TYPING,
   tell,
@@ -96,8 +98,8 @@ function written(
 ): void {
   switch (event.type) {
     case "written": {
-      const { clientId, conversationId, body } = event;
-      const answer = { clientId, conversationId, body, writtenAt: step.now };
+      const { type: _, ...written } = event;
+      const answer = { ...written, writtenAt: step.now };
       enqueue(step, pendingFrom(answer));
       step.effects.push({ type: "keep", answer });
       return pump(step);
@@ -134,6 +136,8 @@ function received(step: Step, frame: ServerFrame): void {
       return;
     case "message":
       return messaged(step, frame.conversation_id, frame.message);
+    case "file":
+      return readAgain(step, frame.conversation_id, ({ seq }) => seq === frame.seq);
     case "typing":
       if (frame.author === "visitor") return typing(step, frame.conversation_id, { visitorTypes: true });
       if (frame.agent?.id === step.state.me) return;
@@ -230,6 +234,7 @@ function timer(step: Step, name: string): void {
       return adopt(step);
     case "reread":
       step.effects.push({ type: "reread" }, { type: "timer", name: "reread", ms: REREAD_EVERY_MS });
+      lookForFiles(step);
       return closeGaps(step);
   }
 }

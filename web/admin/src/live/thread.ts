@@ -41,8 +41,26 @@ export function hasGap(thread: Thread): boolean {
   return thread.phase === "ready" && thread.lastSeq > thread.upTo;
 }
 
-/** Puts messages in their places; those that are there already change nothing. */
-export function withMessages(thread: Thread, more: readonly Message[]): Thread {
+/** Puts messages in their places; of those that are there already only the files change. */
+export function withMessages(known: Thread, more: readonly Message[]): Thread {
+  return withNew(more.reduce(withFilesOf, known), more);
+}
+
+const STATES = ["coming", "here", "removed"];
+
+/** Answers overtake each other: no file goes back to an earlier state. */
+function withFilesOf(thread: Thread, { id, files: read }: Message): Thread {
+  const index = read ? thread.messages.findIndex((message) => message.id === id) : -1;
+  const message = thread.messages[index];
+  if (!read || !message) return thread;
+  const files = read.map((file) => {
+    const known = message.files?.find((one) => one.id === file.id);
+    return known && STATES.indexOf(known.state) > STATES.indexOf(file.state) ? known : file;
+  });
+  return { ...thread, messages: thread.messages.with(index, { ...message, files }) };
+}
+
+function withNew(thread: Thread, more: readonly Message[]): Thread {
   const known = new Set(thread.messages.map(({ seq }) => seq));
   const fresh = more.filter(({ seq }) => !known.has(seq));
   if (fresh.length === 0) return thread;

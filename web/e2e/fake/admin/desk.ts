@@ -1,6 +1,7 @@
 /** A company's chats as admin-api keeps them, with what visitors and colleagues do to them. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
+import { FakeFiles } from "./files.ts";
 import { FakeLive } from "./live.ts";
 
 type Message = Schemas["Message"];
@@ -37,6 +38,7 @@ export class Desk {
   present = true;
   colleague: Person = { id: randomUUID(), name: "Luis Ortega" };
   live = new FakeLive(this);
+  files = new FakeFiles(this);
   conversations = new Map<string, Kept>();
   /** Since when, by the number. */
   blockedNumbers = new Map<string, string>();
@@ -55,7 +57,7 @@ export class Desk {
   #messages = new Map<string, Message[]>();
 
   messagesOf(id: string): Message[] {
-    return this.#messages.get(id) ?? [];
+    return (this.#messages.get(id) ?? []).map((message) => this.files.within(message));
   }
 
   /** A visitor begins a chat; `minutesAgo` says when. */
@@ -100,11 +102,17 @@ export class Desk {
     return this.find(conversation.id);
   }
 
-  visitorSays(id: string, body: string, at = new Date().toISOString(), via?: "text"): Message {
+  visitorSays(
+    id: string,
+    body: string,
+    at = new Date().toISOString(),
+    via?: "text",
+    client_message_id: string = randomUUID(),
+  ): Message {
     const { waiting_since, status, blocked } = this.find(id);
     return this.#append(
       id,
-      { author: "visitor", client_message_id: randomUUID(), body, created_at: at, ...(via && { via }) },
+      { author: "visitor", client_message_id, body, created_at: at, ...(via && { via }) },
       blocked
         ? {}
         : {
@@ -197,7 +205,8 @@ export class Desk {
 
   #append(id: string, part: Omit<Message, "id" | "seq">, change: Partial<Kept>): Message {
     const log = this.messagesOf(id);
-    const message: Message = { id: randomUUID(), seq: log.length + 1, ...part };
+    const message = this.files.within({ id: randomUUID(), seq: log.length + 1, ...part });
+    const marks = (message.files ?? []).map(({ kind }) => `(${kind}) `).join("");
     this.#messages.set(id, [...log, message]);
     this.live.tellFollowers({ conversation_id: id, type: "message", message });
     this.change(id, {
@@ -207,7 +216,7 @@ export class Desk {
       preview: {
         author: message.author,
         by: message.agent?.name ?? message.by_link ?? null,
-        body: message.body.slice(0, PREVIEW_CHARS),
+        body: (marks + message.body).trim().slice(0, PREVIEW_CHARS),
       },
     });
     return message;

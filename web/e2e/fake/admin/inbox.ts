@@ -53,8 +53,10 @@ export const INBOX = [
   route("POST", "/conversations/{id}/messages", ({ desk, params, body }) => {
     const { id, name } = desk.me;
     const text = String(body.body).trim();
-    if (text.length === 0 || text.length > 4000)
+    const files = (body.files ?? []) as Schemas["AnnouncedFile"][];
+    if ((text.length === 0 && files.length === 0) || text.length > 4000)
       return problem(422, "invalid_body", "must have 1 to 4000 characters", "/body");
+    desk.files.announce(params.id ?? "", String(body.client_message_id), files);
     return created(
       desk.agentSays(params.id ?? "", text, { id, name }, String(body.client_message_id), undefined, false),
     );

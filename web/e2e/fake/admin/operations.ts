@@ -25,6 +25,7 @@ export const OPERATIONS = [
     return ok<Schemas["Health"]>({
       status,
       words,
+      ...(desk.files.storage && { files: desk.files.storage }),
       dead_letters: deadLetters.length,
       broker_ready: true,
       unknown: 0,

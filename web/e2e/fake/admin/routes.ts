@@ -1,5 +1,6 @@
 /** All endpoints of the fake admin-api; each part of the panel has its own file. */
 import { BUSINESS } from "./business.ts";
+import { FILES } from "./files.ts";
 import { INBOX } from "./inbox.ts";
 import { NOTIFICATIONS } from "./notifications.ts";
 import { OPERATIONS } from "./operations.ts";
@@ -13,6 +14,7 @@ export const ROUTES: readonly FakeRoute[] = [
   ...SESSION,
   ...PEOPLE,
   ...INBOX,
+  ...FILES,
   ...SITE,
   ...OPERATIONS,
   ...BUSINESS,

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { extname } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import { Desk } from "./desk.ts";
 import { type Answer, problem } from "./route.ts";
@@ -18,21 +19,23 @@ const TYPES: Record<string, string> = {
   ".png": "image/png",
   ".webmanifest": "application/manifest+json",
 };
-const POLICY = [
-  "default-src 'none'",
-  "script-src 'self'",
-  "style-src 'self'",
-  "img-src 'self' data:",
-  "connect-src 'self'",
-  "font-src 'self'",
-  "manifest-src 'self'",
-  "worker-src 'self'",
-  "base-uri 'none'",
-  "form-action 'self'",
-  "frame-ancestors 'none'",
-  "require-trusted-types-for 'script'",
-  "trusted-types deskbell",
-].join("; ");
+const policy = (chat: string) =>
+  [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    `img-src 'self' data: blob: ${chat}`,
+    `media-src blob: ${chat}`,
+    "connect-src 'self'",
+    "font-src 'self'",
+    "manifest-src 'self'",
+    "worker-src 'self'",
+    "base-uri 'none'",
+    "form-action 'self'",
+    "frame-ancestors 'none'",
+    "require-trusted-types-for 'script'",
+    "trusted-types deskbell",
+  ].join("; ");
 
 /** What the real API keeps from agents, as its document says. */
 const FOR_ADMINS = readAdminOnly();
@@ -74,6 +77,7 @@ export class FakeAdmin {
   static async listen(): Promise<FakeAdmin> {
     const fake = new FakeAdmin();
     await new Promise<void>((resolve) => fake.#server.listen(0, "127.0.0.1", resolve));
+    fake.desk.files.origin = fake.url.replace("127.0.0.1", "localhost");
     return fake;
   }
 
@@ -120,12 +124,13 @@ export class FakeAdmin {
     const url = new URL(request.url ?? "/", this.url);
     this.requests.push(`${request.method} ${url.pathname}${url.search}`);
     if (this.down) return void request.socket.destroy();
+    if (url.pathname.startsWith("/files/")) return this.desk.files.serve(url, request, response);
     if (!url.pathname.startsWith("/api/")) return this.#file(response, url.pathname);
     await this.gate;
-    let text = "";
-    for await (const chunk of request) text += chunk;
+    const bytes = await buffer(request).catch(() => Buffer.of());
     if (this.down) return void request.socket.destroy();
-    const body = text ? (JSON.parse(text) as Record<string, unknown>) : {};
+    const isFile = request.headers["content-type"] === "application/octet-stream";
+    const body = isFile ? { bytes } : (JSON.parse(String(bytes) || "{}") as Record<string, unknown>);
     const { status, body: answer, headers = {} } = this.#handle(request.method ?? "GET", url, body);
     const type = status >= 400 ? "application/problem+json" : "application/json";
     response.writeHead(status, { "Content-Type": type, ...headers });
@@ -153,7 +158,7 @@ export class FakeAdmin {
     const name = extname(path) === "" ? "/index.html" : path;
     const file = (suffix: string) => readFile(new URL(`.${name}${suffix}`, DIST));
     const type = TYPES[extname(name)] ?? "text/plain";
-    const headers = { "Content-Type": type, "Content-Security-Policy": POLICY };
+    const headers = { "Content-Type": type, "Content-Security-Policy": policy(this.desk.files.origin) };
     try {
       const replaced = this.files.get(name);
       if (replaced !== undefined) return void response.writeHead(200, headers).end(replaced);

@@ -119,7 +119,7 @@ export function useActions(): Actions {
     const query = { same_customer: others.length > 0 };
     await api.DELETE("/api/v1/conversations/{id}", { params: { path: { id }, query } });
     await router.navigate({ to: "/inbox", search: true });
-    for (const gone of [id, ...others.map((other) => other.id)]) forget(queries, gone);
+    for (const gone of [id, ...others.map((other) => other.id)]) forget(queries, gone, me.id);
   };
   const reopen = ({ id }: Conversation) => mutate({ id, verb: { do: "reopen" } });
   const offerUndo = (conversation: Conversation) =>

@@ -17,6 +17,7 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { toastMissing } from "../../../ui/toast.tsx";
 import { type Actions, useActions } from "../actions.ts";
 import { type Kind, useDraft, useKind } from "../drafts.ts";
+import { OverChat } from "../files/over-chat.tsx";
 import { handedTo } from "../words.ts";
 import styles from "./chat.module.css";
 import { Composer } from "./composer.tsx";
@@ -88,7 +89,9 @@ function Chat({ conversation }: { conversation: Conversation }) {
     <div className={styles.chat}>
       <section className={styles.main} aria-label="Chat">
         <ChatHeader {...shared} closeOrReopen={closeOrReopen} />
-        <Messages conversation={conversation} />
+        <OverChat chat={conversation.id}>
+          <Messages conversation={conversation} />
+        </OverChat>
         <Composer conversation={conversation} kind={kind} onKind={write} />
       </section>
       {isWide && (

@@ -1,23 +1,28 @@
 /** Where an answer or an internal note is written. What was begun is kept until it is sent. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { type KeyboardEvent, useRef, useState } from "react";
+import { type KeyboardEvent, lazy, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
-import { useIsPhone } from "../../../app/screen.ts";
 import { HAS_KEYBOARD, isTypingHeld, useAnswerField } from "../../../app/shortcuts.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
 import { useEngine } from "../../../live/provider.tsx";
-import { Button, buttonClass, IconButton } from "../../../ui/button.tsx";
-import { Icon } from "../../../ui/icon.tsx";
-import { MenuButton } from "../../../ui/menu-button.tsx";
-import { toastError } from "../../../ui/toast.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Late, part } from "../../../ui/part.tsx";
+import { toastError, toastMissing } from "../../../ui/toast.tsx";
 import { type Draft, type Kind, useDraft } from "../drafts.ts";
+import { Intake } from "../files/intake.tsx";
+import { Tray } from "../files/tray.tsx";
+import { useChosen } from "../files/use-chosen.ts";
 import { keeperOf, nextWay, notReached } from "../words.ts";
 import { Away } from "./away.tsx";
 import styles from "./composer.module.css";
 import { HeldUp } from "./held-up.tsx";
 import { QuickReplyList, QuickReplyRow } from "./quick-replies.tsx";
+import { Tools } from "./tools.tsx";
 import { useQuickReplies } from "./use-quick-replies.ts";
+
+const Recorder = lazy(part(() => import("../files/recorder.tsx")));
 
 const BODY_MAX = 4_000;
 const WARN_FROM = 3_600;
@@ -37,6 +42,10 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const [isHeld, setHeld] = useState(isTypingHeld);
   const isReply = kind === "reply";
   const note = useNote(id, onKind);
+  const chosen = useChosen(id, isReply);
+  const picker = useRef<HTMLInputElement>(null);
+  const [isRecording, setRecording] = useState(false);
+  const hasFiles = isReply && chosen.forAnswer.length > 0;
   const left = BODY_MAX - text.trim().length;
 
   const write = (next: string) => {
@@ -45,12 +54,17 @@ export function Composer({ conversation, kind, onKind }: Props) {
     if (isReply && next && !next.startsWith("/")) engine.dispatch({ type: "typed", conversationId: id });
   };
   const replies = useQuickReplies(conversation, isReply ? text : null, write);
-  const canSend = left >= 0 && !replies.isSearching && (isReply || !note.busy);
+  const canSend =
+    left >= 0 && !replies.isSearching && !isRecording && (isReply ? chosen.isReady : !note.busy);
   const send = () => {
     box.current?.focus();
-    if (!canSend || text.trim() === "") return;
-    if (!isReply) return note.save(draft);
-    engine.write(id, text.trim());
+    if (!canSend || (text.trim() === "" && !hasFiles)) return;
+    if (!isReply) {
+      // One Enter more would send them to the customer.
+      chosen.setAside();
+      return note.save(draft);
+    }
+    engine.write(id, text.trim(), chosen.take());
     setText("");
     if (!keeperOf(conversation)) takeQuietly(id);
   };
@@ -72,12 +86,31 @@ export function Composer({ conversation, kind, onKind }: Props) {
     onKind("reply");
     replies.open();
   };
+  const endRecording = () => {
+    flushSync(() => setRecording(false));
+    box.current?.focus();
+  };
+  const prompt = hasFiles ? "Add a few words if you like" : invitation(conversation, isHeld);
 
   return (
     <footer className={styles.composer} data-kind={kind}>
       <HeldUp conversation={conversation} />
       {isReply && <Away conversation={conversation} text={text} />}
-      {isReply && text === "" && !notReached(conversation) && <QuickReplyRow replies={replies} />}
+      {isReply && text === "" && chosen.all.length === 0 && !isRecording && !notReached(conversation) && (
+        <QuickReplyRow replies={replies} />
+      )}
+      <Intake picker={picker} onFiles={chosen.choose} />
+      <Tray chosen={chosen} isReply={isReply} />
+      {isRecording && (
+        <Late
+          onMissing={() => {
+            setRecording(false);
+            toastMissing();
+          }}
+        >
+          <Recorder chosen={chosen} onEnd={endRecording} />
+        </Late>
+      )}
       <div className={styles.box}>
         <QuickReplyList replies={replies} />
         <div className={styles.text} data-text={text}>
@@ -87,7 +120,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
             rows={1}
             dir="auto"
             aria-label={isReply ? "Answer" : "Internal note"}
-            placeholder={isReply ? invitation(conversation, isHeld) : "Note: only colleagues see this"}
+            placeholder={isReply ? prompt : "Note: only colleagues see this"}
             value={text}
             {...replies.field}
             onChange={(event) => write(event.target.value)}
@@ -95,7 +128,13 @@ export function Composer({ conversation, kind, onKind }: Props) {
             onFocus={() => setHeld(false)}
           />
         </div>
-        <Tools kind={kind} onKind={onKind} onQuickReplies={openReplies} />
+        <Tools
+          kind={kind}
+          onKind={onKind}
+          onQuickReplies={openReplies}
+          onPhoto={() => picker.current?.click()}
+          onVoice={() => setRecording(chosen.makeRoom())}
+        />
         {text.length > WARN_FROM && (
           <small className={styles.count} data-over={left < 0 ? "" : undefined}>
             {left < 0 ? `${-left} too many` : `${left} left`}
@@ -124,42 +163,6 @@ function invitation(conversation: Conversation, isHeld: boolean): string {
   if (isHeld && HAS_KEYBOARD.matches) return `Click here to answer ${nameOf(conversation)}`;
   const way = conversation.visitor_left_at && nextWay(conversation);
   return ["Answer", firstName(conversation.name), way && `by ${way}`].filter(Boolean).join(" ");
-}
-
-/** On a phone they are behind +, beside the field. */
-function Tools({
-  kind,
-  onKind,
-  onQuickReplies,
-}: Omit<Props, "conversation"> & { onQuickReplies: () => void }) {
-  const isNote = kind === "note";
-  const toggle = () => onKind(isNote ? "reply" : "note");
-  if (!useIsPhone())
-    return (
-      <div className={styles.tools}>
-        <IconButton icon="slash" label="Quick replies" onClick={onQuickReplies} />
-        <IconButton icon="note" label="Note for colleagues" aria-pressed={isNote} onClick={toggle} />
-      </div>
-    );
-  return (
-    <MenuButton
-      label="Quick replies, note"
-      className={`${buttonClass("icon")} ${styles.tools}`}
-      entries={[
-        [
-          { icon: "bolt", label: "Quick replies", leadsTo: "composer", run: onQuickReplies },
-          {
-            icon: isNote ? "chat" : "note",
-            label: isNote ? "Answer the customer" : "Note for colleagues",
-            leadsTo: "composer",
-            run: toggle,
-          },
-        ],
-      ]}
-    >
-      <Icon name="plus" />
-    </MenuButton>
-  );
 }
 
 /** Notes are saved at once; one that was not saved stays where it was written. What is written next is for the customer. */

@@ -118,7 +118,7 @@ function EarlierChats({ conversation }: { conversation: Conversation }) {
           className={styles.choice}
         >
           <span>
-            <bdi>{other.first_words}</bdi>
+            <bdi>{other.first_words || "A photo, PDF or voice message"}</bdi>
             <small>{about(other).join(" · ")}</small>
           </span>
         </Link>

@@ -6,8 +6,10 @@ import { nameOf } from "../../../conversations/name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { Confirm } from "../../../ui/confirm.tsx";
+import { useFileStorage } from "../../health/queries.ts";
 import type { Actions } from "../actions.ts";
 import { useNow } from "../clock.ts";
+import { whenGone } from "../files/words.ts";
 import { when } from "../time.ts";
 
 /** Most other chats that are named. */
@@ -23,6 +25,7 @@ interface Props {
 
 export function DeleteDialog({ conversation, actions, onClose }: Props) {
   const now = useNow();
+  const storage = useFileStorage();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [withOthers, setWithOthers] = useState(false);
   // Anybody can type the number of somebody else: those who may be no such customer are named first.
@@ -48,6 +51,7 @@ export function DeleteDialog({ conversation, actions, onClose }: Props) {
         Its messages, notes, texts and links go with it, for the customer as well. Nobody can bring them back.
         What was texted stays on the phones and in Twilio's log.
       </p>
+      {storage && <p>The chat and its files are {whenGone(storage.backup_days)}.</p>}
       {others.length > 0 && (
         <Checkbox
           label={

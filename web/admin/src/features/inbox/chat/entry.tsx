@@ -12,6 +12,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { useNow } from "../clock.ts";
 import { useDraft } from "../drafts.ts";
+import { Files } from "../files/files.tsx";
 import { day, exactTime, time } from "../time.ts";
 import { changeOf, progressOf } from "../words.ts";
 import styles from "./entry.module.css";
@@ -61,14 +62,15 @@ interface BubbleProps {
 
 function Bubble({ message, isFollowed, conversation, thread }: BubbleProps) {
   const me = useMe();
-  const { author, agent, by_link, body, created_at, seq, via } = message;
+  const { author, agent, by_link, body, created_at, files, seq, via } = message;
   const ours = author === "agent";
   const who = ours
     ? agent?.id === me.id
       ? "You"
       : (agent?.name ?? (by_link ? `${by_link} (by SMS)` : "By SMS"))
     : nameOf(conversation);
-  const isLast = seq === thread.lastSeq;
+  // Nothing looks sent that has not arrived.
+  const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");
   // A new answer is here before the conversation is, which still tells of the one before it.
   const progress = conversation.last_seq >= seq ? progressOf(conversation) : "Sent";
   return (
@@ -76,16 +78,21 @@ function Bubble({ message, isFollowed, conversation, thread }: BubbleProps) {
       <p className="unseen">
         <bdi>{who}</bdi>
       </p>
-      <div className={styles.bubble} dir="auto">
-        <Linked text={body} />
-      </div>
+      {body && (
+        <div className={styles.bubble} dir="auto">
+          <Linked text={body} />
+        </div>
+      )}
+      {files && (
+        <Files files={files} ours={ours} from={who} stored={{ chat: conversation.id, seq, at: created_at }} />
+      )}
       <p className={isFollowed && !via ? "unseen" : styles.meta}>
         {ours && agent?.id !== me.id && <bdi aria-hidden="true">{`${who} · `}</bdi>}
         <time dateTime={created_at} title={exactTime(created_at)}>
           {time(created_at)}
         </time>
         {via === "text" && <span> · by text</span>}
-        {ours && isLast && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
+        {ours && hasProgress && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
       </p>
     </div>
   );
@@ -94,7 +101,7 @@ function Bubble({ message, isFollowed, conversation, thread }: BubbleProps) {
 /** An answer on its way, or one that did not get there. */
 function Unsent({ pending }: { pending: Pending }) {
   const engine = useEngine();
-  const { clientId, conversationId, body, phase, reason } = pending;
+  const { clientId, conversationId, body, files, phase, reason } = pending;
   const { draft, write } = useDraft(conversationId, "reply");
   const retry = () => engine.dispatch({ type: "retried", clientId });
   const edit = () => {
@@ -105,9 +112,12 @@ function Unsent({ pending }: { pending: Pending }) {
   const failed = phase === "unsent" || phase === "refused";
   return (
     <div className={`${styles.message} ${styles.ours}`} data-phase={phase}>
-      <div className={styles.bubble} dir="auto">
-        {body}
-      </div>
+      {body && (
+        <div className={styles.bubble} dir="auto">
+          {body}
+        </div>
+      )}
+      {files && <Files files={files.map((file) => ({ ...file, state: "coming" }))} ours from="You" />}
       {failed ? (
         <div className={styles.failed} role="alert">
           <span>

@@ -11,6 +11,7 @@ import { isWatched, onReturn } from "../../../ui/attention.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
+import { spoken } from "../files/words.ts";
 import { Entry } from "./entry.tsx";
 import styles from "./messages.module.css";
 import { type Item, streamOf } from "./stream.ts";
@@ -137,8 +138,13 @@ const isFollowing = (item: Item | undefined) => item?.kind === "message" && item
 function estimate(item: Item | undefined): number {
   switch (item?.kind) {
     case "message":
-    case "pending":
-      return isFollowing(item) ? 50 : 80;
+    case "pending": {
+      const { files = [] } = item.kind === "message" ? item.message : item.pending;
+      return files.reduce(
+        (sum, { kind }) => sum + (kind === "photo" ? 168 : 56),
+        isFollowing(item) ? 50 : 80,
+      );
+    }
     case "note":
       return 90;
     default:
@@ -180,9 +186,9 @@ function Announcer({ messages, name }: { messages: readonly Message[]; name: str
   }, [messages, last]);
   return (
     <div className="unseen" aria-live="polite" aria-relevant="additions">
-      {said.map(({ id, body }) => (
-        <p key={id}>
-          {name}: {body}
+      {said.map((message) => (
+        <p key={message.id}>
+          {name}: {spoken(message)}
         </p>
       ))}
     </div>

@@ -11,6 +11,7 @@ import { Badge } from "../../../ui/badge.tsx";
 import { settingsQuery } from "../../notifications/data.ts";
 import { useNow } from "../clock.ts";
 import { useHasDraft } from "../drafts.ts";
+import { useHasChosen } from "../files/use-kept-files.ts";
 import { useFollowUp } from "../follow-up.ts";
 import { due, waited, when } from "../time.ts";
 import { handedTo, keeperOf, notReached } from "../words.ts";
@@ -102,13 +103,14 @@ function Marks({ conversation }: { conversation: Conversation }) {
   const handOver = handedTo(me.id, conversation);
   const keeper = assignee?.id === me.id ? "You" : keeperOf(conversation)?.split(" ")[0];
   const draft = useHasDraft(id);
+  const hasFiles = useHasChosen(id);
   const unsent = useLive((state) =>
     state.outbox.some((one) => one.conversationId === id && !ON_ITS_WAY.has(one.phase)),
   );
   return (
     <>
       {unsent && <Badge tone="bad">Not sent</Badge>}
-      {draft && <Badge>Draft</Badge>}
+      {(draft || hasFiles) && <Badge>Draft</Badge>}
       {blocked && <Badge>Blocked</Badge>}
       {handOver && <Badge tone="accent">{`From ${handOver.by.name.split(" ")[0]}`}</Badge>}
       {!handOver && waiting_since && keeper && (

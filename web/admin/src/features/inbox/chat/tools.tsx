@@ -1,0 +1,61 @@
+/** What else an answer can be made of. On a phone it is behind +, beside the field. */
+import { canRecord } from "../../../../../files/record.js";
+import { useIsPhone } from "../../../app/screen.ts";
+import { buttonClass, IconButton } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { MenuButton } from "../../../ui/menu-button.tsx";
+import { useFileStorage } from "../../health/queries.ts";
+import type { Kind } from "../drafts.ts";
+import styles from "./composer.module.css";
+
+interface Props {
+  kind: Kind;
+  onKind: (kind: Kind) => void;
+  onQuickReplies: () => void;
+  onPhoto: () => void;
+  onVoice: () => void;
+}
+
+export function Tools({ kind, onKind, onQuickReplies, onPhoto, onVoice }: Props) {
+  const isNote = kind === "note";
+  const hasPhoto = Boolean(useFileStorage());
+  const hasVoice = hasPhoto && canRecord();
+  const toggle = () => onKind(isNote ? "reply" : "note");
+  if (!useIsPhone())
+    return (
+      <div className={styles.tools}>
+        {hasPhoto && <IconButton icon="camera" label="Photo or PDF" disabled={isNote} onClick={onPhoto} />}
+        {hasVoice && <IconButton icon="mic" label="Voice message" disabled={isNote} onClick={onVoice} />}
+        <IconButton icon="slash" label="Quick replies" onClick={onQuickReplies} />
+        <IconButton icon="note" label="Note for colleagues" aria-pressed={isNote} onClick={toggle} />
+      </div>
+    );
+  const notInNotes = { disabled: isNote, hint: isNote ? "Not in notes" : undefined };
+  return (
+    <MenuButton
+      label={hasPhoto ? `Photo, ${hasVoice ? "voice, " : ""}quick replies, note` : "Quick replies, note"}
+      className={`${buttonClass("icon")} ${styles.tools}`}
+      entries={[
+        [
+          hasPhoto && { icon: "camera", label: "Photo or PDF", ...notInNotes, run: onPhoto },
+          hasVoice && {
+            icon: "mic",
+            label: "Voice message",
+            ...notInNotes,
+            leadsTo: "stop-recording",
+            run: onVoice,
+          },
+          { icon: "bolt", label: "Quick replies", leadsTo: "composer", run: onQuickReplies },
+          {
+            icon: isNote ? "chat" : "note",
+            label: isNote ? "Answer the customer" : "Note for colleagues",
+            leadsTo: "composer",
+            run: toggle,
+          },
+        ],
+      ]}
+    >
+      <Icon name="plus" />
+    </MenuButton>
+  );
+}

@@ -1,0 +1,152 @@
+/** The photos, PDFs and voice messages of one message, each with its own state. */
+import { use, useSyncExternalStore } from "react";
+import type { Upload } from "../../../../../files/uploads.js";
+import type { ChatFile } from "../../../api/types.ts";
+import { useMe } from "../../../app/session.ts";
+import { isAwaited } from "../../../live/chats.ts";
+import { Button, buttonClass } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { MenuButton } from "../../../ui/menu-button.tsx";
+import { useNow } from "../clock.ts";
+import { time } from "../time.ts";
+import { FILE_NOUNS } from "../words.ts";
+import styles from "./files.module.css";
+import { OpenOverChat } from "./over-chat.tsx";
+import { Picture } from "./picture.tsx";
+import { useKeptFiles } from "./use-kept-files.ts";
+import { type Stored, save, useRenew } from "./use-renew.ts";
+import { Voice } from "./voice.tsx";
+import { failureOf, sizeOf, titleOf } from "./words.ts";
+
+interface Origin {
+  from: string;
+  /** Absent while the server does not have the message. */
+  stored?: Stored;
+}
+
+export function Files({ files, ours, ...origin }: Origin & { files: readonly ChatFile[]; ours: boolean }) {
+  const kept = useKeptFiles();
+  const open = use(OpenOverChat);
+  const isAdmin = useMe().role === "admin";
+  return (
+    <div className={styles.files} data-ours={ours ? "" : undefined}>
+      {files.map((file) => {
+        const upload = file.state === "coming" ? kept.upload(file.id) : undefined;
+        const noun = FILE_NOUNS[file.kind];
+        const run = () => open({ removing: file });
+        return (
+          <div key={file.id} className={styles.file}>
+            <div className={styles.frame} data-kind={file.kind}>
+              {file.state === "here" || upload ? (
+                <Present file={file} {...origin} />
+              ) : (
+                <Absent file={file} {...origin} />
+              )}
+            </div>
+            {isAdmin && file.state === "here" && (
+              <MenuButton
+                label={`Options of this ${noun}`}
+                className={`${buttonClass("icon")} ${styles.options}`}
+                entries={[[{ icon: "trash", label: `Remove ${noun}…`, danger: true, run }]]}
+              >
+                <Icon name="more" />
+              </MenuButton>
+            )}
+            {upload && <Progress upload={upload} />}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** From the server, or from this browser's memory until the server has it. */
+function Present({ file, from, stored }: Origin & { file: ChatFile }) {
+  const kept = useKeptFiles();
+  const open = use(OpenOverChat);
+  const renew = useRenew(stored, file.id);
+  const isHere = file.state === "here";
+  const own = isHere ? undefined : kept.address(file.id);
+  if (file.kind === "voice")
+    return (
+      <Voice address={own ?? file.url} durationMs={file.duration_ms} renew={isHere ? renew : undefined} />
+    );
+  if (file.kind === "photo") {
+    const whose = from === "You" ? "Your photo" : `Photo from ${from}`;
+    const alt = stored ? `${whose}, ${time(stored.at)}` : whose;
+    return (
+      <button
+        type="button"
+        className={styles.photo}
+        disabled={!isHere}
+        onClick={() => open({ viewing: file.id })}
+      >
+        {own ? (
+          <img src={own} alt={alt} draggable={false} />
+        ) : (
+          <Picture address={file.small_url} alt={alt} renew={renew} />
+        )}
+      </button>
+    );
+  }
+  const bytes = file.bytes || kept.upload(file.id)?.draft.blob.size;
+  return (
+    <button
+      type="button"
+      className={styles.document}
+      disabled={!isHere}
+      title="Save"
+      onClick={() => void save(renew)}
+    >
+      <Icon name="file" size={24} />
+      <span>
+        <bdi>{file.name ?? "Document"}</bdi> <small>PDF{bytes ? ` · ${sizeOf(bytes)}` : ""}</small>
+      </span>
+    </button>
+  );
+}
+
+function Absent({ file: { id, kind, state }, stored }: Origin & { file: ChatFile }) {
+  const isGivenUp = useKeptFiles().places.get(id)?.stage === "given_up";
+  const isLate = useNow((now) => Number(stored !== undefined && !isAwaited(stored.at, now))) > 0;
+  if (state === "removed") return <p className={styles.absent}>{titleOf(kind)} removed</p>;
+  const noun = FILE_NOUNS[kind];
+  return (
+    <p className={styles.absent}>
+      {isLate || isGivenUp ? `The ${noun} did not arrive.` : `A ${noun} is on its way.`}
+    </p>
+  );
+}
+
+function Progress({ upload: { draft, state, code, chat } }: { upload: Upload }) {
+  const kept = useKeptFiles();
+  const isOnline = useSyncExternalStore(watchNetwork, () => navigator.onLine);
+  const noun = FILE_NOUNS[draft.kind];
+  if (state === "sent") return null;
+  if (state === "failed")
+    return (
+      <p className={styles.failed} role="alert">
+        This {noun} could not be sent: {failureOf(code)}
+        <span>
+          <Button small look="quiet" onClick={() => kept.retry(draft.id)}>
+            Try again
+          </Button>
+          <Button small look="quiet" onClick={() => kept.move([draft.id], "given_up")}>
+            Remove
+          </Button>
+        </span>
+      </p>
+    );
+  if (!isOnline) return <p className={styles.progress}>The {noun} goes when you are online again.</p>;
+  // Until then its message says how things stand.
+  return chat ? <p className={styles.progress}>Sending {noun}…</p> : null;
+}
+
+function watchNetwork(changed: () => void): () => void {
+  addEventListener("online", changed);
+  addEventListener("offline", changed);
+  return () => {
+    removeEventListener("online", changed);
+    removeEventListener("offline", changed);
+  };
+}

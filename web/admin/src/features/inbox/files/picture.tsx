@@ -1,0 +1,25 @@
+/** A picture that mends its address when that has run out. */
+import { useEffect, useState } from "react";
+import type { Renew } from "./use-renew.ts";
+
+interface Props {
+  address: string | undefined;
+  alt: string;
+  renew: Renew;
+}
+
+export function Picture({ address, alt, renew }: Props) {
+  const [failed, setFailed] = useState<string>();
+  useEffect(() => {
+    const again = () => setFailed(undefined);
+    addEventListener("online", again);
+    return () => removeEventListener("online", again);
+  }, []);
+  const mend = async () => {
+    await renew().catch(() => undefined);
+    // If a new address has come, this one is not shown any more.
+    setFailed(address);
+  };
+  if (failed === address) return <span>The photo could not be loaded. Open it again in a moment.</span>;
+  return <img src={address} alt={alt} draggable={false} onError={mend} />;
+}

@@ -1,0 +1,39 @@
+/** Asks before a file is removed from a chat: a bank card, something indecent. */
+import { useQueryClient } from "@tanstack/react-query";
+import { api } from "../../../api/client.ts";
+import type { ChatFile } from "../../../api/types.ts";
+import { useEngine } from "../../../live/provider.tsx";
+import { Confirm } from "../../../ui/confirm.tsx";
+import { useFileStorage } from "../../health/queries.ts";
+import { FILE_NOUNS } from "../words.ts";
+import { titleOf, whenGone } from "./words.ts";
+
+interface Props {
+  chat: string;
+  file: ChatFile;
+  onClose: () => void;
+}
+
+export default function RemoveDialog({ chat, file, onClose }: Props) {
+  const engine = useEngine();
+  const queries = useQueryClient();
+  const storage = useFileStorage();
+  const remove = async () => {
+    const params = { path: { id: chat, file_id: file.id } };
+    await api.DELETE("/api/v1/conversations/{id}/files/{file_id}", { params });
+    engine.dispatch({ type: "reread", conversationId: chat });
+    void queries.invalidateQueries({ queryKey: ["timeline", chat] });
+  };
+  return (
+    <Confirm
+      open
+      onClose={onClose}
+      title={`Remove this ${FILE_NOUNS[file.kind]}?`}
+      action="Remove for good"
+      run={remove}
+    >
+      You and the customer see “{titleOf(file.kind)} removed” in its place. It is{" "}
+      {whenGone(storage?.backup_days ?? 0)}.
+    </Confirm>
+  );
+}

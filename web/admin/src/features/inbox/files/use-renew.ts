@@ -1,0 +1,36 @@
+/** The address of a file runs out after an hour or two. Reading its message again brings a new one. */
+import type { ChatFile } from "../../../api/types.ts";
+import { useEngine } from "../../../live/provider.tsx";
+import { toast, toastError } from "../../../ui/toast.tsx";
+
+/** The message that a file belongs to. */
+export interface Stored {
+  chat: string;
+  seq: number;
+  at: string;
+}
+
+/** Gives the file as it is now. Rejects without a connection. */
+export type Renew = () => Promise<ChatFile | undefined>;
+
+export function useRenew(stored: Stored | undefined, id: string): Renew {
+  const engine = useEngine();
+  return async () => {
+    if (!stored) return undefined;
+    const [conversationId, afterSeq] = [stored.chat, stored.seq - 1];
+    const { messages } = await engine.ports.readMessages(conversationId, afterSeq, 1);
+    engine.dispatch({ type: "loaded", conversationId, afterSeq, messages, hasMore: false });
+    return messages[0]?.files?.find((file) => file.id === id);
+  };
+}
+
+/** From a new address always: one that has run out would put an error in the panel's place. */
+export async function save(renew: Renew): Promise<void> {
+  try {
+    const address = (await renew())?.url;
+    if (address) location.assign(`${address}?download`);
+    else toast({ title: "It is not on the server any more" });
+  } catch (error) {
+    toastError("It was not saved", error);
+  }
+}

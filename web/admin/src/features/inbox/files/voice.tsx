@@ -1,0 +1,124 @@
+/** Plays a voice message. Its length comes with it: a browser's own recording does not know it. */
+import { type CSSProperties, useEffect, useRef, useState } from "react";
+import { minutes } from "../../../../../files/record.js";
+import { Button } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { type Renew, save } from "./use-renew.ts";
+import styles from "./voice.module.css";
+
+interface Props {
+  address: string | undefined;
+  durationMs: number | undefined;
+  /** For one that is on the server. */
+  renew?: Renew | undefined;
+}
+
+const TROUBLES = {
+  format: "This browser cannot play it. Ask for a few words, or call.",
+  network: "It could not be loaded. Check the connection, and press play again.",
+};
+
+/** One speaks at a time. */
+let speaking: HTMLAudioElement | undefined;
+
+export function Voice({ address, durationMs = 0, renew }: Props) {
+  const { audio, isPlaying, at, trouble, toggle, seek } = usePlayer(address, renew);
+  const [isFast, setFast] = useState(false);
+  const length = durationMs / 1000;
+  const changeSpeed = () => {
+    audio.defaultPlaybackRate = audio.playbackRate = isFast ? 1 : 1.5;
+    setFast(!isFast);
+  };
+  return (
+    <div className={styles.voice}>
+      <button
+        type="button"
+        className={styles.play}
+        aria-label={`${isPlaying ? "Pause" : "Play"} voice message, ${Math.round(length)} seconds`}
+        onClick={toggle}
+      >
+        <Icon name={isPlaying ? "pause" : "play"} />
+      </button>
+      <input
+        type="range"
+        aria-label="Played"
+        aria-valuetext={`${minutes(at * 1000)} of ${minutes(durationMs)}`}
+        max={length}
+        step="any"
+        value={at}
+        style={{ "--played": `${length && (at / length) * 100}%` } as CSSProperties}
+        onChange={({ target }) => seek(target.valueAsNumber)}
+      />
+      <small>{minutes(at > 0 ? at * 1000 : durationMs)}</small>
+      <button
+        type="button"
+        className={styles.speed}
+        aria-label="1.5× speed"
+        aria-pressed={isFast}
+        onClick={changeSpeed}
+      >
+        1.5×
+      </button>
+      {trouble && (
+        <p role="alert">
+          {TROUBLES[trouble]}
+          {trouble === "format" && renew && (
+            <Button small look="quiet" onClick={() => void save(renew)}>
+              Save
+            </Button>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Nothing is fetched before the first press, and a new address does not break into what is playing. */
+function usePlayer(address: string | undefined, renew: Renew | undefined) {
+  const [audio] = useState(() => new Audio());
+  const [isPlaying, setPlaying] = useState(false);
+  const [at, setAt] = useState(0);
+  const [trouble, setTrouble] = useState<keyof typeof TROUBLES>();
+  const isRenewed = useRef(false);
+  const play = (from: string | undefined) => {
+    if (from) audio.src = from;
+    if (from) audio.currentTime = at;
+    if (speaking !== audio) speaking?.pause();
+    speaking = audio;
+    // Why it fails is told by `error`.
+    audio.play().catch(() => setPlaying(!audio.paused && !audio.error));
+  };
+  const mend = async () => {
+    setPlaying(false);
+    if (isRenewed.current || !renew)
+      return setTrouble(audio.error?.code === MediaError.MEDIA_ERR_NETWORK ? "network" : "format");
+    isRenewed.current = true;
+    const file = await renew().catch(() => setTrouble("network"));
+    if (file?.url && speaking === audio) play(file.url);
+  };
+  useEffect(() => {
+    audio.onplay = () => setPlaying(true);
+    audio.onpause = () => setPlaying(false);
+    audio.ontimeupdate = () => audio.readyState > 0 && !audio.ended && setAt(audio.currentTime);
+    audio.onended = () => setAt(0);
+    audio.onerror = mend;
+  });
+  useEffect(
+    () => () => {
+      audio.pause();
+      if (speaking === audio) speaking = undefined;
+    },
+    [audio],
+  );
+  const toggle = () => {
+    if (isPlaying) return audio.pause();
+    isRenewed.current = false;
+    setTrouble(undefined);
+    play(audio.src && !audio.error ? undefined : address);
+  };
+  const seek = (seconds: number) => {
+    audio.currentTime = seconds;
+    setAt(seconds);
+  };
+  return { audio, isPlaying, at, trouble, toggle, seek };
+}

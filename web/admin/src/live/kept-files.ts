@@ -1,0 +1,183 @@
+/**
+ * Files on their way to customers. Their bytes are in IndexedDB, with a program that is loaded once there are any. Which chat
+ * each belongs to stands in the storage that all tabs hear of.
+ */
+import type { Draft } from "../../../files/prepare.js";
+import type { Upload, Uploads } from "../../../files/uploads.js";
+import { Kept } from "../app/kept.ts";
+import { part } from "../ui/part.tsx";
+import { keptAnswers } from "./kept-answers.ts";
+
+/** `aside`: it came with a note, and goes with no answer. `announced`: the server has its message. */
+export type Stage = "chosen" | "aside" | "announced" | "given_up";
+
+interface Place {
+  chat: string;
+  stage: Stage;
+  at: number;
+}
+
+const PLACES = "deskbell:file:";
+/** As long as `Uploads` keeps the bytes. */
+const KEPT_MS = 7 * 86_400_000;
+const database = (userId: string) => `deskbell:files:${userId}`;
+const placeIn = (value: unknown) => ((value as Place | null)?.chat ? (value as Place) : null);
+const loadUploads = part(() => import("../../../files/uploads.js"));
+
+export class KeptFiles {
+  /** Another one after every change. */
+  version = 0;
+  readonly places: Map<string, Place>;
+  #kept: Kept<Place>;
+  #uploads: Uploads | undefined;
+  #addresses = new Map<string, string>();
+  #listeners = new Set<() => void>();
+  #isClosed = false;
+  #unfollow: () => void;
+
+  constructor(readonly userId: string) {
+    this.#kept = new Kept(`${PLACES}${userId}:`, placeIn);
+    this.places = new Map([...this.#kept.all()].sort(([, one], [, next]) => one.at - next.at));
+    this.#unfollow = this.#kept.follow((id, place) => this.#show(id, place));
+  }
+
+  subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  /** Goes on with what earlier pages have left. */
+  resume(): void {
+    if (this.places.size > 0) this.#openSoon();
+    for (const [id, { at }] of this.places) if (Date.now() - at > KEPT_MS) this.remove(id);
+  }
+
+  get hasUnsent(): boolean {
+    return [...this.places.values()].some(({ stage }) => stage !== "given_up");
+  }
+
+  upload(id: string): Upload | undefined {
+    return this.#uploads?.all.get(id);
+  }
+
+  /** Where this page can show it from, without the server. */
+  address(id: string): string | undefined {
+    const blob = this.upload(id)?.draft.blob;
+    if (blob && !this.#addresses.has(id)) this.#addresses.set(id, URL.createObjectURL(blob));
+    return this.#addresses.get(id);
+  }
+
+  async add(chat: string, draft: Draft, stage: Stage): Promise<void> {
+    const uploads = await this.#open();
+    if (this.#isClosed) return;
+    const keeping = uploads.keep([draft]);
+    // First, so that logging out finds it.
+    this.#kept.keep(draft.id, { chat, stage, at: Date.now() });
+    await keeping;
+    if (!this.#isClosed) this.#put(draft.id, { chat, stage, at: Date.now() });
+  }
+
+  move(ids: readonly string[], stage: Stage): void {
+    for (const id of ids) {
+      const place = this.places.get(id);
+      if (place && place.stage !== "given_up") this.#put(id, { ...place, stage });
+      // The tab that had it may be closed.
+      if (place) this.#openSoon();
+    }
+  }
+
+  retry(id: string): void {
+    this.#uploads?.retry(id);
+  }
+
+  remove(id: string): void {
+    this.#put(id, null);
+    if (!this.#uploads) this.#openSoon((uploads) => uploads.remove(id));
+  }
+
+  forget(chat: string): void {
+    for (const [id, place] of this.places) if (place.chat === chat) this.remove(id);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#unfollow();
+    for (const id of this.#uploads?.all.keys() ?? []) this.remove(id);
+  }
+
+  async #open(): Promise<Uploads> {
+    const { Uploads } = await loadUploads();
+    this.#uploads ??= new Uploads(database(this.userId), put, () => this.#changed());
+    return this.#uploads;
+  }
+
+  #openSoon(then?: (uploads: Uploads) => void): void {
+    this.#open().then(then, () => undefined);
+  }
+
+  #put(id: string, place: Place | null): void {
+    if (place) this.#kept.keep(id, place);
+    else this.#kept.drop(id);
+    this.#show(id, place);
+  }
+
+  #show(id: string, place: Place | null): void {
+    if (place) this.places.set(id, place);
+    else this.places.delete(id);
+    if (place && place.stage !== "given_up") return this.#changed();
+    URL.revokeObjectURL(this.#addresses.get(id) ?? "");
+    this.#addresses.delete(id);
+    this.#uploads?.remove(id);
+  }
+
+  #changed(): void {
+    for (const [id, { chat, stage }] of this.places) {
+      const { state, code } = this.upload(id) ?? {};
+      if (code === "conversation_not_found") this.remove(id);
+      else if (state === "sent") {
+        this.places.delete(id);
+        this.#kept.drop(id);
+      } else if (stage === "announced") this.#uploads?.release(id, chat);
+    }
+    this.version += 1;
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+async function put(chat: string, { id, blob }: Draft, signal: AbortSignal): Promise<Response> {
+  const headers = { "Content-Type": "application/octet-stream" };
+  const address = `/api/v1/conversations/${chat}/files/${id}`;
+  const response = await fetch(address, { method: "PUT", headers, body: blob, signal });
+  if (response.status === 401) throw new Error("it waits for the next log-in");
+  return response;
+}
+
+const stores = new Map<string, KeptFiles>();
+
+export function filesOf(userId: string): KeptFiles {
+  const store = stores.get(userId) ?? new KeptFiles(userId);
+  stores.set(userId, store);
+  return store;
+}
+
+/** Those of colleagues whose sessions ran out in this browser too. Unsent words stay, and promise no files any more. */
+export async function forgetAllFiles(): Promise<void> {
+  const places = new Kept(PLACES, placeIn);
+  const names = [...places.all().keys()];
+  const users = new Set([...stores.keys(), ...names.map((name) => name.replace(/:.*/, ""))]);
+  for (const store of stores.values()) store.close();
+  stores.clear();
+  for (const name of names) places.drop(name);
+  for (const answers of [...users].map(keptAnswers))
+    for (const [name, { files: _, ...words }] of answers.all())
+      if (!words.body) answers.drop(name);
+      else answers.keep(name, words);
+  await Promise.allSettled([...users].map(deleteBytes));
+}
+
+function deleteBytes(userId: string): Promise<unknown> {
+  return new Promise((done) => {
+    const deleting = indexedDB.deleteDatabase(database(userId));
+    deleting.onsuccess = deleting.onerror = deleting.onblocked = done;
+  });
+}

@@ -1,0 +1,95 @@
+/** Photos, PDFs and voice messages: announced by a message, put afterwards, and served from the chat's origin. */
+import { randomUUID } from "node:crypto";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Schemas } from "@deskbell/api-client/admin";
+import { ago, type Desk } from "./desk.ts";
+import { type Answer, created, nothing, problem, route } from "./route.ts";
+
+interface Row {
+  file: Schemas["File"];
+  chat: string;
+  /** Its `client_message_id`. */
+  message: string;
+  bytes?: Buffer | undefined;
+}
+
+type Sent = Omit<Schemas["AnnouncedFile"], "id"> & { bytes?: Buffer };
+
+export class FakeFiles {
+  storage: Schemas["Health"]["files"] = { used_bytes: 0, max_bytes: 1e10, backup_days: 7, reads_heic: false };
+  origin = "";
+  /** Addresses of an earlier hour have run out. */
+  hour = 1;
+  /** The next uploads are answered like this. */
+  refusals: Answer[] = [];
+  rows = new Map<string, Row>();
+
+  constructor(readonly desk: Desk) {}
+
+  announce(chat: string, message: string, files: readonly Schemas["AnnouncedFile"][]): void {
+    for (const file of files)
+      if (!this.rows.has(file.id))
+        this.rows.set(file.id, { file: { ...file, state: "coming" }, chat, message });
+  }
+
+  /** Those without bytes are still coming. Gives the ids. */
+  visitorSends(chat: string, body: string, sent: readonly Sent[], minutesAgo = 0): string[] {
+    const message = randomUUID();
+    const ids = sent.map(({ bytes, ...rest }) => {
+      const id = randomUUID();
+      this.rows.set(id, { file: { ...rest, id, state: bytes ? "here" : "coming" }, chat, message, bytes });
+      return id;
+    });
+    this.desk.visitorSays(chat, body, ago(minutesAgo), undefined, message);
+    return ids;
+  }
+
+  /** It arrives, or without bytes it is removed. */
+  set(id: string, bytes?: Buffer): void {
+    const row = this.rows.get(id);
+    if (!row) throw new Error(`no file ${id}`);
+    this.rows.set(id, { ...row, bytes, file: { ...row.file, state: bytes ? "here" : "removed" } });
+    const seq = this.desk.messagesOf(row.chat).findIndex((one) => one.client_message_id === row.message) + 1;
+    this.desk.live.tellFollowers({ type: "file", conversation_id: row.chat, seq });
+  }
+
+  /** A message with its files as they are now. */
+  within(message: Schemas["Message"]): Schemas["Message"] {
+    const files = [...this.rows.values()]
+      .filter((row) => row.message === message.client_message_id)
+      .map(({ file, bytes }) => {
+        const at = (size: string) => `${this.origin}/files/${file.id}/${size}-${this.hour}`;
+        return bytes ? { ...file, bytes: bytes.length, url: at("full"), small_url: at("small") } : file;
+      });
+    return files.length > 0 ? { ...message, files } : message;
+  }
+
+  serve({ pathname, search }: URL, { headers }: IncomingMessage, response: ServerResponse): void {
+    const { bytes } = this.rows.get(pathname.split("/")[2] ?? "") ?? {};
+    if (!bytes) return void response.writeHead(404).end();
+    if (!pathname.endsWith(`-${this.hour}`)) return void response.writeHead(410).end();
+    if (search === "?download") response.setHeader("Content-Disposition", "attachment");
+    const from = Number(/\d+/.exec(headers.range ?? "")?.[0] ?? 0);
+    if (headers.range)
+      response.setHeader("Content-Range", `bytes ${from}-${bytes.length - 1}/${bytes.length}`);
+    response
+      .writeHead(headers.range ? 206 : 200, { "Content-Length": bytes.length - from })
+      .end(bytes.subarray(from));
+  }
+}
+
+export const FILES = [
+  route("PUT", "/conversations/{id}/files/{file}", ({ desk: { files }, params: { id, file = "" }, body }) => {
+    const refusal = files.refusals.shift();
+    if (refusal) return refusal;
+    if (files.rows.get(file)?.chat !== id) return problem(404, "file_not_found");
+    files.set(file, body.bytes as Buffer);
+    return created(files.rows.get(file)?.file);
+  }),
+  route("DELETE", "/conversations/{id}/files/{file}", ({ desk, params: { id = "", file = "" } }) => {
+    const detail = { kind: desk.files.rows.get(file)?.file.kind } as never;
+    desk.note(id, { type: "change", actor: desk.me.email, action: "conversation.remove_file", detail });
+    desk.files.set(file);
+    return nothing;
+  }),
+];

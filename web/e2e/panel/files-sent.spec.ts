@@ -1,0 +1,156 @@
+/** Photos and PDFs on their way to a customer. */
+import type { Page } from "@playwright/test";
+import { problem } from "../fake/admin/route.ts";
+import { answer, choose, chosen, expectLoaded, filesIn, hand, PDF, photo, send } from "./files.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+import { noteButton } from "./live-chat.ts";
+
+const keptBytes = (page: Page) =>
+  page.evaluate(async () => {
+    let count = 0;
+    for (const { name = "" } of await indexedDB.databases())
+      count += await new Promise<number>((resolve) => {
+        const opening = indexedDB.open(name);
+        opening.onsuccess = () => {
+          const counting = opening.result.transaction("files").objectStore("files").count();
+          counting.onsuccess = () => resolve(counting.result);
+          opening.result.close();
+        };
+      });
+    return count;
+  });
+
+test("files are chosen, dropped and pasted, and go without words", async ({ page, server, desk }) => {
+  const sink = await photo(page);
+  const { id } = desk.begins("Maria", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await choose(page, sink, { name: "page.jpg", mimeType: "image/jpeg", buffer: Buffer.from("<html>") });
+  await expect(page.getByText("page.jpg: This is not a photo or a PDF.")).toBeVisible();
+  await hand(page.getByRole("link", { name: "Maria" }), "drop", PDF);
+  await hand(page.getByRole("log"), "drop", PDF);
+  await hand(answer(page), "paste", sink);
+  await page.getByRole("button", { name: "Remove Photo 3" }).click();
+  await expect(chosen(page)).toHaveCount(2);
+  await expectAccessible(page);
+  await send(page);
+  await expect.poll(() => filesIn(desk, id)).toEqual(["photo here", "document here"]);
+  await expectLoaded(page.getByRole("img", { name: "Your photo" }));
+  await expect(page.getByRole("button", { name: "Quote.pdf" })).toBeInViewport();
+  await expect.poll(() => keptBytes(page)).toBe(0);
+
+  await choose(page, ...Array(11).fill(PDF));
+  await expect(page.getByText("Ten at a time, please.")).toBeVisible();
+  await expect(chosen(page)).toHaveCount(10);
+});
+
+test("chosen files stay with their chat, over a reload too", async ({ page, server, desk }) => {
+  const [maria, tom] = [desk.begins("Maria", "Hello?").id, desk.begins("Tom", "Hi").id];
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await choose(page, PDF);
+  await page.getByRole("link", { name: "Tom" }).click();
+  await expect(page.getByRole("link", { name: "Maria" })).toContainText("Draft");
+  await page.getByPlaceholder("Answer Tom").fill("Hello Tom");
+  await send(page);
+  await expect.poll(() => desk.messagesOf(tom).length).toBe(2);
+  expect(filesIn(desk, tom)).toEqual([]);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await expect(chosen(page)).toHaveCount(1);
+  await send(page);
+  await expect.poll(() => filesIn(desk, maria)).toEqual(["document here"]);
+});
+
+test("an answer keeps its photo without a network and over a reload", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const sink = await photo(page);
+  const { id } = desk.begins("Maria", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await choose(page, sink);
+  await expect(chosen(page)).toHaveCount(1);
+  await answer(page).fill("Like this one?");
+  const path = `POST /api/v1/conversations/${id}/messages`;
+  server.answers.set(path, problem(503, "unavailable"));
+  await context.setOffline(true);
+  await send(page);
+  await expect(page.getByText("The photo goes when you are online again.")).toBeVisible();
+  await context.setOffline(false);
+  await page.reload();
+  await expectLoaded(page.getByRole("img", { name: "Your photo" }));
+  await expect(chosen(page)).toHaveCount(0);
+  server.answers.delete(path);
+  // It goes on without its chat on the screen.
+  await page.goto(`${server.url}/team`);
+  await expect.poll(() => filesIn(desk, id)).toEqual(["photo here"]);
+  expect(desk.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Like this one?"]);
+});
+
+test("each file fails, is tried again and is given up by itself", async ({ page, server, desk }) => {
+  const sink = await photo(page);
+  const { id } = desk.begins("Maria", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await choose(page, sink, PDF, sink);
+  await expect(chosen(page)).toHaveCount(3);
+  server.answers.set(`POST /api/v1/conversations/${id}/messages`, problem(503, "files_off"));
+  await send(page);
+  await page.getByRole("button", { name: "Edit", exact: true }).click();
+  await expect(chosen(page)).toHaveCount(3);
+
+  server.answers.clear();
+  desk.files.refusals.push(problem(503, "files_full"), problem(415, "unreadable_file"));
+  await send(page);
+  await expect.poll(() => filesIn(desk, id)).toEqual(["photo coming", "document coming", "photo here"]);
+  await expect(page.getByRole("log")).not.toContainText("· Sent");
+  const failure = (text: string) => page.getByRole("alert").filter({ hasText: text });
+  await expectAccessible(page);
+  await failure("This photo could not be sent: The server has no room")
+    .getByRole("button", { name: "Try again" })
+    .click();
+  await failure("This PDF could not be sent").getByRole("button", { name: "Remove" }).click();
+  await expect(page.getByRole("log")).toContainText("The PDF did not arrive.");
+  await expect.poll(() => filesIn(desk, id)).toEqual(["photo here", "document coming", "photo here"]);
+  await expect.poll(() => keptBytes(page)).toBe(0);
+});
+
+test("files beside a note go to the customer only when that is asked for", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Maria", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await choose(page, PDF);
+  await noteButton(page).click();
+  const note = page.getByRole("textbox", { name: "Internal note" });
+  await hand(note, "paste", PDF);
+  await expect(page.getByText("Notes take no files. These are kept here, and not sent.")).toBeVisible();
+  await note.fill("What we paid for the part");
+  await note.press("Enter");
+  await answer(page).press("Enter");
+  await answer(page).fill("One moment");
+  await send(page);
+  await expect.poll(() => desk.messagesOf(id).at(-1)?.body).toBe("One moment");
+  expect(filesIn(desk, id)).toEqual([]);
+  await page.getByRole("button", { name: "Add to the answer" }).click();
+  await send(page);
+  await expect.poll(() => filesIn(desk, id)).toEqual(["document here", "document here"]);
+});
+
+test("on a phone the camera is behind +, and logging out leaves no file", async ({ page, server, desk }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
+  await page.getByRole("button", { name: "Photo, voice, quick replies, note" }).click();
+  const chooser = page.waitForEvent("filechooser");
+  await page.getByRole("menuitem", { name: "Photo or PDF" }).click();
+  await (await chooser).setFiles(PDF);
+  await expect(chosen(page)).toHaveCount(1);
+  expect(await keptBytes(page)).toBe(1);
+  await page.goto(server.url);
+  await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();
+  await page.getByRole("menuitem", { name: "Log out" }).click();
+  await page
+    .getByRole("dialog", { name: "Log out without sending?" })
+    .getByRole("button", { name: "Log out" })
+    .click();
+  await expect(page).toHaveURL(/\/login/);
+  await expect.poll(() => keptBytes(page)).toBe(0);
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain("deskbell:file");
+});

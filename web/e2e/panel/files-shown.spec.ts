@@ -1,0 +1,124 @@
+/** Photos, PDFs and voice messages that customers have sent. */
+import { officeOf } from "../fake/admin/office.ts";
+import { answer, expectLoaded, filesIn, hand, PDF, photo, sound } from "./files.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+import { more } from "./live-chat.ts";
+import { expectAccessibleEverywhere } from "./office.ts";
+
+test("a photo is on its way, comes and is removed, and nothing moves", async ({ page, server, desk }) => {
+  const { buffer } = await photo(page);
+  const { id } = desk.begins("Maria", "Hello?", { minutesAgo: 70 });
+  desk.files.visitorSends(id, "", [{ kind: "document" }], 61);
+  await page.goto(`${server.url}/inbox/${id}`);
+  const log = page.getByRole("log");
+  await expect(log).toContainText("The PDF did not arrive.");
+  const [file = ""] = desk.files.visitorSends(id, "", [{ kind: "photo" }]);
+  await expect(log).toContainText("A photo is on its way.");
+  await expect(page.locator("[aria-live=polite] p")).toHaveText("Maria: (photo)");
+  const frame = log.locator("[data-kind=photo]");
+  const height = (await frame.boundingBox())?.height;
+
+  desk.files.set(file, buffer);
+  await expectLoaded(log.getByRole("img", { name: "Photo from Maria" }));
+  expect((await frame.boundingBox())?.height).toBe(height);
+
+  await log.getByRole("button", { name: "Options of this photo" }).click();
+  await page.getByRole("menuitem", { name: "Remove photo…" }).click();
+  await expect(page.getByRole("dialog")).toContainText("within a minute, and from the backups after 7 days.");
+  await page.getByRole("button", { name: "Remove for good" }).click();
+  await expect(log).toContainText("Photo removed");
+  await expect(log).toContainText("Dana Whitfield removed a photo");
+  expect(filesIn(desk, id)).toEqual(["document coming", "photo removed"]);
+  expect((await frame.boundingBox())?.height).toBe(height);
+});
+
+test("photos open over the panel, PDFs are saved and recordings play, hours later too", async ({
+  page,
+  server,
+  desk,
+}) => {
+  test.slow();
+  const [tall, wide] = [await photo(page), await photo(page, 500, 200)];
+  const { id } = desk.begins("Maria", "Hello?");
+  desk.files.visitorSends(id, "Under the sink", [
+    { kind: "photo", bytes: tall.buffer },
+    { kind: "photo", bytes: wide.buffer },
+    { kind: "document", name: PDF.name, bytes: PDF.buffer },
+    { kind: "voice", duration_ms: 18_000, bytes: sound(18) },
+  ]);
+  await page.goto(`${server.url}/inbox/${id}`);
+  const first = page.getByRole("button", { name: "Photo from Maria" }).first();
+  await expectLoaded(first.locator("img"));
+  await expectAccessibleEverywhere(page);
+
+  desk.files.hour += 1;
+  await first.click();
+  const viewer = page.getByRole("dialog");
+  await expect(viewer.getByRole("img")).toHaveJSProperty("naturalWidth", 300);
+  await page.keyboard.press("ArrowRight");
+  await expect(viewer).toHaveAccessibleName("Photo 2 of 2");
+  await expect(viewer.getByRole("img")).toHaveJSProperty("naturalWidth", 500);
+  await expectAccessible(page);
+  const saved = page.waitForEvent("download");
+  await viewer.getByRole("button", { name: "Save" }).click();
+  expect((await saved).url()).toMatch(/full-2\?download$/);
+  await page.keyboard.press("Escape");
+  await expect(first).toBeFocused();
+
+  desk.files.hour += 1;
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Quote.pdf PDF · 48 kB" }).click();
+  expect((await download).url()).toMatch(/full-3\?download$/);
+
+  desk.files.hour += 1;
+  const slider = page.getByRole("slider", { name: "Played" });
+  await slider.fill("12");
+  await page.getByRole("button", { name: "1.5× speed" }).click();
+  await page.getByRole("button", { name: "Play voice message, 18 seconds" }).click();
+  await expect.poll(async () => Number(await slider.inputValue()), { timeout: 10_000 }).toBeGreaterThan(12);
+  await expect(slider).toHaveAttribute("aria-valuetext", "0:00 of 0:18");
+  await expect(page.getByRole("button", { name: "Play voice message" })).toBeVisible();
+});
+
+test("a recording that cannot be played says so; agents remove nothing", async ({ page, server, desk }) => {
+  desk.me.role = "agent";
+  const { id } = desk.begins("Maria", "Hello?");
+  desk.files.visitorSends(id, "", [{ kind: "voice", duration_ms: 3_000, bytes: Buffer.from("no sound") }]);
+  await page.goto(`${server.url}/inbox/${id}`);
+  await page.getByRole("button", { name: "Play voice message" }).click();
+  await expect(page.getByRole("log")).toContainText(
+    "This browser cannot play it. Ask for a few words, or call.",
+  );
+  await expect(page.getByRole("button", { name: "Options of this" })).toHaveCount(0);
+});
+
+test("deleting a chat says when its files are gone, without backups too", async ({ page, server, desk }) => {
+  desk.files.storage = { used_bytes: 0, max_bytes: 1e9, backup_days: 0, reads_heic: false };
+  await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
+  await more(page, "Delete the chat…");
+  await expect(page.getByRole("dialog")).toContainText(
+    "The chat and its files are gone from the server within a minute.",
+  );
+});
+
+test("without a place for files there are no buttons, and the switch says why", async ({
+  page,
+  server,
+  desk,
+}) => {
+  desk.files.storage = undefined;
+  await page.goto(`${server.url}/website`);
+  const allowed = page.getByRole("switch", { name: "Customers may send photos, files and voice messages" });
+  await expect(allowed).toHaveAccessibleDescription(/has to set DESKBELL__FILES__STORE\./);
+  await expect(allowed).toBeChecked();
+  await allowed.click();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect.poll(() => officeOf(desk).site.widget.files_allowed).toBe(false);
+
+  desk.begins("Maria", "Hello?");
+  await page.getByRole("link", { name: "Live Chat" }).click();
+  await page.getByRole("link", { name: "Maria" }).click();
+  await hand(answer(page), "drop", PDF);
+  await expect(page.getByText("There is no place for files yet. Tell whoever")).toBeVisible();
+  await expect(page.getByRole("button", { name: /Photo or PDF|Voice message/ })).toHaveCount(0);
+});

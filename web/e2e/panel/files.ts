@@ -1,0 +1,81 @@
+/** Files for the tests, made on the spot, and the ways to hand them to the panel. */
+import type { Locator, Page } from "@playwright/test";
+import type { Desk } from "../fake/admin/desk.ts";
+import { expect } from "./fixtures.ts";
+
+export interface Made {
+  name: string;
+  mimeType: string;
+  buffer: Buffer;
+}
+
+export const PDF: Made = {
+  name: "Quote.pdf",
+  mimeType: "application/pdf",
+  buffer: Buffer.from("%PDF-1.4".padEnd(48_000)),
+};
+
+export async function photo(page: Page, width = 300, height = 400): Promise<Made> {
+  const address = await page.evaluate(
+    (size) => {
+      const canvas = Object.assign(document.createElement("canvas"), size);
+      const context = canvas.getContext("2d") as CanvasRenderingContext2D;
+      context.fillStyle = "steelblue";
+      context.fillRect(0, 0, size.width, size.height);
+      return canvas.toDataURL();
+    },
+    { width, height },
+  );
+  return {
+    name: "sink.png",
+    mimeType: "image/png",
+    buffer: Buffer.from(address.split(",")[1] ?? "", "base64"),
+  };
+}
+
+/** Silence, as a WAV file of 8 bits and 8 kHz. */
+export function sound(seconds: number): Buffer {
+  const wav = Buffer.alloc(44 + seconds * 8_000, 128);
+  wav.write("RIFF....WAVEfmt ");
+  wav.write("data", 36);
+  const numbers = {
+    4: wav.length - 8,
+    16: 16,
+    20: 0x10001,
+    24: 8_000,
+    28: 8_000,
+    32: 0x80001,
+    40: wav.length - 44,
+  };
+  for (const [at, number] of Object.entries(numbers)) wav.writeUInt32LE(number, Number(at));
+  return wav;
+}
+
+export const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+export const send = (page: Page) => page.getByRole("button", { name: "Send", exact: true }).click();
+export const chosen = (page: Page) =>
+  page.getByRole("list", { name: "Chosen files" }).getByRole("button", { name: /^(Remove|Delete)/ });
+
+export async function choose(page: Page, ...files: Made[]): Promise<void> {
+  const chooser = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Photo or PDF" }).click();
+  await (await chooser).setFiles(files);
+}
+
+export function hand(target: Locator, by: "drop" | "paste", { name, buffer }: Made): Promise<void> {
+  return target.evaluate(
+    (element, { by, name, bytes }) => {
+      const data = new DataTransfer();
+      data.items.add(new File([Uint8Array.from(atob(bytes), (one) => one.charCodeAt(0))], name));
+      const init = { bubbles: true, cancelable: true, dataTransfer: data, clipboardData: data };
+      element.dispatchEvent(by === "drop" ? new DragEvent(by, init) : new ClipboardEvent(by, init));
+    },
+    { by, name, bytes: buffer.toString("base64") },
+  );
+}
+
+export const expectLoaded = (image: Locator) => expect(image).not.toHaveJSProperty("naturalWidth", 0);
+
+/** "photo here", for each file of a chat on the server. */
+export const filesIn = (desk: Desk, id: string) =>
+  desk.messagesOf(id).flatMap(({ files = [] }) => files.map(({ kind, state }) => `${kind} ${state}`));

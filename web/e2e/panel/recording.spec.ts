@@ -1,0 +1,69 @@
+/** Voice messages, spoken into Chromium's fake microphone. */
+import type { Page } from "@playwright/test";
+import config from "../playwright.config.ts";
+import { answer, chosen, filesIn, send } from "./files.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+
+const launch = config.use?.launchOptions;
+const FAKE = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
+test.use({ launchOptions: { ...launch, args: [...(launch?.args ?? []), ...FAKE] } });
+
+async function speak(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Voice message", exact: true }).click();
+  await expect(page.getByRole("timer")).toHaveText(/0:0[1-9] of 2:00/);
+}
+
+test("a recording is cancelled, deleted, or heard and sent", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Maria", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await speak(page);
+  await expectAccessible(page);
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await expect(answer(page)).toBeFocused();
+  await speak(page);
+  await page.getByRole("button", { name: "Stop" }).click();
+  await page.getByRole("button", { name: "Delete", exact: true }).click();
+  await speak(page);
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Play voice message" }).click();
+  await expect
+    .poll(async () => Number(await page.getByRole("slider").inputValue()), { intervals: [50] })
+    .toBeGreaterThan(0);
+  await send(page);
+  await expect.poll(() => filesIn(desk, id)).toEqual(["voice here"]);
+  expect(desk.messagesOf(id)[1]?.files?.[0]?.duration_ms).toBeGreaterThan(499);
+});
+
+test("a recording that ends by itself is kept in its own chat, and says so", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Maria", "Hello?");
+  desk.begins("Tom", "Hi");
+  await page.clock.install();
+  await page.goto(`${server.url}/inbox/${id}`);
+  await speak(page);
+  await page.getByRole("link", { name: "Tom" }).click();
+  await expect(page.getByRole("link", { name: "Maria" })).toContainText("Draft");
+  await expect(chosen(page)).toHaveCount(0);
+  await page.getByRole("link", { name: "Maria" }).click();
+  await expect(page.getByText(/Recording ended at 0:\d\d\. Send it\?/)).toBeVisible();
+
+  await speak(page);
+  await page.clock.fastForward(110_000);
+  await expect(page.getByRole("timer")).toHaveAttribute("data-late");
+  await page.clock.fastForward(10_000);
+  await expect(page.getByText("Recording ended at 2:00, the longest it can be. Send it?")).toBeVisible();
+  await expect(chosen(page)).toHaveCount(2);
+});
+
+test("a microphone that is denied leads back to the field", async ({ page, server, desk }) => {
+  await page.addInitScript(() => {
+    navigator.mediaDevices.getUserMedia = () => Promise.reject(new DOMException("", "NotAllowedError"));
+  });
+  await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
+  await page.getByRole("button", { name: "Voice message" }).click();
+  await expect(page.getByText("Your browser does not let this page use the microphone.")).toBeVisible();
+  await expect(answer(page)).toBeFocused();
+});
