@@ -15,7 +15,7 @@ export const CLOSE = {
 
 /** Grows from half a second to half a minute; the second half of each wait is left to chance. */
 export function backoffMs(failures: number, random: () => number): number {
-  const ceiling = Math.min(RECONNECT_MAX_MS, RECONNECT_MIN_MS * 2 ** Math.min(failures, 10));
+  const ceiling = Math.min(RECONNECT_MAX_MS, RECONNECT_MIN_MS * 2 ** failures);
   return Math.max(RECONNECT_MIN_MS, Math.round(ceiling * (0.5 + random() / 2)));
 }
 

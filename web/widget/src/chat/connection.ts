@@ -108,13 +108,7 @@ export function received(step: Step, frame: ServerFrame): void {
       else step.state.seenByVisitor = Math.max(step.state.seenByVisitor, frame.seq);
       return;
     case "status":
-      step.state.presence = {
-        open: frame.open,
-        openAgainAt: frame.open_again_at ?? null,
-        alerted: frame.alerted ?? false,
-        agent: frame.agent ?? null,
-        closed: frame.closed,
-      };
+      step.state.presence = frame;
       return;
     case "file":
       step.state.fileNews += 1;
@@ -156,15 +150,7 @@ function messaged(step: Step, frame: Extract<ServerFrame, { type: "message" }>):
 function acknowledged(step: Step, frame: Extract<ServerFrame, { type: "ack" }>): void {
   const pending = pendingOf(step, frame.client_message_id);
   if (!pending) return;
-  settle(step, {
-    id: frame.id,
-    seq: frame.seq,
-    author: "visitor",
-    body: pending.body,
-    files: pending.files,
-    createdAt: frame.created_at,
-    clientId: pending.clientId,
-  });
+  settle(step, { ...messageFrom({ ...frame, author: "visitor", body: pending.body }), files: pending.files });
   watchGap(step);
 }
 

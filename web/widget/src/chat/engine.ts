@@ -1,5 +1,5 @@
 /** Runs the pure steps against the world: sockets, HTTP, storage, timers. */
-import type { ClientFrame, WidgetInfo } from "@deskbell/api-client";
+import type { WidgetInfo } from "@deskbell/api-client";
 import { parseFrame } from "./frames.ts";
 import { holds } from "./outbox.ts";
 import type {
@@ -113,7 +113,7 @@ export class Engine {
       case "disconnect":
         return this.#disconnect();
       case "send":
-        return this.#send(effect.frame);
+        return this.#socket?.send(JSON.stringify(effect.frame));
       case "start":
         return this.#deliver(effect.pending, server.start(effect.identity, effect.pending));
       case "append": {
@@ -135,29 +135,27 @@ export class Engine {
         return;
       case "timer":
         this.#timers[effect.name]?.();
-        this.#timers[effect.name] = this.#ports.after(effect.ms, () => {
-          delete this.#timers[effect.name];
-          this.dispatch({ type: "timer", name: effect.name });
-        });
+        this.#timers[effect.name] = this.#ports.after(effect.ms, () =>
+          this.dispatch({ type: "timer", name: effect.name }),
+        );
         return;
       case "cancel":
         this.#timers[effect.name]?.();
-        delete this.#timers[effect.name];
     }
   }
 
   #connect(conversationId: string): void {
     this.#disconnect();
-    const ours = (then: () => void) => () => {
-      if (this.#socket === socket) then();
+    const ours = (event: ChatEvent) => {
+      if (this.#socket === socket) this.dispatch(event);
     };
     const socket = this.#ports.openSocket(conversationId, {
-      opened: ours(() => this.dispatch({ type: "socket_opened" })),
+      opened: () => ours({ type: "socket_opened" }),
       frame: (data) => {
         const frame = parseFrame(data);
-        if (frame) ours(() => this.dispatch({ type: "frame", frame }))();
+        if (frame) ours({ type: "frame", frame });
       },
-      closed: (code) => ours(() => this.dispatch({ type: "socket_closed", code }))(),
+      closed: (code) => ours({ type: "socket_closed", code }),
     });
     this.#socket = socket;
   }
@@ -168,19 +166,14 @@ export class Engine {
     socket?.close();
   }
 
-  #send(frame: ClientFrame): void {
-    this.#socket?.send(JSON.stringify(frame));
-  }
-
   #deliver({ clientId }: Pending, answer: Promise<Outcome>): void {
-    answer.then((outcome) => {
-      if (outcome.kind === "stored") {
-        const { kind: _, ...rest } = outcome;
-        this.dispatch({ type: "stored", clientId, ...rest });
-      } else {
-        this.dispatch({ type: "not_stored", clientId, refusal: outcome });
-      }
-    });
+    answer.then((outcome) =>
+      this.dispatch(
+        outcome.kind === "stored"
+          ? { type: "stored", clientId, ...outcome }
+          : { type: "not_stored", clientId, refusal: outcome },
+      ),
+    );
   }
 
   #save(before: ChatState, after: ChatState): void {

@@ -22,32 +22,20 @@ const SHAPES: Record<ServerFrame["type"], Record<string, (value: unknown) => boo
 };
 
 export function parseFrame(data: unknown): ServerFrame | null {
-  if (typeof data !== "string") return null;
-  let fields: Fields;
   try {
-    fields = JSON.parse(data) ?? {};
+    const fields: Fields = JSON.parse(data as string);
+    const type = fields.type as ServerFrame["type"];
+    const isKnown = isText(type) && Object.hasOwn(SHAPES, type);
+    return isKnown && !Object.entries(SHAPES[type]).some(([name, fits]) => !fits(fields[name]))
+      ? (fields as ServerFrame)
+      : null;
   } catch {
     return null;
   }
-  const type = fields.type;
-  if (typeof type !== "string" || !Object.hasOwn(SHAPES, type)) return null;
-  const shape = SHAPES[type as ServerFrame["type"]];
-  for (const name in shape) {
-    if (Object.hasOwn(shape, name) && !shape[name]?.(fields[name])) return null;
-  }
-  return fields as ServerFrame;
 }
 
 /** The message as the timeline keeps it. */
 export function messageFrom(wire: ApiMessage): Message {
-  const message: Message = {
-    id: wire.id,
-    seq: wire.seq,
-    author: wire.author,
-    body: wire.body,
-    createdAt: wire.created_at,
-    files: wire.files,
-  };
-  if (wire.client_message_id) message.clientId = wire.client_message_id;
-  return message;
+  const { id, seq, author, body, files, created_at, client_message_id } = wire;
+  return { id, seq, author, body, files, createdAt: created_at, clientId: client_message_id ?? undefined };
 }

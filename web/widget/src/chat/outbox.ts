@@ -26,7 +26,7 @@ export function pendingOf({ state }: Step, clientId: string | undefined): Pendin
 }
 
 /** Whether the message is in the list, stored or not. */
-export function holds(list: readonly { clientId?: string }[], { clientId }: Stored): boolean {
+export function holds(list: readonly { clientId?: string | undefined }[], { clientId }: Stored): boolean {
   return list.some((one) => one.clientId === clientId);
 }
 

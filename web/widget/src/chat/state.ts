@@ -42,15 +42,6 @@ export interface Pending {
 
 export type ConnectionPhase = "off" | "connecting" | "live" | "waiting";
 
-export interface Presence {
-  open: boolean;
-  openAgainAt: string | null;
-  /** Phones ring for this chat, also while the company is closed. */
-  alerted: boolean;
-  agent: string | null;
-  closed: boolean;
-}
-
 export interface ChatState {
   identity: Identity | null;
   timeline: Timeline;
@@ -65,7 +56,7 @@ export interface ChatState {
   seenByVisitor: number;
   agentTypes: boolean;
   typingToldAt: number;
-  presence: Presence | null;
+  presence: Extract<ServerFrame, { type: "status" }> | null;
   info: WidgetInfo | null;
   /** How the server would reach the visitor. */
   contact: Contact | null;

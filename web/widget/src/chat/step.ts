@@ -210,12 +210,11 @@ function expired(current: Step, name: TimerName): void {
     case "reconnect":
       return connect(current);
     case "welcome":
+    case "ack":
       return again(current);
     case "stable":
       state.failures = 0;
       return;
-    case "ack":
-      return again(current);
     case "resend":
       return resend(current);
     case "adopt":

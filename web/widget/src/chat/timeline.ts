@@ -9,7 +9,7 @@ export interface Message {
   body: string;
   createdAt: string;
   /** Set for the visitor's own messages; it is also what a message was known by before it was stored. */
-  clientId?: string;
+  clientId?: string | undefined;
   /** As they were at first. What becomes of them is read by the part that shows them. */
   files?: AnnouncedFile[] | undefined;
 }
@@ -25,15 +25,10 @@ export const EMPTY_TIMELINE: Timeline = { messages: [], upTo: 0 };
 
 /** Adds a message in its place; one that is already there changes nothing. */
 export function withMessage(timeline: Timeline, message: Message): Timeline {
-  const before = timeline.messages;
-  let place = before.length;
-  while (place > 0 && numberAt(before, place - 1) >= message.seq) place -= 1;
-  if (place < before.length && numberAt(before, place) === message.seq) return timeline;
-  const messages = [...before];
-  for (let i = before.length; i > place; i -= 1) messages[i] = before[i - 1] as Message;
-  messages[place] = message;
-  let upTo = timeline.upTo;
-  while (upTo < messages.length && numberAt(messages, upTo) === upTo + 1) upTo += 1;
+  if (timeline.messages.some(({ seq }) => seq === message.seq)) return timeline;
+  const messages = [...timeline.messages, message].sort((one, other) => one.seq - other.seq);
+  let { upTo } = timeline;
+  while (messages[upTo]?.seq === upTo + 1) upTo += 1;
   return { messages, upTo };
 }
 
@@ -44,15 +39,5 @@ export function hasGap(timeline: Timeline): boolean {
 
 /** How many of the agent's messages the visitor has not seen. */
 export function unreadAfter(timeline: Timeline, seen: number): number {
-  let count = 0;
-  for (let i = timeline.messages.length - 1; i >= 0; i -= 1) {
-    const message = timeline.messages[i] as Message;
-    if (message.seq <= seen) break;
-    if (message.author === "agent") count += 1;
-  }
-  return count;
-}
-
-function numberAt(messages: readonly Message[], index: number): number {
-  return messages[index]?.seq ?? 0;
+  return timeline.messages.filter(({ author, seq }) => author === "agent" && seq > seen).length;
 }

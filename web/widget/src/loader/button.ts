@@ -2,14 +2,14 @@
 import { addStyle } from "../style.ts";
 import css from "./loader.css?inline";
 
-export interface Button {
-  host: HTMLElement;
+type Button = [
+  host: HTMLElement,
   /** Carries the direction and the place. */
-  frame: HTMLElement;
-  button: HTMLElement;
+  frame: HTMLElement,
+  button: HTMLElement,
   /** Says that the chat cannot be loaded. */
-  note: HTMLAnchorElement;
-}
+  note: HTMLAnchorElement,
+];
 
 export function append<K extends keyof HTMLElementTagNameMap>(
   parent: Node,
@@ -32,5 +32,5 @@ export function drawButton(): Button {
   frame.className = "at";
   const button = append(frame, "button");
   append(button, "i");
-  return { host, frame, button, note: append(append(frame, "output"), "a") };
+  return [host, frame, button, append(append(frame, "output"), "a")];
 }

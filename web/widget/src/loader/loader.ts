@@ -35,7 +35,7 @@ function load(served: Served): Api {
   // A module is never the current script.
   const script = document.currentScript || document.querySelector('[type=module][src*="/widget.js"]');
   const { src = "", dataset = {} } = (script || {}) as Partial<HTMLScriptElement>;
-  const { host, frame, button, note } = drawButton();
+  const [host, frame, button, note] = drawButton();
   const isPage = dataset.page === "";
   const options: Options = {
     page: isPage,
@@ -47,7 +47,7 @@ function load(served: Served): Api {
     visitor: {},
   };
   let chat: ChatWindow | undefined;
-  let wanted = false;
+  let wanted: boolean;
   let retry = "";
 
   const listeners = new Set<Listening>();

@@ -4,5 +4,5 @@
 export function visitorToken(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(32));
   const text = String.fromCharCode(...bytes);
-  return btoa(text).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
+  return btoa(text).replace(/\+/g, "-").replace(/\//g, "_").replace("=", "");
 }

@@ -19,6 +19,8 @@ const TIMEOUT_MS = 10_000;
 const PAGE_SIZE = 200;
 const PAGE_URL_MAX = 2_048;
 
+type Body = StartConversation | SendMessage | ChangeContact;
+
 interface Answer {
   status: number;
   retryAfterMs: number;
@@ -26,19 +28,15 @@ interface Answer {
 }
 
 export function httpServer(api: URL, locale: () => string): Server {
-  const call = (
-    path: string,
-    token?: string,
-    body?: StartConversation | SendMessage | ChangeContact,
-    method = "POST",
-  ) => request(new URL(path, api), method, token, body);
+  const call = (path: string, token?: string, body?: Body, method = "POST") =>
+    request(new URL(path, api), body ? method : "GET", token, body);
   return {
     async start({ token, visitor }, pending) {
       const answer = await call("conversations", undefined, {
         ...wire(pending),
         ...visitor,
         visitor_token: token,
-        page_url: location.href.split("#")[0]?.slice(0, PAGE_URL_MAX) ?? null,
+        page_url: location.href.replace(/#.*/, "").slice(0, PAGE_URL_MAX),
         locale: locale(),
       });
       if (!succeeded(answer)) return refusal(answer);
@@ -70,14 +68,13 @@ export function httpServer(api: URL, locale: () => string): Server {
   };
 }
 
-async function request(url: URL, method: string, token?: string, body?: unknown): Promise<Answer | null> {
+async function request(url: URL, method: string, token?: string, body?: Body): Promise<Answer | null> {
   const headers: Record<string, string> = {};
   if (token) headers.Authorization = `Bearer ${token}`;
   if (body) headers["Content-Type"] = "application/json";
   // Safari 15 has no such signals, and limits of its own.
   const signal = AbortSignal.timeout?.(TIMEOUT_MS);
-  const init: RequestInit = { headers, credentials: "omit", signal };
-  if (body) Object.assign(init, { method, body: JSON.stringify(body) });
+  const init: RequestInit = { method, headers, body: JSON.stringify(body), credentials: "omit", signal };
   try {
     const response = await fetch(url, init);
     const retryAfterMs = Number(response.headers.get("Retry-After")) * 1_000 || 0;

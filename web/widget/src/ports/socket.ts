@@ -11,7 +11,7 @@ export function openSocket(api: URL, conversationId: string, events: SocketEvent
     setTimeout(() => events.closed(1006));
     return { send() {}, close() {} };
   }
-  socket.onopen = () => events.opened();
+  socket.onopen = events.opened;
   socket.onmessage = ({ data }) => events.frame(data);
   socket.onclose = ({ code }) => events.closed(code);
   return {
@@ -19,7 +19,6 @@ export function openSocket(api: URL, conversationId: string, events: SocketEvent
       if (socket.readyState === WebSocket.OPEN) socket.send(text);
     },
     close() {
-      socket.onopen = socket.onmessage = socket.onclose = null;
       socket.close(1000);
     },
   };

@@ -19,7 +19,7 @@ export function clock(at: Date, locale: string): string {
 
 /** "today", "yesterday", "tomorrow", or the date. */
 export function day(at: Date, now: Date, locale: string): string {
-  const days = Math.round((midnight(at) - midnight(now)) / DAY_MS);
+  const days = daysBetween(now, at);
   if (Math.abs(days) < 2) return new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(days, "day");
   return at.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long" });
 }
@@ -29,14 +29,17 @@ export function backAt(iso: string, words: Words, locale: string): string {
   const at = new Date(iso);
   const now = new Date();
   const time = clock(at, locale);
-  const days = Math.round((midnight(at) - midnight(now)) / DAY_MS);
+  const days = daysBetween(now, at);
   if (days === 0) return fill(words.backAt, time);
   const name = days === 1 ? day(at, now, locale) : at.toLocaleDateString(locale, { weekday: "long" });
   return fill(words.backAt, `${name} ${time}`);
 }
 
-export function midnight(at: Date): number {
-  return new Date(at).setHours(0, 0, 0, 0);
+const midnight = (at: Date) => new Date(at).setHours(0, 0, 0, 0);
+
+/** By the calendar. */
+export function daysBetween(from: Date, to: Date): number {
+  return Math.round((midnight(to) - midnight(from)) / DAY_MS);
 }
 
 /** Puts a value in the place that the words leave for it. */

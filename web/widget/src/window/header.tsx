@@ -8,7 +8,7 @@ export const TITLE_ID = "title";
 export function Header({ state, options, words, sound, act }: View) {
   const { info, presence } = state;
   const name = info?.business_name ?? words.team;
-  const open = presence?.alerted || (presence?.open ?? info?.open);
+  const open = presence?.alerted || (presence ?? info)?.open;
   return (
     <div class="head">
       <span class="avatar" aria-hidden="true">
@@ -41,7 +41,7 @@ function statusLine({ state, options, words }: Pick<View, "state" | "options" | 
   const { info, presence } = state;
   if (open === undefined || troubleOf(state)) return words.connecting;
   if (presence?.alerted && !presence.agent) return words.urgentHint;
-  const again = presence ? presence.openAgainAt : info?.open_again_at;
+  const again = (presence ?? info)?.open_again_at;
   const answers = info?.answers_within_s;
   const more = open
     ? (presence?.agent ?? (answers ? fill(words.answers, duration(answers, options.locale)) : words.online))

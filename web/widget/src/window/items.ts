@@ -1,7 +1,7 @@
 /** What the conversation shows: the stored messages, then those on their way. */
 import type { ChatState, Pending } from "../chat/state.ts";
 import type { Message } from "../chat/timeline.ts";
-import { midnight } from "./format.ts";
+import { daysBetween } from "./format.ts";
 
 const GROUP_MS = 5 * 60_000;
 
@@ -28,14 +28,14 @@ export function itemsOf({ timeline, outbox, seenByAgent }: ChatState): Item[] {
   for (const { clientId, body, files, writtenAt, phase } of outbox) {
     items.push({ key: clientId, author: "visitor", body, files, at: new Date(writtenAt), phase });
   }
-  for (let i = 0; i < items.length; i += 1) {
-    const current = items[i] as Item;
-    const previous = items[i - 1];
+  let previous: Item | undefined;
+  for (const current of items) {
     current.last = true;
-    current.newDay = midnight(previous?.at ?? new Date()) !== midnight(current.at);
+    current.newDay = daysBetween(previous?.at ?? new Date(), current.at) !== 0;
     if (previous && !current.newDay && previous.author === current.author) {
       previous.last = current.at.getTime() - previous.at.getTime() > GROUP_MS;
     }
+    previous = current;
   }
   return items;
 }

@@ -7,7 +7,7 @@ export function Notices({ state, options, words }: View) {
   const { info, presence, gone, timeline, identity } = state;
   const trouble = troubleOf(state);
   const alerted = presence?.alerted;
-  const open = alerted || (presence?.open ?? info?.open ?? true);
+  const open = alerted || ((presence ?? info)?.open ?? true);
   const name = identity?.visitor.name;
   const { messages } = timeline;
   const unanswered =
