@@ -9,8 +9,6 @@ import { build } from "esbuild";
 import { minify } from "terser";
 import { inlineCss } from "./inline-css.mjs";
 import { ownLists } from "./own-lists.mjs";
-import { LOADER_SHORT_NAMES, SHORT_NAMES } from "./short-names.mjs";
-import { withoutUnused } from "./unused.mjs";
 
 const root = new URL("..", import.meta.url);
 const dist = new URL("dist/", root);
@@ -29,12 +27,12 @@ const shared = {
 /** Every browser that has import() can read the loader, which offers a link where the window cannot be read. */
 const ANY_BROWSER = { target: "es2017", supported: { "dynamic-import": true } };
 
-async function bundle(entry, options, shortNames) {
+async function bundle(entry, options) {
   const { outputFiles } = await build({ ...shared, entryPoints: [path(new URL(entry, root))], ...options });
-  return shortened(outputFiles[0].text, options.format === "esm", shortNames);
+  return shortened(outputFiles[0].text, options.format === "esm");
 }
 
-async function shortened(text, module, properties = false) {
+async function shortened(text, module) {
   const compress = {
     passes: 5,
     reduce_funcs: module,
@@ -49,7 +47,7 @@ async function shortened(text, module, properties = false) {
     keep_fargs: false,
     lhs_constants: false,
   };
-  const { code } = await minify(text, { module, ecma: 2022, compress, mangle: { properties } });
+  const { code } = await minify(text, { module, ecma: 2022, compress });
   return code;
 }
 
@@ -69,10 +67,10 @@ async function bundleDrawing(entry, jsx, define = {}) {
   });
   const { outputFiles } = await build({
     ...shared,
-    stdin: { contents: ownLists(withoutUnused(whole.outputFiles[0].text)), resolveDir: path(root) },
+    stdin: { contents: ownLists(whole.outputFiles[0].text), resolveDir: path(root) },
     format: "esm",
   });
-  return outputFiles[0].text;
+  return shortened(outputFiles[0].text, true);
 }
 
 /** For a name that changes with the content, so that the file may be kept for ever. */
@@ -106,18 +104,20 @@ for (const file of await readdir(new URL("src/window/words/", root)))
   modules.set(file.replace(".ts", ""), await bundle(`src/window/words/${file}`, { format: "esm" }));
 const wordsHash = hashOf([...modules.values()].join());
 
-const files = await shortened(await bundleDrawing("src/files/files.ts", "src/files/jsx.ts"), true);
-const filesHash = hashOf(files);
-await emit(`widget/files-${filesHash}.js`, files);
+/** What the window fetches when it needs it; gives the hash in its name. */
+async function emitPart(name) {
+  const code = await bundleDrawing(`src/${name}/${name}.ts`, "src/part.ts");
+  await emit(`widget/${name}-${hashOf(code)}.js`, code);
+  return hashOf(code);
+}
 
-const hashes = { WORDS_HASH: JSON.stringify(wordsHash), FILES_HASH: JSON.stringify(filesHash) };
-const window = await shortened(
-  await bundleDrawing("src/window/main.tsx", "build/jsx.mjs", hashes),
-  true,
-  SHORT_NAMES,
-);
+const window = await bundleDrawing("src/window/main.tsx", "build/jsx.mjs", {
+  WORDS_HASH: JSON.stringify(wordsHash),
+  FILES_HASH: JSON.stringify(await emitPart("files")),
+  LATER_HASH: JSON.stringify(await emitPart("later")),
+});
 const extras = await bundle("src/extras/extras.ts", { format: "esm", ...ANY_BROWSER });
-// The window has the hashes of the words and of the part for files, so this stands for them, too.
+// The window has the hashes of the words and of its parts, so this stands for them, too.
 const hash = hashOf(window + extras);
 await emit(`widget/extras-${hash}.js`, extras);
 // Loaders of earlier releases ask for this one.
@@ -130,16 +130,12 @@ for (const [locale, module] of modules) {
   const code = window.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
   await emit(`widget/window${locale === "en" ? "" : `-${locale}`}-${hash}.js`, code);
 }
-const loader = await bundle(
-  "src/loader/loader.ts",
-  {
-    format: "iife",
-    tsconfigRaw: {},
-    ...ANY_BROWSER,
-    define: { PARTS_HASH: JSON.stringify(hash) },
-  },
-  LOADER_SHORT_NAMES,
-);
+const loader = await bundle("src/loader/loader.ts", {
+  format: "iife",
+  tsconfigRaw: {},
+  ...ANY_BROWSER,
+  define: { PARTS_HASH: JSON.stringify(hash) },
+});
 // The server fills it in. Whoever joins scripts may put it behind one that ends without a semicolon.
 await writeFile(new URL("widget.js", dist), `;${loader}`);
 

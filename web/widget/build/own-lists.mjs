@@ -2,7 +2,6 @@
 // calls in its code, and in the libraries within, become calls of the functions in lists.mjs.
 import { fileURLToPath } from "node:url";
 import { parse } from "acorn";
-import { edited, nameOf, visit } from "./syntax.mjs";
 
 const LISTS = fileURLToPath(new URL("lists.mjs", import.meta.url));
 
@@ -38,10 +37,40 @@ export function ownLists(code) {
     if (method === "apply" && nameOf(list) === "push") {
       edits.push({ from: node.start, to: first.start, text: "lists.pushAll(" });
     } else if (REPLACED.includes(method)) {
-      if (node.optional || callee.optional) throw new Error(`cannot be rewritten: ${textOf(node)}`);
+      if (mayBeSkipped(node)) throw new Error(`cannot be rewritten: ${textOf(node)}`);
       edits.push({ from: node.start, to: node.start, text: `lists.${method}(` });
       edits.push({ from: list.end, to: first?.start ?? node.end, text: first ? ", " : ")" });
     }
   });
   return `import * as lists from ${JSON.stringify(LISTS)};\n${edited(code, edits)}`;
+}
+
+function nameOf(node) {
+  return node.type === "MemberExpression" && !node.computed ? node.property.name : undefined;
+}
+
+/** Whether a `?.` stands anywhere before the call, which a function's argument would lose. */
+function mayBeSkipped(node) {
+  const before = node.callee ?? node.object;
+  return !!node.optional || (!!before && mayBeSkipped(before));
+}
+
+function visit(node, look) {
+  look(node);
+  for (const part of Object.values(node)) {
+    for (const child of Array.isArray(part) ? part : [part]) {
+      if (typeof child?.type === "string") visit(child, look);
+    }
+  }
+}
+
+/** The outer of two edits at one place was found first and stands first. */
+function edited(code, edits) {
+  let text = "";
+  let done = 0;
+  for (const edit of edits.sort((a, b) => a.from - b.from)) {
+    text += code.slice(done, edit.from) + edit.text;
+    done = edit.to;
+  }
+  return text + code.slice(done);
 }

@@ -12,14 +12,21 @@ const weigh = async (url) => gzipped(await readFile(url));
 const windows = files
   .filter((name) => name.startsWith("window-"))
   .map((name) => weigh(new URL(name, modules)));
-const forFiles = files.find((name) => name.startsWith("files-"));
+const part = (name) =>
+  weigh(
+    new URL(
+      files.find((file) => file.startsWith(`${name}-`)),
+      modules,
+    ),
+  );
 
 const loader = await readFile(new URL("widget/dist/widget.js", web), "utf8");
 const served = { colour: "#0b5c8a", src: "https://chat.example.com/widget.js" };
 const sizes = [
   ["loader", gzipped(loader.replace("__SERVED__", JSON.stringify(served))), 3_000],
   ["window in its largest language", Math.max(...(await Promise.all(windows))), 24_000],
-  ["photos, PDFs and voice messages", await weigh(new URL(forFiles, modules)), 13_500],
+  ["what comes when one writes", await part("later"), 5_000],
+  ["photos, PDFs and voice messages", await part("files"), 13_500],
   ["React wrapper", await weigh(new URL("react/dist/index.js", web)), 1_000],
   ["panel, until Live Chat shows", await firstRoute(), 180_000],
 ];

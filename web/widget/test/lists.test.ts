@@ -41,3 +41,8 @@ test("what cannot be rewritten stops the build", () => {
   expect(() => ownLists("a?.push(1)")).toThrow("cannot be rewritten: a?.push(1)");
   expect(() => ownLists("a.concat(b)")).toThrow("not for lists of the window: a.concat(b)");
 });
+
+test("a list that may be missing stops the build, however far back the question mark stands", () => {
+  for (const code of ["a?.some(b)", "a?.b.some(c)", "a?.b().c.map(d)"])
+    expect(() => ownLists(code)).toThrow("cannot be rewritten");
+});

@@ -2,6 +2,7 @@ import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { LOCALES } from "../src/contract.ts";
 import { WORDS } from "../src/files/context.ts";
+import { WORDS as LATER_WORDS } from "../src/later/words.ts";
 import { localeOf } from "../src/loader/words.ts";
 import { backAt, duration } from "../src/window/format.ts";
 import { words as en } from "../src/window/words/en.ts";
@@ -20,10 +21,10 @@ test.each(others)("%s leaves a place for a value where English does", async (loc
   }
 });
 
-test.each(others)("%s leaves the same places in what is said of files", (locale) => {
+test.each(others)("%s leaves the same places in the words of the parts", (locale) => {
   const places = (words: object) =>
     Object.entries(words).map(([name, text]) => [name, text.split("%").length]);
-  expect(places(WORDS[locale])).toEqual(places(WORDS.en));
+  for (const words of [WORDS, LATER_WORDS]) expect(places(words[locale])).toEqual(places(words.en));
 });
 
 test("a language tag leads to its language, an unknown one to English", () => {

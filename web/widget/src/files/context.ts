@@ -1,5 +1,6 @@
 /** What all pieces of this part share. */
-import type { Host, Scene } from "./contract.ts";
+import type { Host } from "../part.ts";
+import type { Scene } from "./contract.ts";
 import { words as ar } from "./words/ar.ts";
 import { words as de } from "./words/de.ts";
 import { words as en } from "./words/en.ts";
@@ -20,8 +21,10 @@ export class Context {
     open: false,
     paused: true,
     locale: "en",
-    news: 0,
-    complete: false,
+    fileNews: 0,
+    historyUpTo: null,
+    timeline: { upTo: 0 },
+    rejected: null,
     offline: false,
   };
 

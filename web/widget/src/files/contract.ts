@@ -2,39 +2,39 @@
 import type { AnnouncedFile, WidgetInfo } from "@deskbell/api-client";
 import type { VNode } from "preact";
 import type { Locale } from "../contract.ts";
+import type { Host } from "../part.ts";
 
 export interface FilesModule {
   start(host: Host): FilesPart;
 }
 
-export interface Host {
-  /** The part draws with the window's Preact. */
-  h(type: unknown, props: object | null, ...children: unknown[]): VNode;
-  api: URL;
-  root: ShadowRoot;
-  redraw(): void;
-  style(css: string): void;
-}
-
-export interface Scene {
+/** What the part reads of the chat's state. */
+interface State {
   identity: { token: string; conversationId: string | null } | null;
   info: WidgetInfo | null;
+  /** The network is to be left alone. */
+  paused: boolean;
+  /** Changes whenever a file may have arrived or been removed. */
+  fileNews: number;
+  historyUpTo: number | null;
+  timeline: { upTo: number };
+  /** A first message that has come back to the form. */
+  rejected: { fields: readonly string[] } | null;
+}
+
+interface Shown {
   /** Those with files. What has no `seq` is not stored yet. */
   messages: { seq?: number; files?: AnnouncedFile[] | undefined }[];
   open: boolean;
-  /** The network is to be left alone. */
-  paused: boolean;
   locale: Locale;
-  /** Changes whenever a file may have arrived or been removed. */
-  news: number;
-  /** The earlier messages are all there. */
-  complete: boolean;
   offline: boolean;
 }
 
+export type Scene = State & Shown;
+
 export interface FilesPart {
   /** Comes before each drawing. */
-  see(scene: Scene): void;
+  see(state: State, shown: Shown): void;
   take(chosen: File[]): void;
   record(): void;
   /** What stands above the field, or in its place. */

@@ -1,8 +1,9 @@
 /** Photos, PDFs and voice messages: the part that the window fetches at their first use. */
+
+import { drawWith } from "../part.ts";
 import { Context } from "./context.ts";
 import type { FilesModule } from "./contract.ts";
 import css from "./files.css?inline";
-import { drawWith } from "./jsx.ts";
 import { Outgoing } from "./outgoing.ts";
 import { Pictures } from "./pictures.tsx";
 import { Player } from "./player.tsx";
@@ -32,7 +33,8 @@ export const start: FilesModule["start"] = (host) => {
   for (const type of ["online", "offline"]) window.addEventListener(type, host.redraw);
 
   return {
-    see(scene) {
+    see(state, more) {
+      const scene = { ...state, ...more };
       context.scene = scene;
       outgoing.follow();
       stored.follow();

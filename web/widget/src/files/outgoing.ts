@@ -29,7 +29,8 @@ export class Outgoing {
   }
 
   get drafts(): Draft[] {
-    const { identity, complete } = this.context.scene;
+    const { identity, historyUpTo, timeline } = this.context.scene;
+    const complete = historyUpTo !== null && timeline.upTo >= historyUpTo;
     const isKnown = (id: string) => complete || !identity?.conversationId || this.#chosen.has(id);
     return [...this.uploads.all.values()]
       .filter(({ chat, draft: { id } }) => !chat && !this.#named.has(id) && isKnown(id))

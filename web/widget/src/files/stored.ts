@@ -35,7 +35,7 @@ export class Stored {
 
   /** Reads again if there is a reason to. */
   follow(): void {
-    const { open, news } = this.context.scene;
+    const { open, fileNews: news } = this.context.scene;
     const due = (this.#awaited || this.stale) && Date.now() - this.#triedAt >= LOOK_EVERY_MS;
     if (open && this.#first() && (due || news !== this.#news)) void this.read();
   }
@@ -56,7 +56,7 @@ export class Stored {
   }
 
   async #readAll(): Promise<void> {
-    this.#news = this.context.scene.news;
+    this.#news = this.context.scene.fileNews;
     this.#triedAt = Date.now();
     this.#awaited = false;
     let after = (this.#first() ?? 1) - 1;

@@ -13,7 +13,7 @@ interface Props extends View {
   focusComposer: () => void;
 }
 
-export function Bubble({ item, newest, words, options, act, files, agent, focusComposer }: Props) {
+export function Bubble({ item, newest, words, options, act, files, later, agent, focusComposer }: Props) {
   const { author, body, at, phase, seen } = item;
   const troubled = useRef(false);
   const pressed = useRef(false);
@@ -40,7 +40,7 @@ export function Bubble({ item, newest, words, options, act, files, agent, focusC
       <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
-          {body ? linked(body, author === "agent") : <i>{words.byText}</i>}
+          {body ? linked(body, author === "agent" ? later?.asLink : undefined) : <i>{words.byText}</i>}
         </p>
       )}
       {item.files &&

@@ -9,14 +9,13 @@ import { Hello } from "./hello.tsx";
 import { Icon } from "./icons.tsx";
 import { itemsOf } from "./items.ts";
 import { Notices } from "./notices.tsx";
-import { isToBeAsked, Question, Reach } from "./reach.tsx";
 import type { View } from "./view.ts";
 
 /** Within this distance of the last message, the reader is at the end. */
 const NEAR_END_PX = 48;
 
 export function Conversation(view: View) {
-  const { state, options, words, act } = view;
+  const { state, options, words, act, later } = view;
   const scroller = useRef<HTMLDivElement>(null);
   const composer = useRef<HTMLTextAreaElement>(null);
   const complete = useRef(false);
@@ -29,7 +28,7 @@ export function Conversation(view: View) {
   const waiting = unread(state);
   const [leaving, setLeaving] = useState(false);
   const [called, setCalled] = useState(false);
-  const asking = called || isToBeAsked(state);
+  const asking = called || later?.isToBeAsked(state);
   const part = (selector: string) => scroller.current?.querySelector(selector);
 
   /** Where the question fills the window, an answer or a failure goes first, then the field for the number. */
@@ -115,7 +114,7 @@ export function Conversation(view: View) {
           <p class="typing" role="status">
             {agentTypes && fill(words.typing, agent)}
           </p>
-          {asking && <Question {...view} called={called} done={answered} />}
+          {later && asking && <later.Question {...view} called={called} done={answered} />}
         </div>
         {!atEnd && (
           <button type="button" class="latest" onClick={toEnd}>
@@ -125,7 +124,7 @@ export function Conversation(view: View) {
         )}
       </div>
       <Notices {...view} />
-      <Reach {...view} change={() => setCalled(true)} />
+      {later && <later.Reach {...view} change={() => setCalled(true)} />}
       <Composer {...view} field={composer} />
     </>
   );

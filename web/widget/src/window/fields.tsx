@@ -1,12 +1,11 @@
 /** What the first form and the later question share: the fields for name and number, and the complaints about them. */
-import type { WidgetInfo } from "@deskbell/api-client";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Given } from "../chat/state.ts";
 import { fill } from "./format.ts";
-import { link } from "./links.tsx";
 import { excess, type View } from "./view.ts";
 import { named } from "./visitor.ts";
+import { answersBy, mailsOnly } from "./ways.ts";
 
 type Field = "body" | "name" | "phone" | "email";
 
@@ -14,17 +13,15 @@ type Field = "body" | "name" | "phone" | "email";
 const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
 /** Some towns have numbers this short. */
 const PHONE_DIGITS_MIN = 5;
-/** A number among words has nine digits or more: a date has eight. */
-const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
-
-const answersBy = (info: WidgetInfo | null, way: WidgetInfo["answers_by"][number]) =>
-  !!info?.answers_by && info.answers_by.some((one) => one === way);
-
-export const mailsOnly = (info: WidgetInfo | null) => answersBy(info, "mail") && !answersBy(info, "text");
 
 /** Only the fields that are drawn are checked. */
-export function useFields(view: View, needsName: boolean, handIn: (given: Given, body: string) => void) {
-  const { state, options, words, draft, typed, act, files } = view;
+export function useFields(
+  view: View,
+  needsName: boolean,
+  handIn: (given: Given, body: string) => void,
+  offered = "",
+) {
+  const { state, options, words, draft, typed, act, files, later } = view;
   const hasFiles = files?.part?.hint();
   const { rejected, info } = state;
   const said = state.contact ? named(state.contact) : state.identity?.visitor;
@@ -43,12 +40,7 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
   const reach = byMail ? "email" : "phone";
   /** Whether answers go to what is asked for. Whoever is texted is promised no mail. */
   const follows = byMail ? answersBy(info, "mail") && !texted : answersBy(info, "text");
-  /** The last number that the visitor wrote in a message, for a field that they have not touched. */
-  let written = "";
-  for (const { author, body } of state.timeline.messages) {
-    if (author === "visitor") written = PHONE.exec(body)?.[0] ?? written;
-  }
-  known.phone ??= written;
+  known.phone ??= offered;
 
   useLayoutEffect(() => {
     if (!rejected) return;
@@ -135,7 +127,11 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
       {problem(reach)}
       {follows && (
         <p class="terms" id="terms">
-          {byMail ? words.mails : <Terms {...view} />}
+          {byMail
+            ? words.mails
+            : info?.text_terms
+              ? later?.consent(info.business_name, info.text_terms, options.locale)
+              : words.texts}
         </p>
       )}
     </>
@@ -146,16 +142,4 @@ export function useFields(view: View, needsName: boolean, handIn: (given: Given,
     </button>
   );
   return { form: { ref, noValidate: true, onSubmit, onInput }, field, problem, contact, otherWay, known };
-}
-
-/** What one agrees to by giving a number; carriers in the US and Canada ask for the longer sentence. */
-function Terms({ state: { info }, words }: View) {
-  return info?.text_terms ? (
-    <>
-      {fill(words.consent, info.business_name)} {link(info.text_terms.terms_url, words.terms)},{" "}
-      {link(info.text_terms.privacy_url, words.privacy)}.
-    </>
-  ) : (
-    words.texts
-  );
 }

@@ -8,11 +8,13 @@ import type { View } from "./view.ts";
 import { named } from "./visitor.ts";
 
 export function Form(view: View) {
-  const { state, words, draft, act, files } = view;
+  const { state, words, draft, act, files, later } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
+  // No number is taken without the sentence that belongs under it. It is then asked for after the message.
+  const mayAsk = !info?.text_terms || later;
   // Servers of earlier releases do not say, and take no number later; one that is out of reach may be such a one.
-  const contactFirst = info ? info.contact_first !== false : state.unreachable;
+  const contactFirst = info ? mayAsk && info.contact_first !== false : state.unreachable;
   const { form, field, problem, contact, otherWay, known } = useFields(view, true, (given, body) => {
     if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? given : named(known));
   });

@@ -5,7 +5,7 @@ import type { View } from "./view.ts";
 export function Hello({ state, words }: View) {
   return (
     <h3 class="hello" dir="auto">
-      {linked(state.info?.greeting ?? words.hello, false)}
+      {linked(state.info?.greeting ?? words.hello)}
     </h3>
   );
 }

@@ -1,10 +1,13 @@
 /** Starts the window: joins the engine with the browser and draws what it says. */
 import { render } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { newId } from "../../../files/prepare.js";
+import { h } from "../../build/jsx.mjs";
 import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL, unread } from "../chat/step.ts";
 import { type ChatWindow, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
+import type { LaterHost, LaterPart } from "../later/contract.ts";
 import { browserMemory } from "../ports/memory.ts";
 import { visitorToken } from "../ports/random.ts";
 import { httpServer } from "../ports/server.ts";
@@ -13,16 +16,20 @@ import { onWake } from "../ports/wake.ts";
 import { addStyle } from "../style.ts";
 import { App } from "./app.tsx";
 import { drawBadge } from "./badge.ts";
+import { useFields } from "./fields.tsx";
 import { keepFiles } from "./files.ts";
 import { fill } from "./format.ts";
 import { tell, watchNews } from "./news.ts";
 import { keepOpenness, wasOpen } from "./openness.ts";
 import { keepEventsIn } from "./own-events.ts";
-import { chime } from "./sound.ts";
+import { lazy } from "./parts.ts";
 import { styles } from "./style.ts";
 import type { Actions, Contact } from "./view.ts";
 import { isSomebodyElse, named } from "./visitor.ts";
 import { builtIn, wordsOf } from "./words.ts";
+
+/** Filled in by the build. */
+declare const LATER_HASH: string;
 
 const INFO_FRESH_MS = 60_000;
 const INFO_RETRY_MS = 1_000;
@@ -74,7 +81,24 @@ export function start(launcher: Launcher): ChatWindow {
   let next = nobody();
   let sound = memory.sound();
 
-  const files = keepFiles(launcher, mount, api, schedule, belong);
+  let css = styles;
+  const host: LaterHost = {
+    h,
+    api,
+    root: mount,
+    frame: launcher.frame,
+    redraw: schedule,
+    style(more) {
+      css += more;
+      addStyle(mount, css);
+    },
+    useLayoutEffect,
+    useRef,
+    useFields,
+  };
+  const files = keepFiles(launcher, host, belong);
+  const later = lazy<LaterPart>(`./later-${LATER_HASH}.js`, host);
+  const chime = () => void later.load().then(() => later.part?.chime());
   const openness = options.page ? null : keepOpenness(() => open && act.close());
 
   const act: Actions = {
@@ -151,14 +175,22 @@ export function start(launcher: Launcher): ChatWindow {
     if (state.unreachable && state.connection === "live") inform();
     if (isStranger) recognise();
     files.follow(state, open && !isStranger);
+    // From the first letter on, so that it is there when the message is stored, or the network goes.
+    if (!state.paused && (draft || state.identity || state.info?.text_terms)) void later.load();
     const count = unread(state);
     if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     heard = count;
     showOnButton(open, open ? 0 : count, fill(words.unread, `${count}`), state.presence?.agent ?? "");
+    later.part?.showCount(open ? 0 : count);
     const seen = isStranger
       ? { state: { ...INITIAL, info: state.info, unreachable: state.unreachable, busy: true }, ...next }
       : { state, draft, typed, files };
-    render(open ? <App {...{ ...seen, options, words, sound, takesFocus, act }} key={visit} /> : null, mount);
+    render(
+      open ? (
+        <App {...{ ...seen, options, words, sound, takesFocus, act }} later={later.part} key={visit} />
+      ) : null,
+      mount,
+    );
   }
   let returned: ChatState["rejected"] = null;
 

@@ -1,6 +1,7 @@
 /** What every part of the window is given. */
 import type { ChatState, Given } from "../chat/state.ts";
 import type { Options } from "../contract.ts";
+import type { LaterPart } from "../later/contract.ts";
 import type { Files } from "./files.ts";
 import type { Words } from "./words.ts";
 
@@ -17,6 +18,8 @@ export interface View {
   act: Actions;
   /** Not for somebody who waits until the visitor before them is gone. */
   files?: Files;
+  /** Missing until it is fetched. */
+  later: LaterPart | undefined;
 }
 
 export interface Contact {

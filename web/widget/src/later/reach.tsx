@@ -1,31 +1,49 @@
 /** Asks how to reach a visitor who leaves, and says how the answer will come. Only the server's word is promised. */
-import { useLayoutEffect, useRef } from "preact/hooks";
-import type { ChatState, Given } from "../chat/state.ts";
-import { mailsOnly, useFields } from "./fields.tsx";
-import { around } from "./links.tsx";
-import type { View } from "./view.ts";
+import type { Given } from "../chat/state.ts";
+import { around } from "../window/links.tsx";
+import { mailsOnly } from "../window/ways.ts";
+import type { LaterHost, Scene } from "./contract.ts";
+import { WORDS } from "./words.ts";
+
+type State = Scene["state"];
+
+/** A number among words has nine digits or more: a date has eight. */
+const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
 
 /** Servers of earlier releases take no contact after the first message. */
-const takesContact = ({ info }: ChatState) => !!info?.answers_by;
+const takesContact = ({ info }: State) => !!info?.answers_by;
 
-function addressOf({ contact, identity }: ChatState) {
+function addressOf({ contact, identity }: State) {
   const known = identity?.given ?? contact ?? identity?.visitor;
   return known?.phone || known?.email;
 }
 
 /** Not before the first message is stored: the question would push "Not sent" out of sight. */
-export function isToBeAsked(state: ChatState): boolean {
+export function isToBeAsked(state: State): boolean {
   return takesContact(state) && state.timeline.upTo > 0 && !state.identity?.asked && !addressOf(state);
 }
 
+/** The last number that the visitor wrote in a message. */
+function writtenNumber({ timeline }: State): string {
+  let written = "";
+  for (const { author, body } of timeline.messages) {
+    if (author === "visitor") written = PHONE.exec(body)?.[0] ?? written;
+  }
+  return written;
+}
+
 /** It takes the focus only if the visitor has `called` it up. */
-export function Question(view: View & { called: boolean; done: () => void }) {
-  const { state, words, act, called, done } = view;
+export function Question(
+  { useFields, useLayoutEffect }: LaterHost,
+  scene: Scene & { called: boolean; done: () => void },
+) {
+  const { state, options, act, called, done } = scene;
+  const words = WORDS[options.locale];
   const answer = (given?: Given) => {
     act.give(given);
     done();
   };
-  const { form, contact, otherWay } = useFields(view, false, answer);
+  const { form, contact, otherWay } = useFields(scene, false, answer, writtenNumber(state));
   useLayoutEffect(() => {
     if (called) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
   }, [called]);
@@ -47,7 +65,9 @@ export function Question(view: View & { called: boolean; done: () => void }) {
   );
 }
 
-export function Reach({ state, words, act, change }: View & { change: () => void }) {
+export function Reach({ useLayoutEffect, useRef }: LaterHost, scene: Scene & { change: () => void }) {
+  const { state, options, act, change } = scene;
+  const words = WORDS[options.locale];
   const { identity, contact, contactRefused, info } = state;
   const changeable = takesContact(state);
   const address = addressOf(state);
@@ -69,7 +89,7 @@ export function Reach({ state, words, act, change }: View & { change: () => void
   return (
     <div class="reach row">
       <p>
-        {identity?.given && around(`% · ${words.sending}`, address)}
+        {identity?.given && around(`% · ${scene.words.sending}`, address)}
         <span role="status" aria-live={isNews.current ? "polite" : "off"}>
           {contactRefused && <span class="problem">{words.notChanged} </span>}
           {!identity?.given && (changeable ? contact : info) && promise}

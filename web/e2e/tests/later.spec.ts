@@ -1,0 +1,51 @@
+/** The part of the window that comes when the visitor writes. */
+import { expect, test } from "../fixtures.ts";
+
+const PART = "**/widget/later-*";
+
+test.beforeEach(async ({ page, server }) => {
+  Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
+  await page.clock.install();
+  await page.goto(`${server.url}/demo`);
+});
+
+test("it is fetched with the first letter", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await expect(page.getByLabel("It is urgent")).toBeVisible();
+  expect(server.requests.join()).not.toContain("/widget/later-");
+  await page.keyboard.type("M");
+  await expect.poll(() => server.requests.join()).toContain("/widget/later-");
+});
+
+test("the chat works without it, and catches up when it comes", async ({ page, server, visitor }) => {
+  await page.route(PART, (route) => route.abort());
+  await visitor.open();
+  await visitor.writeFirst();
+  await expect.poll(() => server.chat.log.length).toBe(1);
+  server.chat.agentSays("See https://harbor.example");
+  await expect(visitor.log).toContainText("See https://harbor.example");
+  await visitor.say("Thanks");
+  await expect.poll(() => server.chat.log.length).toBe(3);
+  await expect(visitor.question).toBeHidden();
+
+  await page.unroute(PART);
+  await visitor.waitFor(visitor.question);
+  await expect(visitor.log.getByRole("link")).toHaveAttribute("href", "https://harbor.example");
+  await expect(visitor.composer).toBeFocused();
+});
+
+test("no number is taken without the carriers' sentence", async ({ page, server, visitor }) => {
+  const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
+  Object.assign(server.chat.info, { contact_first: true, text_terms });
+  await page.route(PART, (route) => route.abort());
+  await visitor.open();
+  await expect(page.getByLabel("It is urgent")).toBeVisible();
+  await expect(page.locator("#phone")).toHaveCount(0);
+  await visitor.writeFirst();
+
+  await page.unroute(PART);
+  await visitor.waitFor(visitor.question);
+  await expect(page.locator("#phone")).toHaveAccessibleDescription(/agree to text messages/);
+  await visitor.leaveNumber();
+  await expect.poll(() => server.chat.changes).toMatchObject([{ agrees_to_texts: true }]);
+});

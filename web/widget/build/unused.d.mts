@@ -1,1 +1,0 @@
-export function withoutUnused(code: string): string;

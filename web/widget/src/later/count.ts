@@ -1,0 +1,27 @@
+/** How many answers are new: shown on the button, and said. */
+
+/** Styles are set by script, which a policy against inline styles allows. */
+function add(parent: Element, style: string): HTMLElement {
+  const element = document.createElement("b");
+  element.style.cssText = `position:absolute;${style}`;
+  parent.append(element);
+  return element;
+}
+
+export function drawCount(frame: HTMLElement): (count: number) => void {
+  const button = frame.querySelector("button") as HTMLElement;
+  const badge = add(
+    button,
+    "top:-5px;inset-inline-end:-5px;min-width:12px;padding:0 3px;border:2px solid #fff;" +
+      "border-radius:12px;background:#b3261e;color:#fff;font:700 13px/18px system-ui;text-align:center",
+  );
+  const speech = add(frame, "width:1px;height:1px;overflow:hidden;clip-path:inset(50%)");
+  speech.setAttribute("aria-live", "polite");
+  badge.hidden = true;
+  return (count) => {
+    badge.hidden = !count;
+    badge.textContent = count > 9 ? "9+" : `${count}`;
+    const said = (count && button.getAttribute("aria-label")) || "";
+    if (speech.textContent !== said) speech.textContent = said;
+  };
+}
