@@ -164,6 +164,20 @@ test("a first message that comes back to the form brings its files", async ({ pa
   await expect.poll(() => server.files.received).toEqual([PDF]);
 });
 
+test("a first message that is refused for its files says so", async ({ page, server, visitor }) => {
+  server.refusals.push({ status: 422, body: { errors: [{ pointer: "/files" }] } });
+  await choose(page, PDF);
+  await page.locator("#body").fill("Hello");
+  await press(page, "Send");
+  await expect(page.getByRole("alert")).toHaveText("Files cannot be sent right now. Describe it in words.");
+  await expect(page.locator("#body")).toHaveValue("Hello");
+  await press(page, "Remove: Offer.pdf");
+  await expect(page.getByRole("alert")).toBeHidden();
+  await press(page, "Send");
+  await expect(visitor.log).toContainText("Hello");
+  await expect.poll(() => server.chat.log).toMatchObject([{ body: "Hello" }]);
+});
+
 test("a visitor who is forgotten leaves no file behind, also where the window is not loaded", async ({
   page,
   visitor,

@@ -35,6 +35,8 @@ export const start: FilesModule["start"] = (host) => {
   return {
     see(state, more) {
       const scene = { ...state, ...more };
+      const atFault = (scene.rejected !== context.scene.rejected && scene.rejected?.fields) || [];
+      if (atFault.some((field) => field.startsWith("files"))) outgoing.note = "off";
       context.scene = scene;
       outgoing.follow();
       stored.follow();
