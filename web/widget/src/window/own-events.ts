@@ -19,8 +19,8 @@ export function keepEventsIn(host: HTMLElement): void {
     event.stopImmediatePropagation();
     // Safari ends the composing before the Enter that chooses a word, and gives that key the code 229.
     if (type !== "keydown" || isComposing || keyCode === 229) return;
-    // This copy does not leave the shadow root.
-    const copy = new KeyboardEvent(type, { key, shiftKey, bubbles: true, cancelable: true });
+    // This copy does not leave the shadow root. In Firefox a KeyboardEvent would, and would come back here.
+    const copy = Object.assign(new Event(type, { bubbles: true, cancelable: true }), { key, shiftKey });
     if (!event.composedPath()[0]?.dispatchEvent(copy)) event.preventDefault();
   };
   const shield = (event: Event) => {
