@@ -1,0 +1,46 @@
+//! Writes photos and recordings anew, so that nothing is kept of what a stranger sent but pixels and sound.
+//!
+//! Everything here blocks, and goes by the content of a file, never by its name or stated type.
+
+mod photo;
+mod voice;
+
+pub use photo::{READS_HEIC, photo};
+pub use voice::voice;
+
+/// A file as it is stored.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Remade {
+    pub media_type: &'static str,
+    pub full: Vec<u8>,
+    /// A photo's small copy; empty for other files.
+    pub small: Vec<u8>,
+    /// A photo's width and height, upright.
+    pub size: Option<(u32, u32)>,
+    pub duration_ms: Option<u32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Refusal {
+    #[error("This is not a photo or a PDF, or it is damaged. Take a screenshot of it and send that.")]
+    Unreadable,
+    #[error("This photo's format (HEIC) cannot be read here. Take a screenshot of it and send that.")]
+    Heic,
+    #[error("This photo is too large to be opened here. Take a screenshot of it and send that.")]
+    TooManyPixels,
+    #[error("This is not a voice message of at most two minutes. Record it again.")]
+    NoRecording,
+}
+
+/// Readers look for the signature in the first kilobyte.
+pub fn is_pdf(bytes: &[u8]) -> bool {
+    image::guess_format(bytes).is_err() && bytes.windows(5).take(1024).any(|window| window == b"%PDF-")
+}
+
+/// A PDF cannot be written anew, so it must only ever be downloaded.
+pub fn document(bytes: Vec<u8>) -> Result<Remade, Refusal> {
+    if !is_pdf(&bytes) {
+        return Err(Refusal::Unreadable);
+    }
+    Ok(Remade { media_type: "application/pdf", full: bytes, ..Remade::default() })
+}

@@ -1,0 +1,107 @@
+//! Any picture becomes two upright JPEGs without metadata.
+//!
+//! WebP is left to browsers: its decoder has no limit for its tables, and takes 400 MB for a file of one pixel.
+
+#[cfg(any(test, feature = "heic"))]
+mod heic;
+mod memory;
+
+use std::io::Cursor;
+
+use image::codecs::jpeg::JpegEncoder;
+use image::metadata::Orientation;
+use image::{DynamicImage, ImageDecoder as _, ImageEncoder as _, ImageError, ImageReader, Limits, RgbImage};
+
+use crate::{Refusal, Remade};
+
+pub const READS_HEIC: bool = cfg!(feature = "heic");
+
+/// What decoding may take, beside the file itself.
+const MEMORY_MAX: u64 = 100_000_000;
+/// Of that, what a decoder may take by itself: the profile and texts of a PNG, which are packed, or the frame of a GIF.
+const DECODER_MEMORY_MAX: u64 = 8_000_000;
+/// The longest side in pixels, and the JPEG quality.
+const FULL: (u32, u8) = (2_048, 82);
+const SMALL: (u32, u8) = (480, 70);
+const PROFILE_BYTES_MAX: usize = 4_096;
+
+struct Decoded {
+    pixels: DynamicImage,
+    orientation: Orientation,
+    profile: Option<Vec<u8>>,
+}
+
+pub fn photo(bytes: Vec<u8>) -> Result<Remade, Refusal> {
+    let Decoded { pixels, orientation, profile } = decode(&bytes)?;
+    drop(bytes);
+    // Shrinking comes first, because turning makes a copy.
+    let mut pixels = DynamicImage::from(on_white(within(pixels, FULL.0)));
+    pixels.apply_orientation(orientation);
+    Ok(Remade {
+        media_type: "image/jpeg",
+        size: Some((pixels.width(), pixels.height())),
+        full: jpeg(&pixels, FULL.1, profile.clone())?,
+        small: jpeg(&within(pixels, SMALL.0), SMALL.1, profile)?,
+        duration_ms: None,
+    })
+}
+
+/// Of an animation, the first frame.
+fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
+    if matches!(bytes.get(4..12), Some(b"ftypheic" | b"ftypheix" | b"ftyphevc" | b"ftypmif1" | b"ftypmsf1")) {
+        #[cfg(feature = "heic")]
+        return heic::decode(bytes);
+        #[cfg(not(feature = "heic"))]
+        return Err(Refusal::Heic);
+    }
+    let format = image::guess_format(bytes)?;
+    let mut reader = ImageReader::with_format(Cursor::new(bytes), format);
+    let mut limits = Limits::default();
+    limits.max_alloc = Some(DECODER_MEMORY_MAX);
+    reader.limits(limits);
+    let mut decoder = reader.into_decoder()?;
+    if memory::to_decode(format, &decoder, bytes) > MEMORY_MAX {
+        return Err(Refusal::TooManyPixels);
+    }
+    let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
+    let profile = decoder.icc_profile().unwrap_or_default().filter(|profile| fits(profile));
+    Ok(Decoded { pixels: DynamicImage::from_decoder(decoder)?, orientation, profile })
+}
+
+/// A profile for grey or CMYK would not fit the new pixels.
+fn fits(profile: &[u8]) -> bool {
+    profile.len() <= PROFILE_BYTES_MAX && profile.get(16..20) == Some(b"RGB ")
+}
+
+/// `thumbnail` needs no memory but its result; `resize` would take 16 bytes a pixel.
+fn within(pixels: DynamicImage, side: u32) -> DynamicImage {
+    if pixels.width().max(pixels.height()) <= side { pixels } else { pixels.thumbnail(side, side) }
+}
+
+fn on_white(pixels: DynamicImage) -> RgbImage {
+    if !pixels.color().has_alpha() {
+        return pixels.into_rgb8();
+    }
+    let pixels = pixels.into_rgba8();
+    RgbImage::from_fn(pixels.width(), pixels.height(), |x, y| {
+        let [red, green, blue, alpha] = pixels.get_pixel(x, y).0;
+        let lighten = |value: u8| 255 - (u16::from(255 - value) * u16::from(alpha) / 255) as u8;
+        [red, green, blue].map(lighten).into()
+    })
+}
+
+fn jpeg(pixels: &DynamicImage, quality: u8, profile: Option<Vec<u8>>) -> Result<Vec<u8>, ImageError> {
+    let mut bytes = Vec::new();
+    let mut encoder = JpegEncoder::new_with_quality(&mut bytes, quality);
+    if let Some(profile) = profile {
+        encoder.set_icc_profile(profile).map_err(ImageError::Unsupported)?;
+    }
+    encoder.write_image(pixels.as_bytes(), pixels.width(), pixels.height(), pixels.color().into())?;
+    Ok(bytes)
+}
+
+impl From<ImageError> for Refusal {
+    fn from(error: ImageError) -> Self {
+        if matches!(error, ImageError::Limits(_)) { Self::TooManyPixels } else { Self::Unreadable }
+    }
+}
