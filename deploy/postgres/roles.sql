@@ -42,8 +42,9 @@ GRANT SELECT, INSERT, UPDATE (
     seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone
 ) ON conversations TO chat_api;
 GRANT SELECT, INSERT (
-    conversation_id, seq, id, author, client_message_id, body, created_at, via
+    conversation_id, seq, id, author, client_message_id, body, created_at, via, files
 ) ON messages TO chat_api;
+GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until) ON files TO chat_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO chat_api;
 GRANT SELECT, DELETE ON inbox TO chat_api;
 GRANT SELECT ON settings TO chat_api;
@@ -80,6 +81,9 @@ GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
 GRANT INSERT, SELECT (conversation_id) ON link_chats TO sms_notifier;
 GRANT SELECT, INSERT ON inbound_sms TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (conversation_id, used_at) ON chat_numbers TO sms_notifier;
+GRANT INSERT, SELECT (key, conversation_id, seq, position, kind, media_type, bytes, small_bytes, sms_sid, fetch_at), UPDATE (
+    media_type, bytes, small_bytes, width, height, duration_ms, refused_at, sms_sid, fetch_at
+) ON files TO sms_notifier;
 GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
 GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 
@@ -97,6 +101,8 @@ GRANT DELETE, SELECT (
 ) ON conversations TO admin_api;
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
+GRANT UPDATE (files) ON messages TO admin_api;
+GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until), DELETE ON files TO admin_api;
 GRANT SELECT, INSERT, UPDATE (due_at, notice_id), DELETE ON follow_ups TO admin_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO admin_api;
 GRANT SELECT, INSERT, DELETE ON inbox TO admin_api;

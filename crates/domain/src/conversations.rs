@@ -1,6 +1,7 @@
 //! A customer's conversation with the company: its states, and what the words in it mean.
 
 pub mod body;
+pub mod files;
 pub mod quick_reply;
 pub mod search;
 pub mod sms_answer;

@@ -71,6 +71,8 @@ ids! {
     MessageId
     /// Chosen by the client that sends a message, so that a repeated request is recognised.
     ClientMessageId
+    /// A photo, PDF or voice message.
+    FileId
     /// Something that happened and that somebody may have to be told about.
     EventId
     /// Someone whose phone is texted.

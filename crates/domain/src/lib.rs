@@ -23,6 +23,6 @@ pub mod time;
 
 pub use ids::{
     AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId, DeliveryId,
-    EventId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId, RecipientId, UserId,
+    EventId, FileId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId, RecipientId, UserId,
 };
 pub use time::{Clock, ManualClock, SystemClock, Timestamp};

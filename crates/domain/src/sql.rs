@@ -82,7 +82,7 @@ macro_rules! ids {
 
 ids! {
     AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId EventId
-    InvitationId MessageId NoteId PasskeyId RecipientId UserId
+    FileId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }
 
 /// Enums are read by their stable names, and written with `as_str`.
@@ -102,7 +102,7 @@ macro_rules! enums {
 }
 
 enums! {
-    conversations::Author conversations::ConversationStatus conversations::TextPrivacy
+    conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     people::recipient::DisabledReason people::recipient::RecipientRole people::user::UserRole
 }

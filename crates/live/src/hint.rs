@@ -28,6 +28,10 @@ pub enum ConversationActivity {
     Message {
         seq: i64,
     },
+    /// A file of this message has arrived, or was removed.
+    File {
+        seq: i64,
+    },
     /// The conversation was reassigned, closed or reopened.
     Changed,
     Typing {

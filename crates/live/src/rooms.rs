@@ -45,6 +45,8 @@ pub struct ConversationState {
 #[derive(Clone, Copy, Debug)]
 pub enum RoomEvent<'a> {
     Message(&'a Message),
+    /// A file of the message with this sequence number has arrived, or was removed.
+    File(i64),
     /// Has the user's id if the author is a user of the panel.
     Typing(Author, Option<UserId>),
     /// One side has seen the messages up to this sequence number.
@@ -97,6 +99,7 @@ impl Rooms {
     pub fn apply_hint(&self, hint: ConversationHint) {
         self.with_room(hint.conversation_id, |room| match hint.what {
             ConversationActivity::Message { seq } => room.expect(seq),
+            ConversationActivity::File { seq } => room.tell(0, RoomEvent::File(seq), &self.encoder),
             ConversationActivity::Changed => room.is_stale = true,
             ConversationActivity::Typing { author, agent } => {
                 room.tell(0, RoomEvent::Typing(author, agent), &self.encoder);

@@ -11,6 +11,7 @@ mod company;
 mod conversations;
 mod error;
 mod events;
+mod files;
 mod health;
 mod ingest;
 mod links;

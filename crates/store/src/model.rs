@@ -7,6 +7,7 @@ pub mod credential;
 pub mod delivery;
 pub(crate) mod document;
 pub mod event;
+pub mod file;
 pub mod inbound_sms;
 pub mod invitation;
 pub mod link;

@@ -7,7 +7,7 @@ use deskbell_domain::{Clock, ConversationId, Timestamp};
 
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
-use crate::model::conversation::Conversation;
+use crate::model::conversation::{Conversation, Message};
 use crate::model::reach::{InboundText, Reach, Silence, TextedChat};
 
 methods! {
@@ -19,7 +19,7 @@ methods! {
     pub read chat_of_text(text: &InboundText) -> Option<TextedChat> = customer_texts::chat_of;
     pub change discard_text(text: &InboundText) -> () = customer_texts::discard;
     /// Records that a text was added to a chat.
-    pub change settle_text(text: &InboundText, id: ConversationId, now: Timestamp) -> () = customer_texts::settle;
+    pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () = customer_texts::settle;
 
     pub read reach_of(chats: &[Conversation], default_country: Country) -> Vec<Reach> = reach::of;
 

@@ -1,9 +1,11 @@
 //! The tables, identical in both databases. A test checks them against the migrations.
 
 mod accounts;
+mod file;
 mod reach;
 
 pub use accounts::*;
+pub use file::*;
 pub use reach::*;
 
 diesel::table! {
@@ -55,6 +57,7 @@ diesel::table! {
         created_at -> Instant,
         recipient_id -> Nullable<Id>,
         via -> Nullable<Text>,
+        files -> Nullable<Text>,
     }
 }
 
@@ -287,6 +290,7 @@ diesel::table! {
         received_at -> Instant,
         state -> Text,
         chat_number -> Nullable<Text>,
+        files -> Nullable<Text>,
     }
 }
 

@@ -128,6 +128,9 @@ pub struct WidgetLook {
     /// Pages without the button.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hidden_on: Vec<PagePattern>,
+    /// Whether customers may send words only.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub refuses_files: bool,
 }
 
 /// A corner of the page.
@@ -155,6 +158,7 @@ impl Default for WidgetLook {
             contact_first: false,
             label: None,
             hidden_on: Vec::new(),
+            refuses_files: false,
         }
     }
 }

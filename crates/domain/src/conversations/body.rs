@@ -13,10 +13,13 @@ use std::fmt;
 
 use serde::Serialize;
 
+use super::files::Attachments;
+
 /// In Unicode scalar values, after trimming.
 pub const BODY_MAX_CHARS: usize = 4_000;
 
-/// The text of one message: 1 to 4,000 characters after trimming, without NUL, otherwise exactly as it was sent.
+/// The text of one message: up to 4,000 characters after trimming, without NUL, otherwise exactly as it was sent. It is empty
+/// only beside files.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct MessageBody(String);
@@ -34,8 +37,12 @@ pub enum BodyError {
 
 impl MessageBody {
     pub fn parse(raw: &str) -> Result<Self, BodyError> {
+        Self::beside(raw, &Attachments::default())
+    }
+
+    pub fn beside(raw: &str, files: &Attachments) -> Result<Self, BodyError> {
         let text = raw.trim();
-        if text.is_empty() {
+        if text.is_empty() && files.is_empty() {
             return Err(BodyError::Empty);
         }
         if exceeds(text, BODY_MAX_CHARS) {
@@ -53,10 +60,6 @@ impl MessageBody {
 
     pub fn into_string(self) -> String {
         self.0
-    }
-
-    pub fn preview(&self, max_chars: usize) -> String {
-        preview(&self.0, max_chars)
     }
 }
 
@@ -128,12 +131,12 @@ mod tests {
     #[test]
     fn preview_is_one_short_line() {
         let body = MessageBody::parse("My sink\r\n\t leaks!\u{0b}\u{7}Help\u{2028}now").unwrap();
-        assert_eq!(body.preview(100), "My sink leaks! Help now");
-        assert_eq!(body.preview(23), "My sink leaks! Help now");
-        assert_eq!(body.preview(22), "My sink leaks! Help...");
-        assert_eq!(body.preview(11), "My sink...");
-        assert_eq!(body.preview(2), "..");
-        assert_eq!(body.preview(0), "");
+        assert_eq!(preview(body.as_str(), 100), "My sink leaks! Help now");
+        assert_eq!(preview(body.as_str(), 23), "My sink leaks! Help now");
+        assert_eq!(preview(body.as_str(), 22), "My sink leaks! Help...");
+        assert_eq!(preview(body.as_str(), 11), "My sink...");
+        assert_eq!(preview(body.as_str(), 2), "..");
+        assert_eq!(preview(body.as_str(), 0), "");
     }
 
     #[test]
@@ -152,7 +155,7 @@ mod tests {
         #[test]
         fn previews_fit_and_hold_no_control_characters(raw in "(?s).{1,60}", max in 0usize..40) {
             if let Ok(body) = MessageBody::parse(&raw) {
-                let preview = body.preview(max);
+                let preview = preview(body.as_str(), max);
                 prop_assert!(preview.chars().count() <= max);
                 prop_assert!(!preview.chars().any(char::is_control));
                 prop_assert!(!preview.contains("  "));

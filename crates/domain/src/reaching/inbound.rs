@@ -1,18 +1,19 @@
 //! Turns a customer's SMS into a message.
 
 use crate::conversations::body::MessageBody;
+use crate::conversations::files::Attachments;
 use crate::phone::PhoneNumber;
 
-const PICTURE: &str = "(Sent a picture, which cannot be shown here)";
+const NOT_SHOWN: &str = "(Sent an attachment that cannot be shown here)";
 /// More than a provider passes on, and less than the limit for a message.
 const CHARS_MAX: usize = 3_000;
 const NAMED_DIGITS: usize = 4;
 
 /// `None` if it is empty or the sender is not a phone number: short codes and sender names are machines.
-pub fn message_of_text(from: &str, body: &str, has_picture: bool) -> Option<MessageBody> {
+pub fn message_of_text(from: &str, body: &str, files: &Attachments, has_others: bool) -> Option<MessageBody> {
     PhoneNumber::from_e164_stored(from).ok()?;
     let words: String = body.chars().take(CHARS_MAX).collect();
-    MessageBody::parse(&if has_picture { format!("{words} {PICTURE}") } else { words }).ok()
+    MessageBody::beside(&if has_others { format!("{words} {NOT_SHOWN}") } else { words }, files).ok()
 }
 
 /// "Phone 0199". Names appear in events, which must not contain a customer's number.

@@ -67,6 +67,7 @@ fn message(seq: i64) -> Message {
         author_id: None,
         client_message_id: ClientMessageId::from_uuid(Uuid::nil()),
         body: String::new(),
+        files: Default::default(),
         created_at: Timestamp::default(),
         recipient_id: None,
         by_text: None,

@@ -2,6 +2,7 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::reminders::{rings_as_urgent, stays_urgent};
 use deskbell_domain::people::token::TokenHash;
@@ -59,6 +60,7 @@ pub struct StartConversation {
     pub client_message_id: ClientMessageId,
     pub token_hash: TokenHash,
     pub body: String,
+    pub files: Attachments,
     pub visitor: Visitor,
     pub now: Timestamp,
     /// When the reminder is due, if reminders are on.
@@ -76,6 +78,7 @@ pub struct AppendMessage {
     pub client_message_id: ClientMessageId,
     pub token_hash: TokenHash,
     pub body: String,
+    pub files: Attachments,
     pub now: Timestamp,
     /// Set if it came by SMS.
     pub by_text: Option<TextPrivacy>,
@@ -186,7 +189,9 @@ fn decide_append(
 ) -> Outcome {
     let key = (command.conversation_id, command.client_message_id);
     if let Some(message) = known.get(&key) {
-        let same = message.author == Author::Visitor && message.body == command.body;
+        let same = message.author == Author::Visitor
+            && message.body == command.body
+            && message.files == command.files;
         return if same { Ok(Ingested::Repeated(message.clone())) } else { Err(IngestError::Conflict) };
     }
     state.last_seq += 1;
@@ -198,6 +203,7 @@ fn decide_append(
         author_id: None,
         client_message_id: command.client_message_id,
         body: command.body,
+        files: command.files,
         created_at: command.now,
         recipient_id: None,
         by_text: command.by_text,
@@ -256,6 +262,7 @@ impl StartConversation {
             author_id: None,
             client_message_id: self.client_message_id,
             body: self.body.clone(),
+            files: self.files.clone(),
             created_at: self.now,
             recipient_id: None,
             by_text: self.by_text(),

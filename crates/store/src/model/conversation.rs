@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
 use deskbell_domain::notices::network::NetworkShare;
 use deskbell_domain::notices::reminders::added::AddedLook;
@@ -135,6 +136,9 @@ pub struct Message {
     /// Set if the customer sent it by SMS.
     #[diesel(column_name = via)]
     pub by_text: Option<TextPrivacy>,
+    /// Only [`Store::messages`](crate::Store::messages) looks up whether they have come.
+    #[diesel(deserialize_as = Option<String>)]
+    pub files: Attachments,
 }
 
 impl Message {
@@ -146,6 +150,15 @@ impl Message {
     /// Empty if the text is withheld from the chat window.
     pub fn body_for_visitor(&self) -> &str {
         if self.by_text == Some(TextPrivacy::Withheld) { "" } else { &self.body }
+    }
+
+    pub fn files_for_visitor(&self) -> &[Attachment] {
+        if self.by_text == Some(TextPrivacy::Withheld) { &[] } else { &self.files }
+    }
+
+    /// The words behind a mark for the files: `(photo) Water under the sink`.
+    pub fn marked(&self) -> String {
+        self.files.marked(&self.body)
     }
 }
 
@@ -259,6 +272,7 @@ pub struct NewReply {
     /// Set if written through a link.
     pub recipient_id: Option<RecipientId>,
     pub body: String,
+    pub files: Attachments,
     pub now: Timestamp,
 }
 

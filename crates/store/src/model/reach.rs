@@ -1,5 +1,6 @@
 //! Sending unseen answers to customers by text or mail, and receiving their texts.
 
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
 use deskbell_domain::people::recipient::Recipient;
@@ -124,6 +125,8 @@ pub struct InboundText {
     pub phone: String,
     /// Already valid as a message body.
     pub body: String,
+    #[diesel(deserialize_as = Option<String>)]
+    pub files: Attachments,
     /// When the provider received it.
     pub received_at: Timestamp,
 }

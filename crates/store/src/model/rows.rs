@@ -141,6 +141,7 @@ row! {
         client_message_id: ClientMessageId,
         body: &'a str,
         via: Option<&'a str>,
+        files: Option<String>,
         created_at: Timestamp,
     }
 }
@@ -155,6 +156,7 @@ impl<'a> MessageInsert<'a> {
             client_message_id: message.client_message_id,
             body: &message.body,
             via: message.by_text.map(TextPrivacy::as_str),
+            files: message.files.to_json(),
             created_at: message.created_at,
         }
     }

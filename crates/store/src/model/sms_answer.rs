@@ -1,5 +1,6 @@
 //! Recipients' answers by SMS.
 
+use deskbell_domain::conversations::files::{Attachments, FileKind};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, RecipientId, Timestamp};
@@ -20,7 +21,8 @@ pub struct InboundSms<'a> {
     pub to: Option<&'a str>,
     /// May be empty. Must not contain NUL, which PostgreSQL rejects.
     pub body: &'a str,
-    pub has_picture: bool,
+    /// Its attachments; `None` for one that a chat cannot show.
+    pub media: &'a [Option<FileKind>],
     pub received_at: Timestamp,
 }
 
@@ -31,7 +33,11 @@ pub(crate) struct SmsAnswerRow {
     pub(crate) sid: String,
     pub(crate) recipient_id: RecipientId,
     pub(crate) body: String,
-    pub(crate) has_picture: bool,
+    /// Whether it has an attachment that cannot be passed on. It has no `files` then.
+    #[diesel(column_name = has_picture)]
+    pub(crate) has_other_media: bool,
+    #[diesel(deserialize_as = Option<String>)]
+    pub(crate) files: Attachments,
     pub(crate) received_at: Timestamp,
     pub(crate) chat_number: Option<String>,
 }
@@ -72,8 +78,8 @@ pub enum SettledAnswer {
     Refused,
     /// There is no chat it could belong to.
     NoChat,
-    /// It has a picture, which chats cannot show, and was discarded.
-    Picture,
+    /// It has an attachment that chats cannot show, and was discarded. Has the customer who was told of last.
+    Attachment(Option<TextedCustomer>),
 }
 
 /// A customer whom a recipient was notified about, with what identifies them.

@@ -33,6 +33,7 @@ pub(crate) mod audit;
 pub(crate) mod company;
 pub(crate) mod conversations;
 pub(crate) mod events;
+pub(crate) mod files;
 pub(crate) mod health;
 pub(crate) mod links;
 pub(crate) mod notices;

@@ -37,13 +37,14 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{Id, Instant, Text};
+    use crate::sql::{Id, Instant, Nullable, Text};
 
     customer_texts (id) {
         id -> Id,
         phone -> Text,
         body -> Text,
         received_at -> Instant,
+        files -> Nullable<Text>,
     }
 }
 

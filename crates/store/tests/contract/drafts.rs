@@ -46,6 +46,7 @@ pub fn start_by(clock: &dyn Clock, body: &str) -> StartConversation {
         client_message_id: ClientMessageId::mint(clock),
         token_hash: any_hash(),
         body: body.to_owned(),
+        files: Default::default(),
         visitor: Visitor::default(),
         now: clock.now(),
         unassigned_due_at: None,
@@ -61,6 +62,7 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         client_message_id: ClientMessageId::mint(&db.clock),
         token_hash: to.token_hash,
         body: body.to_owned(),
+        files: Default::default(),
         now: db.now(),
         needs_answer: true,
         is_over: false,
@@ -95,6 +97,7 @@ pub fn reply(db: &Db, to: &StartConversation, author_id: Option<UserId>, body: &
         author_id,
         recipient_id: None,
         body: body.to_owned(),
+        files: Default::default(),
         now: db.now(),
     }
 }

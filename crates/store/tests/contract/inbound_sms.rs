@@ -20,7 +20,7 @@ on_both_databases![
 
 pub async fn heed(db: &Db, store: &Store, from: &Recipient, sid: &str, wish: SmsWish) -> TakenIn {
     let from = from.phone.as_e164();
-    let sms = InboundSms { sid, from, to: None, body: "Yes", has_picture: false, received_at: db.now() };
+    let sms = InboundSms { sid, from, to: None, body: "Yes", media: &[], received_at: db.now() };
     store.heed_sms(&sms, wish).await.unwrap()
 }
 

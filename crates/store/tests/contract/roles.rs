@@ -44,19 +44,19 @@ async fn each_role_sees_its_own_tables_only() {
         (
             "chat_api",
             "__diesel_schema_migrations blocked_numbers conversations customer_reach customer_texts daily_secrets \
-             emergencies heartbeats inbox installations messages outbox \
+             emergencies files heartbeats inbox installations messages outbox \
              sender_budgets settings silenced users visitor_keys visitor_presence",
         ),
         (
             "sms_notifier",
             "__diesel_schema_migrations attempts blocked_numbers chat_numbers conversations customer_reach customer_texts \
-             dead_letters deliveries follow_ups heartbeats inbound_sms inbox link_chats links \
+             dead_letters deliveries files follow_ups heartbeats inbound_sms inbox link_chats links \
              outbox recipients sender_budgets settings silenced sms_answers visitor_keys",
         ),
         (
             "admin_api",
             "__diesel_schema_migrations attempts audit blocked_numbers chat_numbers conversations customer_reach \
-             daily_secrets dead_letters deliveries emergencies follow_ups heartbeats inbound_sms inbox \
+             daily_secrets dead_letters deliveries emergencies files follow_ups heartbeats inbound_sms inbox \
              installations invitations link_chats links messages notes opened_chats outbox passkey_challenges passkeys \
              recipients recovery_codes sender_budgets sessions settings setup_codes silenced sms_answers sms_choices totp users \
              visitor_keys visitor_presence",

@@ -52,7 +52,7 @@ async fn text(db: &Db, to: &Recipient, chat: &StartConversation, kind: NoticeKin
 
 pub async fn keep(db: &Db, store: &Store, from: &Recipient, sid: &str, body: &str) -> bool {
     let from = from.phone.as_e164();
-    let sms = InboundSms { sid, from, to: None, body, has_picture: false, received_at: db.now() };
+    let sms = InboundSms { sid, from, to: None, body, media: &[], received_at: db.now() };
     store.keep_sms_answer(&sms).await.unwrap()
 }
 

@@ -42,7 +42,7 @@ impl Phone<'_> {
     pub fn meaning<'w>(&self, said: Said<'w>) -> Meaning<'w> {
         match said {
             Said::Nothing => Meaning::Nothing,
-            Said::Picture => Meaning::Picture,
+            Said::Attachment => Meaning::Attachment,
             Said::Number(number, words) => self.chosen_by(number).unwrap_or_else(|| self.of_words(words)),
             Said::Words(words) if choices::is_zero(words) => Meaning::Refused,
             Said::Words(words) => self
@@ -57,7 +57,7 @@ impl Phone<'_> {
     pub fn keeps(&self, written_at: Timestamp, words: &str, meaning: &Meaning<'_>) -> bool {
         let age = self.now.since(written_at);
         match meaning {
-            Meaning::Nothing | Meaning::Picture | Meaning::Wait(_) => true,
+            Meaning::Nothing | Meaning::Attachment | Meaning::Wait(_) => true,
             Meaning::For { is_named: true, .. } => true,
             Meaning::Chosen(id) => {
                 let is_known = |chat: &KnownChat| chat.id == *id && chat.known_since <= written_at;

@@ -201,7 +201,7 @@ fn words_are_for_the_one_customer_who_was_told_of() {
     assert_eq!(road.writes("On my way"), words_for(ada, "On my way"));
     assert_eq!(road.writes("1"), Meaning::Take(ada));
     assert_eq!(road.writes("2"), words_for(ada, "2"), "an answer");
-    assert_eq!(road.phone().meaning(Said::Picture), Meaning::Picture);
+    assert_eq!(road.phone().meaning(Said::Attachment), Meaning::Attachment);
     road.clock.advance(24 * 60 * MINUTE);
     assert_eq!(road.writes("On my way"), words_for(ada, "On my way"), "there was no other");
     road.clock.advance(24 * 60 * MINUTE);

@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::reaching::{reach, visitor_keys};
-use super::{Conn, blocking, change};
+use super::{Conn, blocking, change, files};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
 use crate::schema::{conversations, messages};
 use crate::sql::Instant;
@@ -53,6 +53,7 @@ pub(crate) async fn messages(
         .await?;
     let has_more = messages.len() > usize::from(limit);
     messages.truncate(usize::from(limit));
+    files::fill(conn, &mut messages).await?;
     Ok(MessagePage { messages, has_more })
 }
 
@@ -87,7 +88,8 @@ pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Repl
         if let Some(message) = known {
             let same = message.author == Author::Agent
                 && message.author_id == reply.author_id
-                && message.body == reply.body;
+                && message.body == reply.body
+                && message.files == reply.files;
             return Err(ReplyAbort::Known(if same { Replied::Repeated(message) } else { Replied::Conflict }));
         }
         Ok(Replied::Created(write_reply(conn, reply, seq).await?))
@@ -141,6 +143,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             messages::author_id.eq(reply.author_id),
             messages::client_message_id.eq(reply.client_message_id),
             messages::body.eq(&reply.body),
+            messages::files.eq(reply.files.to_json()),
             messages::created_at.eq(reply.now),
             messages::recipient_id.eq(reply.recipient_id),
         ))

@@ -14,7 +14,7 @@ use diesel::sql_types::{Binary, Bool};
 use diesel_async::RunQueryDsl;
 
 use super::notices::due::lock_deliveries;
-use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, retention};
+use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, files, retention};
 use crate::model::admin::AuditEntry;
 use crate::model::claim::NOTIFIER;
 use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
@@ -77,14 +77,15 @@ pub(crate) async fn erase(
 
 /// The labels (name or excerpt) for these customers in questions that ask a recipient whom an answer is for.
 async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Vec<String>> {
-    let said: Vec<(Option<String>, String)> = messages::table
+    let said: Vec<(Option<String>, files::Said)> = messages::table
         .inner_join(conversations::table)
         .filter(messages::conversation_id.eq_any(keys))
         .filter(messages::author.eq(Author::Visitor.as_str()))
-        .select((conversations::name, substr(messages::body, 1, LABELLED_CHARS)))
+        .select((conversations::name, (substr(messages::body, 1, LABELLED_CHARS), messages::files)))
         .load(conn)
         .await?;
-    let labels = said.iter().flat_map(|(name, words)| {
+    let labels = said.into_iter().flat_map(|(name, said)| {
+        let words = &files::words_or_mark(said);
         let alone = words.chars().take(WORDS_ALONE_CHARS).collect::<String>();
         let [unique, shared] =
             [false, true].map(|needs_words| label(name.as_deref(), Some(words), needs_words));

@@ -67,7 +67,7 @@ pub(super) async fn tell(
     };
     let Some(person) = setup.recipients.iter().find(is_meant) else { return Ok(()) };
     let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
-    let first_words = first.as_ref().map_or("", |first| &first.body);
+    let first_words = &first.map(|first| first.marked()).unwrap_or_default();
     let now = clock.now();
     let notice = |person: &Recipient| {
         let due_at = occasion.due_at(person, is_at_desk, &setup.settings, now);

@@ -107,7 +107,7 @@ fn same_start(start: &StartConversation, known: Option<&(Vec<u8>, Message)>) -> 
     let Some((hash, message)) = known else { return Err(IngestError::Conflict) };
     let own = <[u8; 32]>::try_from(hash.as_slice())
         .is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&start.token_hash));
-    if own && message.body == start.body {
+    if own && message.body == start.body && message.files == start.files {
         Ok(Ingested::Repeated(message.clone()))
     } else {
         Err(IngestError::Conflict)

@@ -12,6 +12,7 @@ use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
 use super::Conn;
+use super::files::{self, Said};
 use super::people::recipients;
 use super::search::SearchIn;
 use crate::model::conversation::{
@@ -188,7 +189,7 @@ pub(crate) async fn previews(
     conn: &mut Conn,
     ids: &[ConversationId],
 ) -> QueryResult<HashMap<ConversationId, Preview>> {
-    type Row = (ConversationId, Author, Option<UserId>, Option<RecipientId>, String);
+    type Row = (ConversationId, Author, Option<UserId>, Option<RecipientId>, Said);
     let rows: Vec<Row> = messages::table
         .inner_join(conversations::table)
         .filter(conversations::id.eq_any(ids))
@@ -198,12 +199,12 @@ pub(crate) async fn previews(
             messages::author,
             messages::author_id,
             messages::recipient_id,
-            substr(messages::body, 1, PREVIEW_CHARS),
+            (substr(messages::body, 1, PREVIEW_CHARS), messages::files),
         ))
         .load(conn)
         .await?;
-    let preview = |(id, author, author_id, recipient_id, body): Row| {
-        (id, Preview { author, author_id, recipient_id, body })
+    let preview = |(id, author, author_id, recipient_id, said): Row| {
+        (id, Preview { author, author_id, recipient_id, body: marked(said) })
     };
     Ok(rows.into_iter().map(preview).collect())
 }
@@ -213,10 +214,15 @@ pub(crate) async fn first_words(
     conn: &mut Conn,
     ids: &[ConversationId],
 ) -> QueryResult<Vec<(ConversationId, String)>> {
-    messages::table
+    let rows: Vec<(ConversationId, Said)> = messages::table
         .filter(messages::conversation_id.eq_any(ids))
         .filter(messages::seq.eq(1))
-        .select((messages::conversation_id, substr(messages::body, 1, PREVIEW_CHARS)))
+        .select((messages::conversation_id, (substr(messages::body, 1, PREVIEW_CHARS), messages::files)))
         .load(conn)
-        .await
+        .await?;
+    Ok(rows.into_iter().map(|(id, said)| (id, marked(said))).collect())
+}
+
+fn marked(said: Said) -> String {
+    files::marked(said).chars().take(PREVIEW_CHARS as usize).collect()
 }

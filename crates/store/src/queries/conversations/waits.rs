@@ -183,7 +183,8 @@ pub(crate) async fn unknown_to_phone(
     let known = conversation.seen_by_agent.max(FIRST_SEQ);
     let said =
         said_after(conn, id, known, conversation.waiting_since.map(|since| since.max(told_at))).await?;
-    Ok(said.into_iter().find(|message| message.created_at > told_at && !needs_no_answer(&message.body)))
+    let needs_answer = |message: &Message| !message.files.is_empty() || !needs_no_answer(&message.body);
+    Ok(said.into_iter().find(|message| message.created_at > told_at && needs_answer(message)))
 }
 
 /// Restarts the wait from a message that the answer did not cover, and makes it due now.

@@ -1,10 +1,12 @@
 //! Inbound SMS. The id is recorded in the transaction that acts on the SMS.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::files::Attachments;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::files::mms;
 use super::people::recipients;
 use super::reaching::{customer_texts, silenced};
 use super::{Conn, chat_numbers};
@@ -71,12 +73,16 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
         Some(to) if chat_numbers::touch(conn, sender, to, sms.received_at).await? => Some(to),
         _ => None,
     };
+    let has_other_media = sms.media.contains(&None);
+    let files = if has_other_media { Attachments::default() } else { mms::announce(sms) };
+    mms::hold(conn, sms, &files).await?;
     let kept = diesel::insert_into(sms_answers::table)
         .values((
             sms_answers::sid.eq(sms.sid),
             sms_answers::recipient_id.eq(sender),
             sms_answers::body.eq(sms.body),
-            sms_answers::has_picture.eq(sms.has_picture),
+            sms_answers::has_picture.eq(has_other_media),
+            sms_answers::files.eq(files.to_json()),
             sms_answers::received_at.eq(sms.received_at),
             sms_answers::state.eq("new"),
             sms_answers::chat_number.eq(chat_number),

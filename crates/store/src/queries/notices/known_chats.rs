@@ -111,14 +111,15 @@ pub(crate) async fn customer(
     let Some(conversation) = conversation::find(conn, id).await? else { return Ok(None) };
     let told_at =
         known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.told_at);
-    let last_words: Option<(String, Timestamp)> = messages::table
+    let last: Option<(super::files::Said, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor.as_str()))
         .order((messages::created_at.gt(told_at), messages::seq.desc()))
-        .select((messages::body, messages::created_at))
+        .select(((messages::body, messages::files), messages::created_at))
         .first(conn)
         .await
         .optional()?;
+    let last_words = last.map(|(said, at)| (super::files::words_or_mark(said), at));
     let needs_words = match &conversation.name {
         Some(name) => {
             known.iter().any(|chat| chat.id != id && chat.is_called(name))
@@ -238,4 +239,14 @@ async fn told_chats(
         }
     }
     Ok(told)
+}
+
+/// The customer whom the phone was told of last.
+pub(crate) async fn latest(
+    conn: &mut Conn,
+    known: &[KnownChat],
+    phone: RecipientId,
+) -> QueryResult<Option<TextedCustomer>> {
+    let Some(latest) = known.iter().max_by_key(|chat| chat.told_at) else { return Ok(None) };
+    customer(conn, known, latest.id, phone).await
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::sms_answer::{Choice, KnownChat, Meaning, Phone, Question, Said, read};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp};
@@ -15,15 +16,15 @@ use super::company::settings;
 use super::conversations::{change, conversation, open_windows, waits};
 use super::people::recipients;
 use super::reaching::unseen_answers;
-use super::{Conn, audit, events, known_chats};
+use super::{Conn, audit, events, files, known_chats};
 use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer, SmsAnswerRow};
 use crate::schema::{messages, sms_answers, sms_choices};
 use crate::sql::SqlJson;
 
-/// The sender is told only once within this time that pictures are not delivered.
-const PICTURES_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
+/// The sender is told only once within this time that attachments are not delivered.
+const ATTACHMENTS_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
 
 /// Texts beyond this many within `LATELY` get no reply, so that an auto-responder cannot loop.
 const ANSWERED_MAX: i64 = 20;
@@ -112,23 +113,19 @@ async fn act(
         colleagues: &colleagues,
         now,
     };
-    let meaning = phone.meaning(if sms.has_picture { Said::Picture } else { read(&sms.body, &company) });
+    let meaning = phone.meaning(said(sms, &company));
     let (going, left): (Vec<_>, Vec<_>) =
         waiting.iter().partition(|waiting| phone.keeps(waiting.received_at, &waiting.body, &meaning));
     settled(conn, &left).await?;
-    if let Meaning::Wait(words) | Meaning::Ask(Question { words: Some(words), .. }) = meaning {
-        wait(conn, sms, words).await?;
-    } else {
-        settled(conn, &[sms]).await?;
-    }
+    let is_held = hold_or_settle(conn, sms, &meaning).await?;
     let settled = match meaning {
         Meaning::Nothing | Meaning::Wait(_) => SettledAnswer::Quiet,
         Meaning::Refused => SettledAnswer::Refused,
-        // Always report a picture whose text was lost with it.
-        Meaning::Picture if sms.body.trim().is_empty() && is_one_of_several_pictures(conn, sms).await? => {
+        // Always report an attachment whose text was lost with it.
+        Meaning::Attachment if sms.body.trim().is_empty() && is_one_of_several(conn, sms).await? => {
             SettledAnswer::Quiet
         }
-        Meaning::Picture => SettledAnswer::Picture,
+        Meaning::Attachment => SettledAnswer::Attachment(known_chats::latest(conn, &known, sender.id).await?),
         Meaning::NoChat => {
             choose(conn, sms, &Choice { offered: Vec::new(), chosen: None, at: now }).await?;
             SettledAnswer::NoChat
@@ -136,21 +133,21 @@ async fn act(
         Meaning::Ask(question) => {
             let asked = Choice { offered: question.offered.clone(), chosen: None, at: now };
             choose(conn, sms, &asked).await?;
-            let has_words = question.words.is_some() || !going.is_empty();
-            ask(conn, &known, &question, sender.id, has_words).await?
+            ask(conn, &known, &question, sender.id, (is_held, !going.is_empty())).await?
         }
         Meaning::For { chat, words, is_confirmed, .. } => {
-            send(conn, &known, chat, (sender.id, &[words]), how, is_confirmed).await?
+            send(conn, &known, chat, (sender.id, &[(words, &sms.files)]), how, is_confirmed).await?
         }
         Meaning::Chosen(id) | Meaning::Take(id) => {
             let offered = choice.map_or_else(|| vec![id], |choice| choice.offered);
             choose(conn, sms, &Choice { offered, chosen: Some(id), at: now }).await?;
-            if going.is_empty() {
+            let held = going.iter().map(|waiting| (&*waiting.body, &waiting.files));
+            let texts: Vec<_> = held.chain((!sms.files.is_empty()).then_some(("", &sms.files))).collect();
+            if texts.is_empty() {
                 take(conn, &known, id, sender.id, how.clock.now()).await?
             } else {
                 settled(conn, &going).await?;
-                let words: Vec<&str> = going.iter().map(|waiting| &*waiting.body).collect();
-                send(conn, &known, id, (sender.id, &words), how, true).await?
+                send(conn, &known, id, (sender.id, &texts), how, true).await?
             }
         }
     };
@@ -161,6 +158,14 @@ async fn act(
         is_last_answered: false,
         is_in_thread: sms.chat_number.is_some(),
     })
+}
+
+fn said<'a>(sms: &'a SmsAnswerRow, company: &str) -> Said<'a> {
+    match read(&sms.body, company) {
+        _ if sms.has_other_media => Said::Attachment,
+        Said::Nothing if !sms.files.is_empty() => Said::Words(""),
+        said => said,
+    }
 }
 
 async fn colleagues(conn: &mut Conn, sender: RecipientId) -> QueryResult<Vec<String>> {
@@ -180,12 +185,15 @@ async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnsw
     Ok(asked.into_iter().filter(|earlier| earlier.chat_number == sms.chat_number).collect())
 }
 
-/// Holds the text until the sender picks a customer.
-async fn wait(conn: &mut Conn, sms: &SmsAnswerRow, words: &str) -> QueryResult<usize> {
-    diesel::update(sms_answers::table.find(&sms.sid))
-        .set((sms_answers::state.eq("asked"), sms_answers::body.eq(words)))
-        .execute(conn)
-        .await
+/// Holds the text if the sender has yet to pick a customer for it, and returns whether it does.
+async fn hold_or_settle(conn: &mut Conn, sms: &SmsAnswerRow, meaning: &Meaning<'_>) -> QueryResult<bool> {
+    let words = match meaning {
+        Meaning::Wait(words) | Meaning::Ask(Question { words: Some(words), .. }) => words,
+        Meaning::Ask(_) if !sms.files.is_empty() => "",
+        _ => return settled(conn, &[sms]).await.map(|_| false),
+    };
+    let held = (sms_answers::state.eq("asked"), sms_answers::body.eq(words));
+    diesel::update(sms_answers::table.find(&sms.sid)).set(held).execute(conn).await.map(|_| true)
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.
@@ -197,14 +205,14 @@ async fn settled(conn: &mut Conn, these: &[&SmsAnswerRow]) -> QueryResult<usize>
         .await
 }
 
-/// Consecutive pictures get one reply, which also stops an auto-responder that sends them.
-async fn is_one_of_several_pictures(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<bool> {
+/// Consecutive attachments get one reply, which also stops an auto-responder that sends them.
+async fn is_one_of_several(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<bool> {
     let before = sms_answers::table
         .filter(sms_answers::recipient_id.eq(sms.recipient_id))
         .filter(sms_answers::has_picture.eq(true))
         .filter(sms_answers::sid.ne(&sms.sid))
         .filter(sms_answers::received_at.le(sms.received_at))
-        .filter(sms_answers::received_at.gt(sms.received_at.minus(PICTURES_IN_A_ROW)));
+        .filter(sms_answers::received_at.gt(sms.received_at.minus(ATTACHMENTS_IN_A_ROW)));
     diesel::select(diesel::dsl::exists(before)).get_result(conn).await
 }
 
@@ -213,7 +221,7 @@ async fn send(
     conn: &mut Conn,
     known: &[KnownChat],
     id: ConversationId,
-    (sender, words): (RecipientId, &[&str]),
+    (sender, texts): (RecipientId, &[(&str, &Attachments)]),
     how: &SettleAnswer<'_>,
     is_confirmed: bool,
 ) -> QueryResult<SettledAnswer> {
@@ -223,9 +231,9 @@ async fn send(
         (Some(chat), Some(told_at)) => waits::unknown_to_phone(conn, &chat, told_at).await?,
         _ => None,
     };
-    let mut messages = Vec::with_capacity(words.len());
-    for words in words {
-        let Ok(body) = MessageBody::parse(words) else { continue };
+    let mut messages = Vec::with_capacity(texts.len());
+    for (words, files) in texts {
+        let Ok(body) = MessageBody::beside(words, files) else { continue };
         let reply = NewReply {
             conversation_id: id,
             id: MessageId::mint(how.clock),
@@ -233,10 +241,15 @@ async fn send(
             author_id: None,
             recipient_id: Some(sender),
             body: body.into_string(),
+            files: (*files).clone(),
             now: how.clock.now(),
         };
-        messages.extend(conversation::add_reply(conn, &reply).await?);
+        if let Some(message) = conversation::add_reply(conn, &reply).await? {
+            files::mms::attach(conn, &message, reply.now).await?;
+            messages.push(message);
+        }
     }
+    files::fill(conn, &mut messages).await?;
     if let Some(unknown) = &unknown {
         waits::go_on(conn, unknown, how.clock.now()).await?;
     }
@@ -299,7 +312,7 @@ async fn ask(
     known: &[KnownChat],
     question: &Question<'_>,
     sender: RecipientId,
-    has_words: bool,
+    (is_held, others_are): (bool, bool),
 ) -> QueryResult<SettledAnswer> {
     let mut offered = Vec::with_capacity(question.shown.len());
     for number in &question.shown {
@@ -310,9 +323,9 @@ async fn ask(
     }
     Ok(SettledAnswer::Asked {
         offered,
-        has_words,
+        has_words: is_held || others_are,
         wants_number_alone: question.wants_number_alone,
-        is_dropped: question.wants_number_alone && question.words.is_none(),
+        is_dropped: question.wants_number_alone && !is_held,
     })
 }
 

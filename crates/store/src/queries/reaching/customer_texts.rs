@@ -2,17 +2,20 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::reaching::message_of_text;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
+use deskbell_domain::{ClientMessageId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::company::site;
 use super::conversations::{blocking, conversation};
-use super::{Conn, reach};
+use super::{Conn, files, reach};
+use crate::model::conversation::Message;
 use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
@@ -25,12 +28,17 @@ const KEEPS_FOR: Duration = Duration::from_secs(2 * 86_400);
 
 /// Returns false if the SMS is empty or not from a customer.
 pub(crate) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    let Some(body) = message_of_text(sms.from, sms.body, sms.has_picture) else { return Ok(false) };
+    let takes_files = !sms.media.is_empty() && !site::section(conn).await?.0.widget.refuses_files;
+    let announced = if takes_files { files::mms::announce(sms) } else { Attachments::default() };
+    let has_others = announced.len() < sms.media.len();
+    let Some(body) = message_of_text(sms.from, sms.body, &announced, has_others) else { return Ok(false) };
     let listed = recipients::table.filter(recipients::phone.eq(sms.from));
     if diesel::select(diesel::dsl::exists(listed)).get_result(conn).await? {
         return Ok(false);
     }
+    files::mms::hold(conn, sms, &announced).await?;
     let text = (
+        customer_texts::files.eq(announced.to_json()),
         customer_texts::id.eq(ClientMessageId::mint(&ManualClock::new(sms.received_at))),
         customer_texts::phone.eq(sms.from),
         customer_texts::body.eq(body.into_string()),
@@ -89,11 +97,13 @@ pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<
 pub(crate) async fn settle(
     conn: &mut Conn,
     text: &InboundText,
-    id: ConversationId,
+    message: &Message,
     now: Timestamp,
 ) -> QueryResult<()> {
+    let id = message.conversation_id;
     in_transaction!(conn, async |conn| {
         if let Some((_, row)) = reach::lock(conn, id).await? {
+            files::mms::attach(conn, message, now).await?;
             if row.texted_at.is_none() {
                 reach::bind(conn, id, &text.phone, text.received_at).await?;
             }
@@ -106,5 +116,6 @@ pub(crate) async fn settle(
 }
 
 pub(crate) async fn discard(conn: &mut Conn, text: &InboundText) -> QueryResult<()> {
+    files::release(conn, files::mms::keys(&text.files)).await?;
     diesel::delete(customer_texts::table.find(text.id)).execute(conn).await.map(drop)
 }

@@ -147,7 +147,7 @@ pub(crate) async fn tell(
         by_phone: answer.recipient_id,
         is_urgent: chat.is_urgent(now),
         name: chat.name.as_deref(),
-        first_words: first.as_ref().map_or("", |first| &first.body),
+        first_words: &first.map(|first| first.marked()).unwrap_or_default(),
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
     };

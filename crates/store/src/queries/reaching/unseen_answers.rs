@@ -96,7 +96,7 @@ pub(crate) async fn look(
                     is_first: row.delivery_id.is_none() || row.phone.is_none(),
                     answers_a_text,
                 };
-                let words = words(missed(conn, &row, seen, now).await?, &answers);
+                let words = words(missed(conn, &row, seen, now).await?, &answers, chat.locale.as_deref());
                 plan(conn, &chat, &words, facts, to, &setup, clock).await?;
             }
         }
@@ -163,9 +163,10 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
 }
 
 /// Prepends the missed answer if it fits: "Did you get that?" is useless on its own.
-fn words(missed: Option<Delivery>, answers: &[Message]) -> String {
-    let new: Vec<&str> = answers.iter().map(|answer| &*answer.body).collect();
-    let missed = missed.map(|text| text.facts.preview).filter(|words| !new.contains(&words.as_str()));
+fn words(missed: Option<Delivery>, answers: &[Message], locale: Option<&str>) -> String {
+    let marked = |answer: &Message| answer.files.marked_in(locale.unwrap_or_default(), &answer.body);
+    let new: Vec<String> = answers.iter().map(marked).collect();
+    let missed = missed.map(|text| text.facts.preview).filter(|words| !new.contains(words));
     let new = new.join("\n");
     missed.map(|words| format!("{words}\n{new}")).filter(|all| wording::fits_a_text(all)).unwrap_or(new)
 }

@@ -120,7 +120,7 @@ impl Services {
     }
 
     fn sms<'a>(&self, from: &'a str, body: &'a str) -> InboundSms<'a> {
-        InboundSms { sid: body, from, to: None, body, has_picture: false, received_at: self.db.now() }
+        InboundSms { sid: body, from, to: None, body, media: &[], received_at: self.db.now() }
     }
 }
 
@@ -323,7 +323,8 @@ async fn a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about(db: Db
     let mut text = at.chat.inbound_texts(10).await.unwrap().remove(0);
     let chat = at.chat.chat_of_text(&text).await.unwrap().unwrap();
     assert_eq!((chat.id, chat.privacy), (latest, TextPrivacy::Withheld));
-    at.chat.settle_text(&text, chat.id, at.db.now()).await.unwrap();
+    let message = at.chat.messages(chat.id, 0, 1).await.unwrap().messages.remove(0);
+    at.chat.settle_text(&text, &message, at.db.now()).await.unwrap();
     assert_eq!(at.chat.inbound_texts(10).await.unwrap(), []);
     text.received_at = at.db.in_s(31 * 86_400);
     assert!(at.chat.chat_of_text(&text).await.unwrap().is_none());

@@ -31,7 +31,8 @@ impl Services {
         assert!(self.notifier.keep_sms_answer(&self.sms(phone, words)).await.unwrap());
         let text = self.chat.inbound_texts(1).await.unwrap().remove(0);
         let found = self.chat.chat_of_text(&text).await.unwrap();
-        self.chat.settle_text(&text, into, self.db.now()).await.unwrap();
+        let message = self.chat.messages(into, 0, 1).await.unwrap().messages.remove(0);
+        self.chat.settle_text(&text, &message, self.db.now()).await.unwrap();
         self.look().await;
         found.map(|chat| chat.id)
     }

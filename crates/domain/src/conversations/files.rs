@@ -1,0 +1,188 @@
+//! Photos, PDFs and voice messages. A message announces its files and is stored at once; their bytes follow.
+
+mod address;
+mod mark;
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::body::single_line;
+use crate::FileId;
+
+pub use address::{FileAddresses, FileState, FileView, Grant, GrantError};
+
+pub const FILES_PER_MESSAGE: usize = 10;
+pub const FILE_BYTES_MAX: usize = 25_000_000;
+pub const FILES_PER_CHAT: i64 = 200;
+pub const CHAT_BYTES_MAX: i64 = 100_000_000;
+/// A file that has not come by then "did not arrive". It is still taken.
+pub const AWAITED_FOR: Duration = Duration::from_secs(3_600);
+const NAME_CHARS_MAX: usize = 100;
+const DURATION_MAX_MS: u32 = 125_000;
+
+/// What a file is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum FileKind {
+    /// JPEG, PNG or GIF.
+    Photo,
+    /// A PDF.
+    Document,
+    /// Up to two minutes of AAC in MP4, or of Opus in WebM.
+    Voice,
+}
+
+crate::stable_names!(FileKind { Photo = "photo", Document = "document", Voice = "voice" });
+
+impl FileKind {
+    /// What can be taken of an MMS. Phones record sound in formats that browsers do not play.
+    pub fn of_mms(media_type: &str) -> Option<Self> {
+        match media_type.split(';').next()?.trim().strip_prefix("image/") {
+            Some("jpeg" | "jpg" | "png" | "gif" | "heic" | "heif") => Some(Self::Photo),
+            _ => (media_type == "application/pdf").then_some(Self::Document),
+        }
+    }
+}
+
+/// A file that belongs to a message. Once that is stored, `PUT …/files/{id}` takes the bytes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = AnnouncedFile))]
+pub struct Attachment {
+    /// Chosen by the client.
+    pub id: FileId,
+    pub kind: FileKind,
+    /// Of a PDF; the first 100 characters count.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub name: Option<String>,
+    /// Of a voice message, for the text that tells of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 2_147_483_647))]
+    pub duration_ms: Option<u32>,
+    #[serde(skip)]
+    pub content: Content,
+}
+
+impl Attachment {
+    pub const fn new(id: FileId, kind: FileKind) -> Self {
+        Self { id, kind, name: None, duration_ms: None, content: Content::Coming }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Content {
+    #[default]
+    Coming,
+    /// It can still come, if its sender tries again.
+    Refused,
+    Here(StoredFile),
+    Removed,
+}
+
+impl Content {
+    pub const fn is_wanted(&self) -> bool {
+        matches!(self, Self::Coming | Self::Refused)
+    }
+}
+
+/// Bytes in the file store.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoredFile {
+    /// Names the bytes. It is the server's own, so that no client can choose another's.
+    pub key: FileId,
+    /// Signs its addresses, which therefore end with it.
+    pub secret: Vec<u8>,
+    pub media_type: String,
+    pub bytes: i64,
+    /// Of a photo's small copy; 0 for other files.
+    pub small_bytes: i64,
+    pub width: Option<i32>,
+    pub height: Option<i32>,
+    pub duration_ms: Option<i32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Size {
+    Full,
+    Small,
+}
+
+crate::stable_names!(Size { Full = "full", Small = "small" });
+
+impl Size {
+    /// In the folder or bucket.
+    pub fn name_of(self, key: FileId) -> String {
+        format!("{key}.{self}")
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("a message has at most 10 files")]
+pub struct TooManyFiles;
+
+/// The files of one message, in their order.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Attachments(Vec<Attachment>);
+
+impl Attachments {
+    /// Drops what is said twice, or does not belong to its kind of file.
+    pub fn parse(announced: Vec<Attachment>) -> Result<Self, TooManyFiles> {
+        if announced.len() > FILES_PER_MESSAGE {
+            return Err(TooManyFiles);
+        }
+        let mut files: Vec<Attachment> = Vec::with_capacity(announced.len());
+        for Attachment { id, kind, name, duration_ms, .. } in announced {
+            let name = name.filter(|_| kind == FileKind::Document).and_then(|name| file_name(&name));
+            let duration_ms =
+                duration_ms.filter(|_| kind == FileKind::Voice).map(|ms| ms.min(DURATION_MAX_MS));
+            if files.iter().all(|file| file.id != id) {
+                files.push(Attachment { name, duration_ms, ..Attachment::new(id, kind) });
+            }
+        }
+        Ok(Self(files))
+    }
+
+    /// As a message's row has them.
+    pub fn to_json(&self) -> Option<String> {
+        (!self.is_empty())
+            .then(|| serde_json::to_string(&self.0).expect("ids, names and numbers are plain JSON"))
+    }
+}
+
+impl TryFrom<Option<String>> for Attachments {
+    type Error = serde_json::Error;
+
+    fn try_from(json: Option<String>) -> Result<Self, Self::Error> {
+        json.map_or(Ok(Vec::new()), |json| serde_json::from_str(&json)).map(Self)
+    }
+}
+
+impl std::ops::Deref for Attachments {
+    type Target = [Attachment];
+
+    fn deref(&self) -> &[Attachment] {
+        &self.0
+    }
+}
+
+impl std::ops::DerefMut for Attachments {
+    fn deref_mut(&mut self) -> &mut [Attachment] {
+        &mut self.0
+    }
+}
+
+/// One line without folders, that ends in `.pdf` and cannot be made to look otherwise.
+fn file_name(typed: &str) -> Option<String> {
+    let turns_text = |c: &char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let name: String = single_line(typed.rsplit(['/', '\\']).next()?).filter(|c| !turns_text(c)).collect();
+    let stem = name
+        .rsplit_once('.')
+        .filter(|(_, ending)| ending.eq_ignore_ascii_case("pdf"))
+        .map_or(&*name, |(stem, _)| stem);
+    let stem: String = stem.chars().take(NAME_CHARS_MAX - ".pdf".len()).collect();
+    (!stem.trim().is_empty()).then(|| format!("{}.pdf", stem.trim()))
+}

@@ -1,0 +1,143 @@
+//! A file's address is its key: `/files/KEY/SIZE-UNTIL-SIGNATURE`. It is made whenever a message is read, and is never stored.
+
+use std::sync::Arc;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use hmac::{Hmac, KeyInit as _, Mac as _};
+use serde::Serialize;
+use sha2::Sha256;
+use subtle::ConstantTimeEq as _;
+
+use super::{Attachment, Content, FileKind, Size, StoredFile};
+use crate::{Clock, FileId, Timestamp};
+
+const HOUR_S: u64 = 3_600;
+
+/// A photo, PDF or voice message.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = File))]
+pub struct FileView {
+    /// As its message announced it.
+    pub id: FileId,
+    pub kind: FileKind,
+    pub state: FileState,
+    /// True if it is `coming`, but was refused: it comes only if its sender tries again. Absent otherwise.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub refused: bool,
+    /// Of a PDF; a stranger's text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub name: Option<String>,
+    /// Of a voice message.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub duration_ms: Option<i64>,
+    /// Of a photo, in pixels.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub width: Option<i32>,
+    /// Of a photo, in pixels.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub height: Option<i32>,
+    /// The size of what `url` gives.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub bytes: Option<i64>,
+    /// Needs no login, and is good for at least an hour. After that it answers 410: read the message again. With `?download`,
+    /// browsers save the file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub url: Option<String>,
+    /// The same for a copy of a photo, of at most 480 pixels.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub small_url: Option<String>,
+}
+
+/// Whether a file's bytes are there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum FileState {
+    /// Not yet.
+    Coming,
+    /// They are.
+    Here,
+    /// An admin has removed them.
+    Removed,
+}
+
+#[derive(Clone)]
+pub struct FileAddresses {
+    /// The chat's public address, without a slash at its end.
+    pub chat_url: Arc<str>,
+    pub clock: Arc<dyn Clock>,
+}
+
+impl FileAddresses {
+    pub fn views(&self, files: &[Attachment]) -> Vec<FileView> {
+        files.iter().map(|file| self.view(file)).collect()
+    }
+
+    pub fn view(&self, file: &Attachment) -> FileView {
+        let (state, stored) = match &file.content {
+            Content::Coming | Content::Refused => (FileState::Coming, None),
+            Content::Here(stored) => (FileState::Here, Some(stored)),
+            Content::Removed => (FileState::Removed, None),
+        };
+        let measured = stored.and_then(|stored| stored.duration_ms).map(i64::from);
+        FileView {
+            id: file.id,
+            kind: file.kind,
+            state,
+            refused: file.content == Content::Refused,
+            name: file.name.clone(),
+            duration_ms: measured.or(file.duration_ms.map(i64::from)),
+            width: stored.and_then(|stored| stored.width),
+            height: stored.and_then(|stored| stored.height),
+            bytes: stored.map(|stored| stored.bytes),
+            url: stored.map(|stored| self.of(stored, Size::Full)),
+            small_url: stored
+                .filter(|stored| stored.small_bytes > 0)
+                .map(|stored| self.of(stored, Size::Small)),
+        }
+    }
+
+    /// The same for a whole hour, so that browsers can keep the file.
+    fn of(&self, file: &StoredFile, size: Size) -> String {
+        let until = (self.clock.now().as_unix_millis() / 1_000 / HOUR_S + 2) * HOUR_S;
+        format!("{}/files/{}/{size}-{until}-{}", self.chat_url, file.key, signature(file, size, until))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GrantError {
+    Forged,
+    Expired,
+}
+
+/// The last part of an address.
+#[derive(Clone, Copy, Debug)]
+pub struct Grant<'a>(pub &'a str);
+
+impl Grant<'_> {
+    /// The size that it opens.
+    pub fn check(self, file: &StoredFile, now: Timestamp) -> Result<Size, GrantError> {
+        let signed = || {
+            let mut parts = self.0.splitn(3, '-');
+            let (size, until) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
+            bool::from(signature(file, size, until).as_bytes().ct_eq(parts.next()?.as_bytes()))
+                .then_some((size, until))
+        };
+        let (size, until) = signed().ok_or(GrantError::Forged)?;
+        if now.as_unix_millis() / 1_000 < until { Ok(size) } else { Err(GrantError::Expired) }
+    }
+}
+
+fn signature(file: &StoredFile, size: Size, until: u64) -> String {
+    let mac = Hmac::<Sha256>::new_from_slice(&file.secret).expect("HMAC takes a key of any length");
+    let mac = mac.chain_update(format!("{}/{size}-{until}", file.key));
+    URL_SAFE_NO_PAD.encode(&mac.finalize().into_bytes()[..18])
+}

@@ -1,0 +1,33 @@
+-- The files that a message or a waiting text announces, as a JSON array; NULL for none.
+ALTER TABLE messages ADD COLUMN files text;
+ALTER TABLE sms_answers ADD COLUMN files text;
+ALTER TABLE customer_texts ADD COLUMN files text;
+
+-- Knows every byte in the file store: a row is written before its bytes, and deleted after them.
+CREATE TABLE files (
+    key uuid PRIMARY KEY,
+    -- A row without a conversation is deleted with its bytes, unless keep_until is still to come.
+    conversation_id uuid REFERENCES conversations ON DELETE SET NULL,
+    keep_until timestamptz,
+    -- The message, and the place among its files, from 0.
+    seq bigint,
+    position integer NOT NULL,
+    kind text NOT NULL,
+    secret bytea NOT NULL,
+    -- NULL while there are no bytes.
+    media_type text,
+    bytes bigint NOT NULL DEFAULT 0,
+    small_bytes bigint NOT NULL DEFAULT 0,
+    width integer,
+    height integer,
+    duration_ms integer,
+    -- Set on a row that only keeps the place of a removed file.
+    removed_at timestamptz,
+    -- Likewise for a file that was refused, until it is sent again.
+    refused_at timestamptz,
+    -- The MMS from which it is still to be fetched, and when that is tried.
+    sms_sid text,
+    fetch_at timestamptz,
+    UNIQUE (conversation_id, seq, position)
+);
+CREATE INDEX files_to_fetch ON files (fetch_at) WHERE fetch_at IS NOT NULL;

@@ -1,0 +1,77 @@
+use deskbell_domain::conversations::files::{Attachment, Content, FileKind, StoredFile};
+use deskbell_domain::{ConversationId, FileId, Timestamp};
+use diesel::prelude::*;
+
+use crate::schema::files;
+
+/// A file that a message has announced.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlacedFile {
+    pub conversation_id: ConversationId,
+    pub seq: i64,
+    /// Among the message's files, from 0.
+    pub position: i32,
+    pub file: Attachment,
+}
+
+/// What is known of a file once its bytes are there.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable, Insertable, AsChangeset)]
+#[diesel(table_name = files)]
+pub struct FileFacts {
+    pub media_type: Option<String>,
+    pub bytes: i64,
+    pub small_bytes: i64,
+    pub width: Option<i32>,
+    pub height: Option<i32>,
+    pub duration_ms: Option<i32>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FileUsage {
+    pub files: i64,
+    pub bytes: i64,
+}
+
+/// A picture or PDF of an MMS.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Queryable)]
+pub struct MmsFile {
+    pub key: FileId,
+    pub position: i32,
+    pub kind: FileKind,
+    pub is_fetched: bool,
+}
+
+#[derive(Clone, Debug, Queryable, Selectable)]
+#[diesel(table_name = files)]
+pub(crate) struct FileRow {
+    key: FileId,
+    pub(crate) conversation_id: Option<ConversationId>,
+    pub(crate) seq: Option<i64>,
+    pub(crate) position: i32,
+    secret: Vec<u8>,
+    removed_at: Option<Timestamp>,
+    refused_at: Option<Timestamp>,
+    #[diesel(embed)]
+    facts: FileFacts,
+}
+
+impl From<FileRow> for Content {
+    fn from(FileRow { key, secret, removed_at, refused_at, facts, .. }: FileRow) -> Self {
+        let FileFacts { media_type, bytes, small_bytes, width, height, duration_ms } = facts;
+        match media_type {
+            Some(media_type) => Self::Here(StoredFile {
+                key,
+                secret,
+                media_type,
+                bytes,
+                small_bytes,
+                width,
+                height,
+                duration_ms,
+            }),
+            None if removed_at.is_some() => Self::Removed,
+            None if refused_at.is_some() => Self::Refused,
+            None => Self::Coming,
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! Photos, PDFs and voice messages.
+
+pub(crate) mod mms;
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::{Attachment, Attachments, Content, FileKind};
+use deskbell_domain::{ConversationId, FileId, Timestamp};
+use diesel::QueryResult;
+use diesel::dsl::{Eq, count_star, sql};
+use diesel::prelude::*;
+use diesel::result::DatabaseErrorKind::{ForeignKeyViolation, UniqueViolation};
+use diesel::result::Error::DatabaseError;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::conversation;
+use super::{Conn, audit};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::Message;
+use crate::model::file::{FileFacts, FileRow, FileUsage, PlacedFile};
+use crate::schema::{files, messages};
+use crate::sql::BigInt;
+
+/// Far longer than writing a file may take.
+const WRITTEN_WITHIN: Duration = Duration::from_secs(3_600);
+
+/// Looks up what has become of the files of one conversation's messages. Without files it costs no query.
+pub(crate) async fn fill(conn: &mut Conn, messages: &mut [Message]) -> QueryResult<()> {
+    let seqs: Vec<i64> = messages.iter().filter(|one| !one.files.is_empty()).map(|one| one.seq).collect();
+    if seqs.is_empty() {
+        return Ok(());
+    }
+    let rows: Vec<FileRow> = files::table
+        .filter(files::conversation_id.eq(messages[0].conversation_id))
+        .filter(files::seq.eq_any(seqs))
+        .select(FileRow::as_select())
+        .load(conn)
+        .await?;
+    for row in rows {
+        let message = messages.iter_mut().find(|message| Some(message.seq) == row.seq);
+        if let Some(file) = message.and_then(|message| message.files.get_mut(row.position as usize)) {
+            file.content = row.into();
+        }
+    }
+    Ok(())
+}
+
+pub(crate) async fn announced(
+    conn: &mut Conn,
+    id: ConversationId,
+    file: FileId,
+    by: Option<Author>,
+) -> QueryResult<Option<PlacedFile>> {
+    // Quotes in a name are escaped, so no name matches.
+    let mut query = messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::files.like(format!(r#"%"id":"{file}"%"#)))
+        .order(messages::seq)
+        .select(Message::as_select())
+        .into_boxed();
+    if let Some(author) = by {
+        query = query.filter(messages::author.eq(author.as_str())).filter(messages::via.is_null());
+    }
+    let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
+    fill(conn, std::slice::from_mut(&mut message)).await?;
+    let placed = (0..).zip(message.files.iter()).find(|(_, announced)| announced.id == file);
+    Ok(placed.map(|(position, file)| PlacedFile {
+        conversation_id: id,
+        seq: message.seq,
+        position,
+        file: file.clone(),
+    }))
+}
+
+pub(crate) async fn by_key(conn: &mut Conn, key: FileId) -> QueryResult<Option<Attachment>> {
+    let row = files::table.find(key).select(FileRow::as_select()).first(conn).await.optional()?;
+    let Some(FileRow { conversation_id: Some(id), seq: Some(seq), position, .. }) = row else {
+        return Ok(None);
+    };
+    let message = conversation::messages(conn, id, seq - 1, 1).await?.messages.pop();
+    let file = message.and_then(|message| message.files.get(position as usize).cloned());
+    Ok(file.filter(|file| matches!(file.content, Content::Here(_))))
+}
+
+pub(crate) async fn usage(conn: &mut Conn, of: Option<ConversationId>) -> QueryResult<FileUsage> {
+    let bytes = sql::<BigInt>("CAST(coalesce(sum(bytes + small_bytes), 0) AS bigint)");
+    let mut query =
+        files::table.filter(files::media_type.is_not_null()).select((count_star(), bytes)).into_boxed();
+    if let Some(id) = of {
+        query = query.filter(files::conversation_id.eq(id));
+    }
+    let (files, bytes) = query.get_result(conn).await?;
+    Ok(FileUsage { files, bytes })
+}
+
+pub(crate) async fn newest(conn: &mut Conn) -> QueryResult<Option<FileId>> {
+    let there =
+        files::table.filter(files::conversation_id.is_not_null()).filter(files::media_type.is_not_null());
+    there.order(files::key.desc()).select(files::key).first(conn).await.optional()
+}
+
+type NewRow = (
+    Eq<files::key, FileId>,
+    Eq<files::position, i32>,
+    Eq<files::kind, &'static str>,
+    Eq<files::secret, Vec<u8>>,
+);
+
+fn new_row(key: FileId, position: i32, kind: FileKind) -> NewRow {
+    let secret = rand::random::<[u8; 32]>().to_vec();
+    (
+        files::key.eq(key),
+        files::position.eq(position),
+        files::kind.eq(kind.as_str()),
+        files::secret.eq(secret),
+    )
+}
+
+pub(crate) async fn begin(
+    conn: &mut Conn,
+    key: FileId,
+    place: &PlacedFile,
+    facts: &FileFacts,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let row = (
+        new_row(key, place.position, place.file.kind),
+        facts,
+        files::keep_until.eq(now.plus(WRITTEN_WITHIN)),
+    );
+    diesel::insert_into(files::table).values(row).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn attach(
+    conn: &mut Conn,
+    key: FileId,
+    place: &PlacedFile,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let refusal = files::table
+        .filter(files::conversation_id.eq(place.conversation_id))
+        .filter(files::seq.eq(place.seq).and(files::position.eq(place.position)))
+        .filter(files::refused_at.is_not_null().and(files::media_type.is_null()));
+    diesel::update(refusal).set(files::conversation_id.eq(None::<ConversationId>)).execute(conn).await?;
+    match attach_all(conn, vec![key], (place.conversation_id, place.seq), now).await {
+        Err(DatabaseError(UniqueViolation | ForeignKeyViolation, _)) => {
+            release(conn, vec![key]).await.map(|()| false)
+        }
+        attached => Ok(attached? > 0),
+    }
+}
+
+pub(crate) async fn refuse(
+    conn: &mut Conn,
+    place: &PlacedFile,
+    key: FileId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let at = (files::conversation_id.eq(place.conversation_id), files::seq.eq(place.seq));
+    let row = (new_row(key, place.position, place.file.kind), at, files::refused_at.eq(now));
+    diesel::insert_into(files::table).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)
+}
+
+/// Leaves out those that the sweeper may already have in hand.
+async fn attach_all(
+    conn: &mut Conn,
+    keys: Vec<FileId>,
+    (id, seq): (ConversationId, i64),
+    now: Timestamp,
+) -> QueryResult<usize> {
+    diesel::update(files::table.filter(files::key.eq_any(keys)).filter(files::keep_until.gt(now)))
+        .set((files::conversation_id.eq(id), files::seq.eq(seq), files::keep_until.eq(None::<Timestamp>)))
+        .execute(conn)
+        .await
+}
+
+/// Those without a conversation can be swept at once.
+pub(crate) async fn release(conn: &mut Conn, keys: Vec<FileId>) -> QueryResult<()> {
+    if keys.is_empty() {
+        return Ok(());
+    }
+    let rows = files::table.filter(files::key.eq_any(keys));
+    diesel::update(rows).set(files::keep_until.eq(None::<Timestamp>)).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn remove(
+    conn: &mut Conn,
+    place: &PlacedFile,
+    key: FileId,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let (chat, seq) = (files::conversation_id.eq(place.conversation_id), files::seq.eq(place.seq));
+        diesel::update(files::table.filter(chat).filter(seq).filter(files::position.eq(place.position)))
+            .set(files::conversation_id.eq(None::<ConversationId>))
+            .execute(conn)
+            .await?;
+        let row = (new_row(key, place.position, place.file.kind), chat, seq, files::removed_at.eq(entry.at));
+        diesel::insert_into(files::table).values(row).execute(conn).await?;
+        forget_name(conn, place).await?;
+        audit::write_audit(conn, entry).await.map(drop)
+    })
+    .await
+}
+
+async fn forget_name(conn: &mut Conn, place: &PlacedFile) -> QueryResult<usize> {
+    let row = messages::table.find((place.conversation_id, place.seq));
+    let mut message: Message = row.select(Message::as_select()).first(conn).await?;
+    message.files.iter_mut().filter(|file| file.id == place.file.id).for_each(|file| file.name = None);
+    diesel::update(row).set(messages::files.eq(message.files.to_json())).execute(conn).await
+}
+
+pub(crate) async fn to_sweep(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<FileId>> {
+    files::table
+        .filter(files::conversation_id.is_null())
+        .filter(files::keep_until.is_null().or(files::keep_until.le(now)))
+        .select(files::key)
+        .limit(limit)
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn forget(conn: &mut Conn, key: FileId) -> QueryResult<usize> {
+    diesel::delete(files::table.find(key)).execute(conn).await
+}
+
+/// A message's columns `body` and `files`.
+pub(crate) type Said = (String, Option<String>);
+
+/// The words behind the mark for its files, as [`Message::marked`] has them.
+pub(crate) fn marked((words, files): Said) -> String {
+    Attachments::try_from(files).unwrap_or_default().marked(&words)
+}
+
+/// What names a customer who gave no name: there is no room for both.
+pub(crate) fn words_or_mark(said: Said) -> String {
+    if said.0.is_empty() { marked(said) } else { said.0 }
+}

@@ -1,0 +1,100 @@
+//! The files of an MMS. Their rows are fetched and attached independently, so the words never wait for a picture.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::files::{Attachment, Attachments, FILES_PER_MESSAGE};
+use deskbell_domain::{ConversationId, FileId, ManualClock, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, attach_all, new_row};
+use crate::model::conversation::Message;
+use crate::model::file::{FileFacts, MmsFile};
+use crate::model::sms_answer::InboundSms;
+use crate::schema::files;
+
+/// How long they wait to learn which chat they belong to.
+const HELD_FOR: Duration = Duration::from_secs(48 * 3_600);
+
+/// Here the announced id is also the key.
+pub(crate) fn announce(sms: &InboundSms<'_>) -> Attachments {
+    let clock = ManualClock::new(sms.received_at);
+    let kinds = sms.media.iter().flatten().take(FILES_PER_MESSAGE);
+    Attachments::parse(kinds.map(|kind| Attachment::new(FileId::mint(&clock), *kind)).collect())
+        .unwrap_or_default()
+}
+
+pub(crate) async fn hold(conn: &mut Conn, sms: &InboundSms<'_>, announced: &Attachments) -> QueryResult<()> {
+    for (position, file) in (0..).zip(announced.iter()) {
+        let row = (
+            new_row(file.id, position, file.kind),
+            files::keep_until.eq(sms.received_at.plus(HELD_FOR)),
+            files::sms_sid.eq(sms.sid),
+            files::fetch_at.eq(sms.received_at),
+        );
+        diesel::insert_into(files::table).values(row).execute(conn).await?;
+    }
+    Ok(())
+}
+
+pub(crate) fn keys(announced: &Attachments) -> Vec<FileId> {
+    announced.iter().map(|file| file.id).collect()
+}
+
+/// For the message that an MMS has become.
+pub(crate) async fn attach(conn: &mut Conn, message: &Message, now: Timestamp) -> QueryResult<()> {
+    if !message.files.is_empty() {
+        attach_all(conn, keys(&message.files), (message.conversation_id, message.seq), now).await?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<String>> {
+    let due = files::table.filter(files::fetch_at.le(now)).order(files::fetch_at).limit(limit);
+    let mut sids: Vec<String> = due.select(files::sms_sid.assume_not_null()).load(conn).await?;
+    sids.dedup();
+    Ok(sids)
+}
+
+pub(crate) async fn lease(
+    conn: &mut Conn,
+    sid: &str,
+    now: Timestamp,
+    until: Timestamp,
+) -> QueryResult<Vec<MmsFile>> {
+    let mut leased: Vec<MmsFile> =
+        diesel::update(files::table.filter(files::fetch_at.le(now)).filter(files::sms_sid.eq(sid)))
+            .set(files::fetch_at.eq(until))
+            .returning((files::key, files::position, files::kind, files::media_type.is_not_null()))
+            .get_results(conn)
+            .await?;
+    leased.sort_by_key(|file| file.position);
+    Ok(leased)
+}
+
+pub(crate) async fn fetch_at(conn: &mut Conn, sid: &str, at: Timestamp) -> QueryResult<usize> {
+    let rows = files::table.filter(files::fetch_at.is_not_null()).filter(files::sms_sid.eq(sid));
+    diesel::update(rows).set(files::fetch_at.eq(at)).execute(conn).await
+}
+
+/// `refused_at` means nothing on a row that has bytes.
+pub(crate) async fn end(conn: &mut Conn, sid: &str, now: Timestamp) -> QueryResult<usize> {
+    diesel::update(files::table.filter(files::fetch_at.is_not_null()).filter(files::sms_sid.eq(sid)))
+        .set((
+            files::fetch_at.eq(None::<Timestamp>),
+            files::sms_sid.eq(None::<String>),
+            files::refused_at.eq(now),
+        ))
+        .execute(conn)
+        .await
+}
+
+pub(crate) async fn fetched(
+    conn: &mut Conn,
+    key: FileId,
+    facts: &FileFacts,
+) -> QueryResult<Option<(Option<ConversationId>, Option<i64>)>> {
+    let update = diesel::update(files::table.find(key)).set(facts);
+    update.returning((files::conversation_id, files::seq)).get_result(conn).await.optional()
+}
