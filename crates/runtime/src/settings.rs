@@ -8,6 +8,7 @@ mod admin;
 mod check;
 mod dotenv;
 mod error;
+mod files;
 mod layers;
 mod listeners;
 mod mail;
@@ -29,6 +30,7 @@ use serde::de::DeserializeOwned;
 
 pub use admin::AdminSettings;
 pub use error::{SettingProblem, SettingsError};
+pub use files::{Bucket, FilePlace, FilesSettings};
 pub use layers::{SettingsFile, SettingsFormat, keys};
 pub use listeners::{
     AdminApiSettings, ChatApiSettings, DemoPage, ForwardedHeader, HttpSettings, MonitoringSettings,
@@ -58,6 +60,7 @@ pub struct Settings {
     pub telemetry: TelemetrySettings,
     pub database: DatabaseSettings,
     pub backup: BackupSettings,
+    pub files: FilesSettings,
     pub bus: BusSettings,
     pub outbox: OutboxSettings,
     pub http: HttpSettings,
@@ -73,7 +76,7 @@ pub struct Settings {
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
     /// The files that were read, by name.
-    files: Vec<String>,
+    read_from: Vec<String>,
     /// Unknown variables that look like misspelt settings.
     misspelt: Vec<Misspelt>,
 }
@@ -123,6 +126,7 @@ impl Settings {
         let telemetry = section(layers, "telemetry");
         let database = section(layers, "database");
         let backup = section(layers, "backup");
+        let files = section(layers, "files");
         let bus = section(layers, "bus");
         let outbox = section(layers, "outbox");
         let http = section(layers, "http");
@@ -142,6 +146,7 @@ impl Settings {
             telemetry: telemetry?,
             database: database?,
             backup: backup?,
+            files: files?,
             bus: bus?,
             outbox: outbox?,
             http: http?,
@@ -156,7 +161,7 @@ impl Settings {
             notifications: notifications?,
             notifier: notifier?,
             retention: retention?,
-            files: layers.files().to_vec(),
+            read_from: layers.files().to_vec(),
             misspelt: layers.misspelt(),
         };
         settings.public.follow_listeners(layers, &settings.chat_api, &settings.admin_api);
@@ -167,7 +172,8 @@ impl Settings {
     /// Where the settings come from, for the log.
     pub fn sources(&self) -> String {
         let place = |name: &String| std::path::absolute(name).unwrap_or_else(|_| name.into());
-        let places: Vec<String> = self.files.iter().map(|name| place(name).display().to_string()).collect();
+        let places: Vec<String> =
+            self.read_from.iter().map(|name| place(name).display().to_string()).collect();
         places.into_iter().chain(["the environment".to_owned()]).collect::<Vec<_>>().join(", ")
     }
 

@@ -1,0 +1,75 @@
+use std::io;
+use std::time::Duration;
+
+use actix_web::http::StatusCode;
+use deskbell_http::Problem;
+use deskbell_media::Refusal;
+use deskbell_store::StoreError;
+
+const RETRY_AFTER: Duration = Duration::from_secs(5);
+
+/// Each is worded for whoever sent the file.
+#[derive(Debug, thiserror::Error)]
+pub enum FileError {
+    #[error(transparent)]
+    Refused(#[from] Refusal),
+    #[error("It has more than 25 MB. Send a smaller one.")]
+    TooLarge,
+    #[error("It broke off on the way. Send it again.")]
+    Broken,
+    #[error("No message of yours has this file. Send the message first.")]
+    NotAnnounced,
+    #[error("Files cannot be sent here. Describe it in words.")]
+    Off,
+    #[error("There is no room for more files. Describe it in words.")]
+    Full,
+    #[error("This chat has as many files as it can hold. Describe it in words.")]
+    ChatFull,
+    #[error("Too many files are coming in. Send it again in a moment.")]
+    Busy,
+    #[error("It cannot be saved right now. Send it again in a moment.")]
+    Storage(#[from] io::Error),
+    #[error("It cannot be saved right now. Send it again in a moment.")]
+    Database(#[from] StoreError),
+}
+
+impl FileError {
+    /// Whether a client gives up on it.
+    pub(crate) fn lasts(&self) -> bool {
+        matches!(self, Self::Refused(_) | Self::TooLarge | Self::Off | Self::Full | Self::ChatFull)
+            || matches!(self, Self::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull)
+    }
+}
+
+impl From<FileError> for Problem {
+    fn from(error: FileError) -> Self {
+        let (status, code) = match &error {
+            FileError::Refused(Refusal::Heic) => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "heic_unreadable"),
+            FileError::Refused(Refusal::TooManyPixels) => (StatusCode::PAYLOAD_TOO_LARGE, "too_many_pixels"),
+            FileError::Refused(_) => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "unreadable_file"),
+            FileError::TooLarge => (StatusCode::PAYLOAD_TOO_LARGE, "body_too_large"),
+            FileError::Broken => (StatusCode::BAD_REQUEST, "broken_body"),
+            FileError::NotAnnounced => (StatusCode::NOT_FOUND, "file_not_found"),
+            FileError::Off => (StatusCode::FORBIDDEN, "files_off"),
+            FileError::ChatFull => (StatusCode::CONFLICT, "chat_files_full"),
+            FileError::Full => (StatusCode::SERVICE_UNAVAILABLE, "files_full"),
+            FileError::Busy => (StatusCode::SERVICE_UNAVAILABLE, "overloaded"),
+            // Trying again every few seconds would not free the disk.
+            FileError::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull => {
+                (StatusCode::SERVICE_UNAVAILABLE, "files_full")
+            }
+            FileError::Storage(_) | FileError::Database(_) => {
+                (StatusCode::SERVICE_UNAVAILABLE, "storage_unavailable")
+            }
+        };
+        let mut problem = Self::new(status, code, "The file was not taken").with_detail(error.to_string());
+        if status.is_server_error() {
+            problem = problem.with_retry_after(RETRY_AFTER);
+        }
+        match error {
+            FileError::Storage(cause) => problem.with_cause(cause),
+            FileError::Database(cause) => problem.with_cause(cause),
+            _ => problem,
+        }
+    }
+}

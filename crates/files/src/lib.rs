@@ -1,0 +1,122 @@
+//! Takes in, keeps and deletes the bytes of photos, PDFs and voice messages. Who may send or see them is up to the services.
+
+mod error;
+mod remake;
+mod storage;
+mod upload;
+
+use std::sync::Arc;
+
+use deskbell_bus::Bus;
+use deskbell_domain::conversations::files::{CHAT_BYTES_MAX, FILES_PER_CHAT, FileAddresses, FileKind, Size};
+use deskbell_domain::{Clock, ConversationId, FileId};
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_runtime::Settings;
+use deskbell_store::Store;
+use deskbell_store::model::file::PlacedFile;
+
+pub use deskbell_media::{READS_HEIC, Refusal};
+pub use error::FileError;
+pub use remake::Ready;
+pub use storage::Storage;
+pub use upload::{FileBytes, Received, Upload};
+
+const SWEPT_AT_ONCE: i64 = 200;
+
+/// Cheap to clone.
+#[derive(Clone)]
+pub struct Files {
+    storage: Option<Storage>,
+    store: Store,
+    bus: Bus,
+    pub addresses: FileAddresses,
+    pub max_total_bytes: i64,
+}
+
+impl Files {
+    /// A store that does not work stops no service: words go on without files.
+    pub fn open(settings: &Settings, store: Store, bus: Bus, clock: Arc<dyn Clock>) -> anyhow::Result<Self> {
+        let storage = settings.file_place().map(Storage::open).transpose()?;
+        if let Some(Err(error)) = storage.as_ref().map(Storage::prepare) {
+            tracing::warn!(error = %error, "photos cannot be kept: let Deskbell write there, or set DESKBELL__FILES__STORE");
+        }
+        let addresses =
+            FileAddresses { chat_url: settings.public.chat_url.as_str().trim_end_matches('/').into(), clock };
+        Ok(Self { storage, store, bus, addresses, max_total_bytes: settings.files.max_total_bytes() })
+    }
+
+    pub const fn has_place(&self) -> bool {
+        self.storage.is_some()
+    }
+
+    pub fn storage(&self) -> Result<&Storage, FileError> {
+        self.storage.as_ref().ok_or(FileError::Off)
+    }
+
+    /// Files that are on their way do not count, so a limit can be passed by those.
+    pub async fn check_room(&self, chat: Option<ConversationId>) -> Result<(), FileError> {
+        self.storage()?;
+        if chat.is_some() {
+            let used = self.store.file_usage(chat).await?;
+            if used.files >= FILES_PER_CHAT || used.bytes >= CHAT_BYTES_MAX {
+                return Err(FileError::ChatFull);
+            }
+        }
+        if self.store.file_usage(None).await?.bytes >= self.max_total_bytes {
+            return Err(FileError::Full);
+        }
+        Ok(())
+    }
+
+    /// Stores an announced file, room or not. False if it came a second time meanwhile, or is no longer wanted.
+    pub async fn keep(&self, place: &PlacedFile, file: Ready) -> Result<bool, FileError> {
+        let clock = &*self.addresses.clock;
+        let key = FileId::mint(clock);
+        self.store.begin_file(key, place, &file.facts(), clock.now()).await?;
+        file.write(self.storage()?, key).await?;
+        let is_kept = self.store.attach_file(key, place, clock.now()).await?;
+        self.tell(place.conversation_id, place.seq);
+        Ok(is_kept)
+    }
+
+    /// Stores a file of an MMS, whose row is there already.
+    pub async fn keep_fetched(&self, key: FileId, kind: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
+        self.check_room(None).await?;
+        let file = remake::remake(Some(kind), move || Ok(bytes)).await?;
+        let facts = file.facts();
+        file.write(self.storage()?, key).await?;
+        match self.store.note_fetched(key, &facts).await? {
+            Some((Some(chat), Some(seq))) => self.tell(chat, seq),
+            Some(_) => {}
+            None => self.delete(key).await?,
+        }
+        Ok(())
+    }
+
+    /// Has open windows and panels read a message again.
+    pub fn tell(&self, chat: ConversationId, seq: i64) {
+        hint::publish_activity(&self.bus, chat, ConversationActivity::File { seq });
+    }
+
+    /// Deletes what belongs to no chat. Safe to run in several processes at once.
+    pub async fn sweep(&self) -> Result<(), FileError> {
+        while self.has_place() {
+            let keys = self.store.files_to_sweep(self.addresses.clock.now(), SWEPT_AT_ONCE).await?;
+            if keys.is_empty() {
+                break;
+            }
+            for key in keys {
+                self.delete(key).await?;
+                self.store.forget_file(key).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn delete(&self, key: FileId) -> Result<(), FileError> {
+        for size in Size::ALL {
+            self.storage()?.delete(&size.name_of(key)).await?;
+        }
+        Ok(())
+    }
+}

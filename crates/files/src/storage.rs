@@ -1,0 +1,96 @@
+//! The file store: named bytes, in a folder or in an S3 bucket.
+
+mod bucket;
+mod folder;
+
+use std::fs::File;
+use std::ops::Range;
+use std::path::Path;
+use std::sync::Arc;
+use std::{fmt, io};
+
+use bytes::Bytes;
+use deskbell_runtime::settings::FilePlace;
+use futures_util::stream::BoxStream;
+
+use bucket::Bucket;
+
+pub type Pieces = BoxStream<'static, io::Result<Bytes>>;
+
+/// Cheap to clone.
+#[derive(Clone, Debug)]
+pub struct Storage(Backend);
+
+#[derive(Clone, Debug)]
+enum Backend {
+    Folder(Arc<Path>),
+    Bucket(Arc<Bucket>),
+}
+
+impl Storage {
+    /// Touches neither disk nor network.
+    pub fn open(place: FilePlace) -> anyhow::Result<Self> {
+        Ok(Self(match place {
+            FilePlace::Folder(path) => Backend::Folder(path.into()),
+            FilePlace::Bucket(bucket) => Backend::Bucket(Arc::new(Bucket::open(*bucket)?)),
+        }))
+    }
+
+    pub fn folder(&self) -> Option<&Path> {
+        match &self.0 {
+            Backend::Folder(path) => Some(path),
+            Backend::Bucket(_) => None,
+        }
+    }
+
+    pub(crate) fn prepare(&self) -> io::Result<()> {
+        self.folder().map_or(Ok(()), folder::make)
+    }
+
+    /// In the folder if there is one, since `/tmp` is often memory.
+    pub fn nameless_file(&self) -> io::Result<File> {
+        self.prepare()?;
+        let folder = self.folder().map_or_else(tempfile::env::temp_dir, Path::to_owned);
+        tempfile::tempfile_in(&folder).map_err(|error| folder::named(&folder, &error))
+    }
+
+    /// Once it returns, the bytes outlast a crash.
+    pub async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
+        match &self.0 {
+            Backend::Folder(path) => folder::write(path.join(name), bytes).await,
+            Backend::Bucket(bucket) => bucket.write(name, bytes).await,
+        }
+    }
+
+    /// `range` is not empty. An unknown name is [`io::ErrorKind::NotFound`].
+    pub async fn read(&self, name: &str, range: Range<u64>) -> io::Result<Pieces> {
+        match &self.0 {
+            Backend::Folder(path) => folder::read(path.join(name), range).await,
+            Backend::Bucket(bucket) => bucket.read(name, range).await,
+        }
+    }
+
+    /// An unknown name is no error.
+    pub async fn delete(&self, name: &str) -> io::Result<()> {
+        let deleted = match &self.0 {
+            Backend::Folder(path) => folder::delete(path.join(name)).await,
+            Backend::Bucket(bucket) => bucket.delete(name).await,
+        };
+        deleted.or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+    }
+}
+
+impl fmt::Display for Storage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.0 {
+            Backend::Folder(path) => path.display().fmt(f),
+            Backend::Bucket(bucket) => bucket.fmt(f),
+        }
+    }
+}
+
+pub(crate) async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> io::Result<T> + Send + 'static,
+) -> io::Result<T> {
+    tokio::task::spawn_blocking(work).await?
+}

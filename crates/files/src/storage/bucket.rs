@@ -1,0 +1,91 @@
+//! Any server that speaks S3. The bucket stays private: its signed addresses never leave this file.
+
+use std::ops::Range;
+use std::time::Duration;
+use std::{fmt, io};
+
+use deskbell_runtime::settings;
+use futures_util::{StreamExt as _, stream};
+use reqwest::header::RANGE;
+use reqwest::{Client, RequestBuilder, Response, StatusCode};
+use rusty_s3::{Credentials, S3Action as _, UrlStyle};
+use secrecy::ExposeSecret as _;
+
+use super::Pieces;
+
+/// Allows for a clock that is some minutes off.
+const SIGNED_FOR: Duration = Duration::from_secs(15 * 60);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// For a write, a deletion, and each piece that is read.
+const TIMEOUT: Duration = Duration::from_secs(60);
+
+#[derive(Debug)]
+pub(super) struct Bucket {
+    http: Client,
+    bucket: rusty_s3::Bucket,
+    credentials: Credentials,
+    prefix: String,
+}
+
+impl Bucket {
+    pub(super) fn open(settings: settings::Bucket) -> anyhow::Result<Self> {
+        let settings::Bucket { endpoint, region, name, prefix, access_key, secret_key } = settings;
+        deskbell_runtime::tls::install_provider();
+        let http = Client::builder().connect_timeout(CONNECT_TIMEOUT).read_timeout(TIMEOUT).no_proxy();
+        Ok(Self {
+            http: http.redirect(reqwest::redirect::Policy::none()).build()?,
+            bucket: rusty_s3::Bucket::new(endpoint, UrlStyle::Path, name, region)?,
+            credentials: Credentials::new(access_key, secret_key.expose_secret()),
+            prefix,
+        })
+    }
+
+    pub(super) async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
+        let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNED_FOR);
+        send(self.http.put(url).body(bytes).timeout(TIMEOUT)).await.map(drop)
+    }
+
+    pub(super) async fn read(&self, name: &str, range: Range<u64>) -> io::Result<Pieces> {
+        let url = self.bucket.get_object(Some(&self.credentials), &self.key(name)).sign(SIGNED_FOR);
+        let request = self.http.get(url).header(RANGE, format!("bytes={}-{}", range.start, range.end - 1));
+        let pieces = stream::try_unfold(send(request).await?, async |mut response| {
+            Ok(response.chunk().await.map_err(unreached)?.map(|piece| (piece, response)))
+        });
+        Ok(pieces.boxed())
+    }
+
+    pub(super) async fn delete(&self, name: &str) -> io::Result<()> {
+        let url = self.bucket.delete_object(Some(&self.credentials), &self.key(name)).sign(SIGNED_FOR);
+        send(self.http.delete(url).timeout(TIMEOUT)).await.map(drop)
+    }
+
+    fn key(&self, name: &str) -> String {
+        format!("{}{name}", self.prefix)
+    }
+}
+
+impl fmt::Display for Bucket {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "s3://{}/{}", self.bucket.name(), self.prefix)
+    }
+}
+
+async fn send(request: RequestBuilder) -> io::Result<Response> {
+    let mut response = request.send().await.map_err(unreached)?;
+    let status = response.status();
+    if status.is_success() {
+        return Ok(response);
+    }
+    let body = response.chunk().await.ok().flatten().unwrap_or_default();
+    let body = String::from_utf8_lossy(&body);
+    let code =
+        body.split_once("<Code>").and_then(|(_, rest)| rest.split_once('<')).map_or("", |(code, _)| code);
+    // A mistyped bucket must not pass for "deleted".
+    let is_missing = status == StatusCode::NOT_FOUND && code == "NoSuchKey";
+    let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
+    Err(io::Error::new(kind, format!("the bucket's server answered {status} {code}").trim_end()))
+}
+
+fn unreached(error: reqwest::Error) -> io::Error {
+    io::Error::other(deskbell_runtime::exit::chain(&error.without_url()))
+}

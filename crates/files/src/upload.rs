@@ -1,0 +1,142 @@
+//! Receives a file from a browser, however slowly it comes, without holding it in memory.
+
+use std::fs::File;
+use std::io::{Read as _, Seek as _, Write as _};
+use std::time::Duration;
+
+use actix_web::HttpResponse;
+use actix_web::http::StatusCode;
+use actix_web::web::Payload;
+use bytes::Bytes;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileKind};
+use deskbell_domain::{ConversationId, FileId};
+use deskbell_store::model::file::PlacedFile;
+use futures_util::{Stream, StreamExt as _};
+use tokio::sync::{Semaphore, SemaphorePermit};
+use tokio::time::{Instant, timeout_at};
+use utoipa::ToSchema;
+
+use crate::remake::{Ready, remake};
+use crate::storage::blocking;
+use crate::{FileError, Files};
+
+/// How long nothing may come. Beyond this, an upload has a millisecond for each byte: 8 kbit/s.
+const PATIENCE: Duration = Duration::from_secs(30);
+/// 25 MB at 120 kbit/s.
+const DURATION_MAX: Duration = Duration::from_secs(30 * 60);
+
+/// Bytes that all uploads of the process may have on the disk. They count as they come, so a slow sender holds little.
+static ON_DISK: Semaphore = Semaphore::const_new(500_000_000);
+/// Each takes a file descriptor and a connection's buffers.
+static UPLOADS: Semaphore = Semaphore::const_new(200);
+
+/// The file itself, of at most 25 MB.
+#[derive(ToSchema)]
+#[schema(value_type = String, format = Binary)]
+pub struct FileBytes(());
+
+#[derive(Clone, Copy, Debug)]
+pub struct Upload {
+    pub chat: ConversationId,
+    pub file: FileId,
+    pub by: Author,
+    /// False if this sender may send no files.
+    pub is_allowed: bool,
+}
+
+/// What was sent, in a file without a name: it is gone however the process ends.
+pub struct Received {
+    file: File,
+    _room: SemaphorePermit<'static>,
+}
+
+impl Received {
+    /// Without a `kind`, it may be a photo or a PDF.
+    pub async fn remake(&self, kind: Option<FileKind>) -> Result<Ready, FileError> {
+        let (mut file, mut bytes) = (self.file.try_clone()?, Vec::new());
+        remake(kind, move || file.rewind().and_then(|()| file.read_to_end(&mut bytes)).map(|_| bytes)).await
+    }
+}
+
+impl Files {
+    /// Answers a `PUT` of a file's bytes: 201, or 200 if it needs none any more. The caller has checked that the chat is the sender's.
+    pub async fn put(&self, upload: Upload, mut body: Payload) -> Result<HttpResponse, FileError> {
+        let taken = self.take(upload, &mut body).await;
+        // A browser that is still sending would see a broken connection in place of the answer.
+        if !matches!(taken, Err(FileError::Broken | FileError::TooLarge | FileError::Busy)) {
+            let _unread = read(&mut body, async |_| Ok(())).await;
+        }
+        let status = if taken? { StatusCode::CREATED } else { StatusCode::OK };
+        Ok(HttpResponse::build(status).json(self.addresses.view(&self.announced(upload).await?.file)))
+    }
+
+    async fn take(&self, upload: Upload, body: &mut Payload) -> Result<bool, FileError> {
+        let place = self.announced(upload).await?;
+        if !place.file.content.is_wanted() {
+            return Ok(false);
+        }
+        let kept = self.store_at(&place, upload, body).await;
+        if kept.as_ref().is_err_and(FileError::lasts) {
+            let clock = &*self.addresses.clock;
+            self.store.refuse_file(&place, FileId::mint(clock), clock.now()).await?;
+            self.tell(upload.chat, place.seq);
+        }
+        kept
+    }
+
+    async fn store_at(
+        &self,
+        place: &PlacedFile,
+        upload: Upload,
+        body: &mut Payload,
+    ) -> Result<bool, FileError> {
+        if !upload.is_allowed {
+            return Err(FileError::Off);
+        }
+        self.check_room(Some(upload.chat)).await?;
+        let ready = self.receive(body).await?.remake(Some(place.file.kind)).await?;
+        self.check_room(Some(upload.chat)).await?;
+        self.keep(place, ready).await
+    }
+
+    async fn announced(&self, Upload { chat, file, by, .. }: Upload) -> Result<PlacedFile, FileError> {
+        self.store.announced_file(chat, file, Some(by)).await?.ok_or(FileError::NotAnnounced)
+    }
+
+    pub async fn receive<E>(
+        &self,
+        body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
+    ) -> Result<Received, FileError> {
+        let _upload = UPLOADS.try_acquire().map_err(|_| FileError::Busy)?;
+        let storage = self.storage()?.clone();
+        let file = blocking(move || storage.nameless_file()).await?;
+        let mut room = ON_DISK.try_acquire_many(0).map_err(|_| FileError::Busy)?;
+        read(body, async |piece| {
+            room.merge(ON_DISK.try_acquire_many(piece.len() as u32).map_err(|_| FileError::Busy)?);
+            let mut file = file.try_clone()?;
+            Ok(blocking(move || file.write_all(&piece)).await?)
+        })
+        .await?;
+        Ok(Received { file, _room: room })
+    }
+}
+
+async fn read<E>(
+    body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
+    mut take: impl AsyncFnMut(Bytes) -> Result<(), FileError>,
+) -> Result<(), FileError> {
+    let (began, mut length) = (Instant::now(), 0);
+    let next_by = |length| {
+        Instant::now().min(began + Duration::from_millis(length as u64).min(DURATION_MAX)) + PATIENCE
+    };
+    while let Some(piece) = timeout_at(next_by(length), body.next()).await.map_err(|_| FileError::Broken)? {
+        let piece = piece.map_err(|_| FileError::Broken)?;
+        length += piece.len();
+        if length > FILE_BYTES_MAX {
+            return Err(FileError::TooLarge);
+        }
+        take(piece).await?;
+    }
+    Ok(())
+}
