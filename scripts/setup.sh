@@ -23,6 +23,10 @@ if [ -z "${OLD_SERVERS:-}" ] && command -v micromamba >/dev/null; then
   fi
   mkdir -p target
   ln -s "$servers" target/servers
+  # For the tests of files in a bucket.
+  seaweedfs=$cache/deskbell-servers/seaweedfs
+  [ -x "$seaweedfs/bin/weed" ] || micromamba create --yes --quiet --prefix "$seaweedfs" --override-channels --channel conda-forge seaweedfs
+  ln -sfn "$seaweedfs" target/seaweedfs
 fi
 
 missing=()

@@ -11,22 +11,28 @@ mod children;
 mod installed;
 mod management;
 mod openapi;
+mod photo;
 mod postgres;
 mod process;
 mod rabbit;
 pub mod roles;
+mod s3;
 #[cfg(feature = "service")]
 pub mod service;
 pub mod shared;
 mod smtp;
+mod tcp_proxy;
 mod wait;
 mod web_socket;
 
 pub use installed::postgres_program;
 pub use openapi::check_openapi;
+pub use photo::{PLACE, photo};
 pub use postgres::{Postgres, PostgresServer, TestDatabase};
 pub use process::{Process, free_port, workspace_binary};
 pub use rabbit::{Broker, RabbitServer, TestVhost};
+pub use s3::S3Server;
 pub use smtp::{ReceivedMail, SmtpFault, SmtpSecurity, SmtpServer};
+pub use tcp_proxy::TcpProxy;
 pub use wait::{wait_until, wait_until_blocking};
 pub use web_socket::{Received, Refused, WebSocket};

@@ -4,6 +4,7 @@ use actix_web::web::Data;
 use anyhow::Context as _;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
+use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Origins, Probes, StrictTransport, bind};
 use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::Store;
@@ -51,7 +52,8 @@ impl Application {
         let (mut background, ingest) =
             Background::spawn(settings, &store, &bus, &clock, (&watch, refresher), &shutdown);
         let hours = BusinessHours::new(watch.clone(), Arc::clone(&clock));
-        let (live, follower) = Live::open(&settings.chat_api, &store, &bus, hours.clone())
+        let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
+        let (live, follower) = Live::open(&settings.chat_api, &store, &bus, hours.clone(), &files)
             .await
             .context("the epoch cannot be read from the database")?;
         // WebSockets are closed first: the HTTP server does not track them and would drop them.
@@ -75,6 +77,7 @@ impl Application {
         let state = Data::new(AppState {
             store,
             ingest,
+            files,
             bus,
             default_country: settings.notifications.default_country(),
             settings: watch,

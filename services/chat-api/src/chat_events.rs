@@ -74,7 +74,8 @@ pub(crate) fn waiting(
     now: Timestamp,
 ) -> OutboxEvent {
     let id = EventId::mint(clock);
-    let said: Vec<&str> = unanswered.iter().map(|message| message.body.as_str()).collect();
+    let said: Vec<String> = unanswered.iter().map(Message::marked).collect();
+    let said: Vec<&str> = said.iter().map(String::as_str).collect();
     let chat = ChatEvent {
         seq: first.seq.unsigned_abs(),
         only_recipient_id: notice.only.map(|id| id.to_string()).unwrap_or_default(),

@@ -45,7 +45,8 @@ async fn take_all(state: &AppState) -> Result<(), Problem> {
 }
 
 async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
-    let body = MessageBody::parse(&text.body).map_err(Problem::internal)?;
+    let body = MessageBody::beside(&text.body, &text.files).map_err(Problem::internal)?;
+    let files = text.files.clone();
     let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
     let (client_message_id, trace) = (text.id, RequestTrace::fresh());
     let is_blocked = read(state.store.is_number_blocked(&text.phone)).await?;
@@ -60,9 +61,11 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
             token_hash: chat.token_hash,
             client_message_id,
             body,
+            files,
             urgent: false,
             by_text: Some(chat.privacy),
-            is_quiet: is_blocked || is_automatic(&text.body, &state.settings.current(), after),
+            is_quiet: is_blocked
+                || (text.files.is_empty() && is_automatic(&text.body, &state.settings.current(), after)),
         };
         append(state, source, trace, message).await?
     } else if is_blocked {
@@ -78,9 +81,20 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
             state,
             source,
             trace,
-            FirstMessage { client_message_id, body, visitor, urgent: false, token_hash: TokenHash::NONE },
+            FirstMessage {
+                client_message_id,
+                body,
+                files,
+                visitor,
+                urgent: false,
+                token_hash: TokenHash::NONE,
+            },
         )
         .await?
     };
-    read(state.store.settle_text(text, stored.message.conversation_id, state.clock.now())).await
+    read(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
+    if !text.files.is_empty() {
+        state.files.tell(stored.message.conversation_id, stored.message.seq);
+    }
+    Ok(())
 }

@@ -4,6 +4,7 @@ pub(crate) mod follow_conversation;
 pub(crate) mod list_messages;
 pub(crate) mod message;
 pub(crate) mod open_link;
+pub(crate) mod put_file;
 pub(crate) mod send_message;
 pub(crate) mod show_contact;
 pub(crate) mod show_widget;

@@ -4,6 +4,8 @@ use deskbell_domain::people::token::TokenHash;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::settings::ChatApiSettings;
 
+use crate::uploads::Uploads;
+
 /// Handshakes per minute for each window that an address may have open.
 const HANDSHAKES_PER_WINDOW: u32 = 6;
 
@@ -16,11 +18,16 @@ const PIECES_PER_MESSAGE: u32 = 168;
 /// Minimum hourly allowance, so that some maximum-length messages always fit.
 const PIECES_MIN: u32 = 10_000;
 
+/// A file counts once more for each so many bytes.
+const FILE_BYTES: usize = 4_000_000;
+
 /// Counted per process, not across instances.
 pub(crate) struct Limits {
     conversations: NetworkLimiter,
     messages: NetworkLimiter,
     stored: NetworkLimiter,
+    files: NetworkLimiter,
+    pub(crate) uploads: Uploads,
     reads: NetworkLimiter,
     handshakes: NetworkLimiter,
     /// Keyed by token, so knowing a conversation's id is not enough to use up its customer's allowance.
@@ -33,6 +40,8 @@ impl Limits {
             conversations: NetworkLimiter::per_hour(settings.conversations_per_ip_per_hour),
             messages: NetworkLimiter::per_minute(settings.messages_per_ip_per_minute),
             stored: NetworkLimiter::per_hour(pieces_per_hour(settings)),
+            files: NetworkLimiter::per_hour(settings.files_per_ip_per_hour),
+            uploads: Uploads::default(),
             reads: NetworkLimiter::per_minute(settings.reads_per_ip_per_minute),
             handshakes: NetworkLimiter::per_minute(handshakes_per_minute(settings)),
             visitor: RateLimiter::per_minute(settings.messages_per_visitor_per_minute),
@@ -59,6 +68,15 @@ impl Limits {
         let bytes: usize = texts.into_iter().map(str::len).sum();
         let pieces = bytes.div_ceil(PIECE_BYTES) + PIECES_OF_MESSAGE;
         self.stored.check_many(network, u32::try_from(pieces).unwrap_or(u32::MAX))
+    }
+
+    pub(crate) fn count_file(&self, network: NetworkKey, bytes: usize) -> Result<(), Problem> {
+        self.files.check_many(network, u32::try_from(1 + bytes / FILE_BYTES).unwrap_or(u32::MAX))
+    }
+
+    /// Refunds a file that the server could not take; see `forget_conversation`.
+    pub(crate) fn forget_file(&self, network: NetworkKey) {
+        self.files.give_back(network);
     }
 
     pub(crate) fn count_read(&self, network: NetworkKey) -> Result<(), Problem> {

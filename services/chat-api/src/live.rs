@@ -9,6 +9,7 @@ mod session;
 use std::sync::Arc;
 
 use deskbell_bus::Bus;
+use deskbell_files::Files;
 use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, RoomsOptions};
 use deskbell_runtime::settings::ChatApiSettings;
 use deskbell_store::{Store, StoreResult};
@@ -30,13 +31,14 @@ impl Live {
         store: &Store,
         bus: &Bus,
         hours: BusinessHours,
+        files: &Files,
     ) -> StoreResult<(Self, RoomUpdater)> {
         let registry = ConnectionRegistry::new(ConnectionLimits {
             connections: settings.live_connections,
             of_one_network: settings.live_connections_per_ip,
         });
         let options = RoomsOptions { look_interval: settings.live_look_interval() };
-        let encoder = encoder::visitor_encoder(hours);
+        let encoder = encoder::visitor_encoder(hours, files.addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
         Ok((Self { rooms, registry, visits: Arc::default() }, updater))

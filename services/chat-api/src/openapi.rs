@@ -60,6 +60,36 @@ impl IntoResponses for MessageProblems {
     }
 }
 
+pub(crate) struct FileProblems;
+
+impl IntoResponses for FileProblems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        problems(&[
+            (
+                "400",
+                "`broken_body`: it ended early, stood still for 30 seconds, or came at less than 8 kbit/s",
+            ),
+            ("401", "`unauthorized`: no well-formed visitor token"),
+            (
+                "403",
+                "`files_off`, `origin_not_allowed`: the company takes no files, or none from this website",
+            ),
+            ("404", "`conversation_not_found`, `file_not_found`: no message of the visitor has announced it"),
+            ("409", "`chat_files_full`: the conversation has 200 files, or 100 MB"),
+            (
+                "413",
+                "`body_too_large`, `too_many_pixels`: more than 25 MB, or than 100 MB once it is unpacked",
+            ),
+            ("415", "`unreadable_file`, `heic_unreadable`: not what was announced, or damaged"),
+            ("429", "`too_many_requests`: come again after `Retry-After` seconds"),
+            (
+                "503",
+                "`files_full`: there is no room. `overloaded`, `storage_unavailable`: send it again after `Retry-After` seconds",
+            ),
+        ])
+    }
+}
+
 pub(crate) struct VisitorProblems;
 
 impl IntoResponses for VisitorProblems {

@@ -4,13 +4,13 @@ use deskbell_http::{Origins, Probes, StrictTransport};
 
 use crate::chat_page::{self, BasePath};
 use crate::endpoints::{
-    change_contact, decline_link, follow_conversation, list_messages, open_link, send_message, show_contact,
-    show_widget, start_conversation,
+    change_contact, decline_link, follow_conversation, list_messages, open_link, put_file, send_message,
+    show_contact, show_widget, start_conversation,
 };
 use crate::front_page::{self, PanelUrl};
 use crate::loader::{self, Loader};
 use crate::state::AppState;
-use crate::web_files;
+use crate::{serve_file, web_files};
 
 const API: &str = "/api/v1";
 
@@ -18,6 +18,7 @@ deskbell_http::documented_routes! {
     start_conversation,
     list_messages,
     send_message,
+    put_file,
     follow_conversation,
     show_contact,
     change_contact,
@@ -57,6 +58,8 @@ impl Routes {
             .service(
                 resource("/widget/{file}").route(get().to(web_files::part)).route(head().to(web_files::part)),
             );
+        let file = resource("/files/{key}/{grant}");
+        config.service(file.route(get().to(serve_file::handle)).route(head().to(serve_file::handle)));
         config.app_data(Data::new(self.base_path.clone()));
         let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);
         config.service(page.route(get().to(chat_page::handle)).route(head().to(chat_page::handle)));

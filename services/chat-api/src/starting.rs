@@ -1,6 +1,7 @@
 //! Starts a conversation with a first message, from a website or by text.
 
-use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::body::{MessageBody, preview};
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::notices::first_message::{notice_for_first_message, urgency_of};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
@@ -17,6 +18,7 @@ use crate::{chat_events, networks};
 pub(crate) struct FirstMessage {
     pub(crate) client_message_id: ClientMessageId,
     pub(crate) body: MessageBody,
+    pub(crate) files: Attachments,
     pub(crate) visitor: Visitor,
     pub(crate) urgent: bool,
     pub(crate) token_hash: TokenHash,
@@ -39,7 +41,7 @@ async fn command(
     trace: RequestTrace,
     first: FirstMessage,
 ) -> Result<StartConversation, Problem> {
-    let FirstMessage { client_message_id, body, visitor, urgent, token_hash } = first;
+    let FirstMessage { client_message_id, body, files, visitor, urgent, token_hash } = first;
     let settings = state.settings.current();
     let (clock, now) = (&*state.clock, state.clock.now());
     let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
@@ -54,7 +56,12 @@ async fn command(
     let chat = ChatEvent {
         network,
         emergency_share: chat_events::told_share(share.unwrap_or_default()),
-        ..chat_events::new_chat_event(conversation_id, message_id, &visitor, body.preview(PREVIEW_MAX_CHARS))
+        ..chat_events::new_chat_event(
+            conversation_id,
+            message_id,
+            &visitor,
+            preview(&files.marked(body.as_str()), PREVIEW_MAX_CHARS),
+        )
     };
     Ok(StartConversation {
         conversation_id,
@@ -62,6 +69,7 @@ async fn command(
         client_message_id,
         token_hash,
         body: body.into_string(),
+        files,
         visitor,
         now,
         unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),

@@ -5,6 +5,7 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::Texting;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId};
+use deskbell_files::Files;
 use deskbell_store::{IngestWriter, Store};
 
 use crate::answer_time::AnswerTime;
@@ -18,6 +19,7 @@ pub(crate) struct AppState {
     /// For reading; messages go through `ingest`.
     pub(crate) store: Store,
     pub(crate) ingest: IngestWriter,
+    pub(crate) files: Files,
     /// For hints to live connections, never for events.
     pub(crate) bus: Bus,
     /// For phone numbers without a country code, unless the owner has set a country.
@@ -36,6 +38,10 @@ impl AppState {
     pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> Texting<'a> {
         let (sender, mail) = self.settings.senders();
         Texting { settings, default_country: self.default_country, sender, mail, recipients: &[] }
+    }
+
+    pub(crate) fn takes_files(&self) -> bool {
+        self.files.has_place() && !self.settings.site().widget.refuses_files
     }
 
     pub(crate) fn note_visit(&self, id: ConversationId) {

@@ -2,7 +2,8 @@
 
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
-use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::body::{MessageBody, preview};
+use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::thanks::{is_over, needs_no_answer};
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::first_message::{Urgency, urgency_of};
@@ -35,15 +36,20 @@ pub(crate) struct Sender {
 pub(crate) struct Draft<'a> {
     pub(crate) client_message_id: ClientMessageId,
     pub(crate) body: &'a str,
+    pub(crate) files: Vec<Attachment>,
     pub(crate) urgent: bool,
 }
 
 /// Rate-limits, validates and stores a message. Idempotent by `client_message_id`.
 pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> Result<Stored, Problem> {
     state.limits.count_message(sender.network, sender.token_hash)?;
-    let body = MessageBody::parse(draft.body)
+    let files = Attachments::parse(draft.files)
+        .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
+    let body = MessageBody::beside(draft.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
-    state.limits.count_stored(sender.network, [body.as_str()])?;
+    state
+        .limits
+        .count_stored(sender.network, [body.as_str()].into_iter().chain(files.to_json().as_deref()))?;
     let Sender { conversation_id, token_hash, network, trace } = sender;
     let Draft { client_message_id, urgent, .. } = draft;
     let message = FurtherMessage {
@@ -51,6 +57,7 @@ pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> 
         token_hash,
         client_message_id,
         body,
+        files,
         urgent,
         by_text: None,
         is_quiet: false,
@@ -67,6 +74,7 @@ pub(crate) struct FurtherMessage {
     pub(crate) token_hash: TokenHash,
     pub(crate) client_message_id: ClientMessageId,
     pub(crate) body: MessageBody,
+    pub(crate) files: Attachments,
     pub(crate) urgent: bool,
     pub(crate) by_text: Option<TextPrivacy>,
     /// Notifies nobody: the text is an auto-reply, or its sender is blocked.
@@ -94,9 +102,11 @@ pub(crate) async fn append(
         token_hash: message.token_hash,
         now,
         by_text: message.by_text,
-        needs_answer: urgent_event.is_some() || !(message.is_quiet || needs_no_answer(words)),
+        needs_answer: urgent_event.is_some()
+            || !(message.is_quiet || (message.files.is_empty() && needs_no_answer(words))),
         is_over: urgent_event.is_none() && !message.is_quiet && is_over(words),
         body: message.body.into_string(),
+        files: message.files,
         urgent_event,
     };
     let emergency = command.urgent_event.is_some().then_some(message_id);
@@ -141,7 +151,8 @@ async fn urgent(
         // Phones just rang for this conversation and will not ring again, so nothing is counted.
         Some(EmergencyShare::Begun)
     };
-    let chat = chat_events::chat_event(&conversation, message_id, message.body.preview(PREVIEW_MAX_CHARS));
+    let said = preview(&message.files.marked(message.body.as_str()), PREVIEW_MAX_CHARS);
+    let chat = chat_events::chat_event(&conversation, message_id, said);
     Ok(share.map(|share| {
         let chat = ChatEvent { emergency_share: chat_events::told_share(share), ..chat };
         chat_events::urgent_message(context, urgency, chat)

@@ -14,7 +14,7 @@ const STAND_IN_CACHED: &str = "no-cache";
 const PAGE_CACHED: &str = "no-cache";
 const DEMO_INDEX: &str = "/demo/index.html";
 
-pub(crate) const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+pub(crate) const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self' blob:; \
                            connect-src 'self' ws: wss:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
                            require-trusted-types-for 'script'";
 

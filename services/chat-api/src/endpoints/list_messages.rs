@@ -92,6 +92,7 @@ pub(crate) async fn handle(
     {
         hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Visitor, seq });
     }
-    let messages = page.messages.into_iter().map(MessageView::from).collect();
+    let messages =
+        page.messages.iter().map(|message| MessageView::new(message, &state.files.addresses)).collect();
     Ok(Json(ListMessagesResponse { messages, has_more: page.has_more }))
 }

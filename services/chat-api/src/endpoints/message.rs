@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::files::{FileAddresses, FileView};
 use deskbell_domain::conversations::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use deskbell_store::model::conversation::Message;
@@ -20,6 +21,9 @@ pub(crate) struct MessageView {
     /// The text. Only ever text: show it as such.
     #[schema(example = "My sink is leaking, can you come today?")]
     body: String,
+    /// Its photos, PDFs and voice messages; absent if it has none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    files: Vec<FileView>,
     /// When it was stored (RFC 3339, UTC).
     created_at: Timestamp,
     /// The id that the visitor's client chose; only of the visitor's messages.
@@ -37,12 +41,13 @@ pub(crate) fn author_schema() -> Object {
     ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names)).build()
 }
 
-impl From<Message> for MessageView {
-    fn from(message: Message) -> Self {
+impl MessageView {
+    pub(crate) fn new(message: &Message, addresses: &FileAddresses) -> Self {
+        let files = addresses.views(message.files_for_visitor());
         let (body, via) = (message.body_for_visitor().to_owned(), message.via());
-        let Message { id, seq, author, created_at, client_message_id, .. } = message;
+        let Message { id, seq, author, created_at, client_message_id, .. } = *message;
         // The panel's client id is not exposed to customers.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);
-        Self { id, seq, author, body, created_at, client_message_id, via }
+        Self { id, seq, author, body, files, created_at, client_message_id, via }
     }
 }

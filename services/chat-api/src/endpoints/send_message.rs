@@ -2,6 +2,7 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
+use deskbell_domain::conversations::files::Attachment;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use serde::Deserialize;
@@ -21,9 +22,13 @@ use crate::visitor_auth::VisitorAuth;
 pub(crate) struct SendMessageRequest {
     /// Chosen by the client; sent again, it means the same message.
     client_message_id: ClientMessageId,
-    /// The text: 1 to 4,000 characters after trimming, without NUL.
-    #[schema(min_length = 1, max_length = 4000, example = "It is getting worse.")]
+    /// The text: up to 4,000 characters after trimming, without NUL. It may be empty only beside files.
+    #[schema(max_length = 4000, example = "It is getting worse.")]
     body: String,
+    /// Photos, PDFs and voice messages whose bytes follow.
+    #[serde(default)]
+    #[schema(max_items = 10)]
+    files: Vec<Attachment>,
     /// Whether the visitor says that it is urgent.
     #[serde(default)]
     urgent: bool,
@@ -54,14 +59,14 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     JsonBody(request): JsonBody<SendMessageRequest>,
 ) -> Result<HttpResponse, Problem> {
-    let SendMessageRequest { client_message_id, body, urgent } = request;
+    let SendMessageRequest { client_message_id, body, files, urgent } = request;
     let sender = Sender {
         conversation_id: conversation_id.into_inner(),
         token_hash,
         network: client.network(),
         trace,
     };
-    let draft = Draft { client_message_id, body: &body, urgent };
+    let draft = Draft { client_message_id, body: &body, files, urgent };
     let Stored { message, status } = send(&state, sender, draft).await?;
-    Ok(HttpResponse::build(status).json(MessageView::from(message)))
+    Ok(HttpResponse::build(status).json(MessageView::new(&message, &state.files.addresses)))
 }

@@ -50,6 +50,10 @@ pub(crate) struct WidgetInfo {
     text_terms: Option<TextTerms>,
     /// Whether name and number are asked for before the first message, and not after it.
     contact_first: bool,
+    /// Whether a visitor may send photos, PDFs and voice messages.
+    files_allowed: bool,
+    /// Whether photos may be in HEIC.
+    reads_heic: bool,
 }
 
 /// Pages of the company.
@@ -118,5 +122,7 @@ pub(crate) async fn handle(
             privacy_url: privacy.to_owned(),
         }),
         contact_first: site.widget.contact_first,
+        files_allowed: state.takes_files(),
+        reads_heic: deskbell_files::READS_HEIC,
     }))
 }

@@ -9,6 +9,7 @@ use actix_web::web::Data;
 use deskbell_domain::conversations::body::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
 };
+use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::people::token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
@@ -33,9 +34,13 @@ use crate::store_message::Stored;
 pub(crate) struct StartConversationRequest {
     /// Chosen by the client; sent again, it means the same message.
     client_message_id: ClientMessageId,
-    /// The text: 1 to 4,000 characters after trimming, without NUL.
-    #[schema(min_length = 1, max_length = 4000, example = "My sink is leaking, can you come today?")]
+    /// The text: up to 4,000 characters after trimming, without NUL. It may be empty only beside files.
+    #[schema(max_length = 4000, example = "My sink is leaking, can you come today?")]
     body: String,
+    /// Photos, PDFs and voice messages whose bytes follow.
+    #[serde(default)]
+    #[schema(max_items = 10)]
+    files: Vec<Attachment>,
     /// What the visitor wants to be called; the first 100 characters count.
     #[schema(example = "Maria")]
     name: Option<String>,
@@ -75,16 +80,20 @@ impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
     type Error = Problem;
 
     fn try_from(request: StartConversationRequest) -> Result<Self, Problem> {
-        let StartConversationRequest { client_message_id, body, urgent, visitor_token, .. } = &request;
+        let StartConversationRequest { client_message_id, body, files, urgent, visitor_token, .. } = &request;
         let mut fields = FieldReader::default();
-        let body = fields.read("/body", MessageBody::parse(body));
+        let files = fields.read("/files", Attachments::parse(files.clone()));
+        let body = files.as_ref().and_then(|files| fields.read("/body", MessageBody::beside(body, files)));
         let token = fields.read("/visitor_token", token(visitor_token.as_deref()));
-        let (Some(body), Some(token)) = (body, token) else { return Err(fields.into_problem()) };
+        let (Some(body), Some(files), Some(token)) = (body, files, token) else {
+            return Err(fields.into_problem());
+        };
         let (client_message_id, urgent) = (*client_message_id, *urgent);
         Ok((
             FirstMessage {
                 client_message_id,
                 body,
+                files,
                 visitor: visitor(request),
                 urgent,
                 token_hash: token.hash(),
@@ -145,7 +154,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_conversation(client.network())?;
     let (first, token): (FirstMessage, VisitorToken) = request.try_into()?;
-    state.limits.count_stored(client.network(), first.texts())?;
+    state.limits.count_stored(client.network(), first.texts().chain(first.files.to_json().as_deref()))?;
     let visitor_token = token.reveal();
     let begun = begin(&state, Source::Network(client.network()), trace, first).await;
     if !begun.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED) {
@@ -155,6 +164,6 @@ pub(crate) async fn handle(
     Ok(HttpResponse::build(status).json(StartConversationResponse {
         conversation_id: message.conversation_id,
         visitor_token,
-        message: message.into(),
+        message: MessageView::new(&message, &state.files.addresses),
     }))
 }

@@ -1,15 +1,17 @@
 //! Encodes room events as frames for customers.
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::FileAddresses;
 use deskbell_live::{ConversationState, Frame, FrameEncoder, RoomEvent};
 use deskbell_store::model::conversation::Message;
 
 use super::frames::ServerFrame;
 use crate::business_hours::BusinessHours;
 
-pub(super) fn visitor_encoder(hours: BusinessHours) -> Box<FrameEncoder> {
+pub(super) fn visitor_encoder(hours: BusinessHours, addresses: FileAddresses) -> Box<FrameEncoder> {
     Box::new(move |_, event| match event {
-        RoomEvent::Message(message) => Some(of_message(message)),
+        RoomEvent::Message(message) => Some(of_message(message, &addresses)),
+        RoomEvent::File(seq) => Some(Frame::json(&ServerFrame::File { seq })),
         RoomEvent::Typing(Author::Visitor, _) => None,
         RoomEvent::Typing(author, _) => Some(Frame::json(&ServerFrame::Typing { author })),
         RoomEvent::Seen(author, seq) => Some(Frame::json(&ServerFrame::Seen { author, seq })),
@@ -19,13 +21,14 @@ pub(super) fn visitor_encoder(hours: BusinessHours) -> Box<FrameEncoder> {
     })
 }
 
-fn of_message(message: &Message) -> Frame {
+fn of_message(message: &Message, addresses: &FileAddresses) -> Frame {
     let client_message_id = (message.author == Author::Visitor).then_some(message.client_message_id);
     Frame::json(&ServerFrame::Message {
         id: message.id,
         seq: message.seq,
         author: message.author,
         body: message.body_for_visitor(),
+        files: addresses.views(message.files_for_visitor()),
         via: message.via(),
         created_at: message.created_at,
         client_message_id,

@@ -1,5 +1,6 @@
 //! The WebSocket protocol: JSON in text frames, tagged by `type`.
 
+use deskbell_domain::conversations::files::{Attachment, FileView};
 use deskbell_domain::conversations::{Author, Via};
 use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -25,9 +26,13 @@ pub(crate) enum ClientFrame {
     Send {
         /// Chosen by the client.
         client_message_id: ClientMessageId,
-        /// The text: 1 to 4,000 characters after trimming, without NUL.
-        #[schema(min_length = 1, max_length = 4000)]
+        /// The text: up to 4,000 characters after trimming, without NUL. It may be empty only beside files.
+        #[schema(max_length = 4000)]
         body: String,
+        /// Photos, PDFs and voice messages whose bytes follow.
+        #[serde(default)]
+        #[schema(max_items = 10)]
+        files: Vec<Attachment>,
         /// Whether the visitor says that it is urgent.
         #[serde(default)]
         urgent: bool,
@@ -73,6 +78,9 @@ pub(crate) enum ServerFrame<'a> {
         author: Author,
         /// The text. Only ever text: show it as such.
         body: &'a str,
+        /// Its photos, PDFs and voice messages; absent if it has none.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        files: Vec<FileView>,
         /// When it was stored (RFC 3339, UTC).
         created_at: Timestamp,
         /// The id that the visitor's client chose; only of the visitor's messages.
@@ -83,6 +91,13 @@ pub(crate) enum ServerFrame<'a> {
         #[schema(nullable = false)]
         #[serde(skip_serializing_if = "Option::is_none")]
         via: Option<Via>,
+    },
+    /// A file of a message has arrived or was removed: read that message again. This frame can be lost, so while a file is
+    /// `coming`, do so now and then.
+    File {
+        /// The message's number.
+        #[schema(minimum = 1)]
+        seq: i64,
     },
     /// The client's message is stored. It also comes as `message`, before or after.
     Ack {

@@ -134,8 +134,8 @@ impl Session {
         self.check_token().await?;
 
         match serde_json::from_str(text) {
-            Ok(ClientFrame::Send { client_message_id, body, urgent }) => {
-                self.store(client_message_id, &body, urgent).await;
+            Ok(ClientFrame::Send { client_message_id, body, files, urgent }) => {
+                self.store(Draft { client_message_id, body: &body, files, urgent }).await;
             }
             Ok(ClientFrame::Typing {}) => self.pass_on_typing(),
             Ok(ClientFrame::Seen { seq }) => self.note_seen(seq).await,
@@ -147,14 +147,15 @@ impl Session {
         Ok(())
     }
 
-    async fn store(&mut self, client_message_id: ClientMessageId, body: &str, urgent: bool) {
+    async fn store(&mut self, draft: Draft<'_>) {
+        let client_message_id = draft.client_message_id;
         let sender = Sender {
             conversation_id: self.visit.conversation_id,
             token_hash: self.token_hash,
             network: self.visit.network,
             trace: self.visit.trace,
         };
-        match send(&self.visit.state, sender, Draft { client_message_id, body, urgent }).await {
+        match send(&self.visit.state, sender, draft).await {
             Ok(Stored { message, .. }) => self.connection.send(Frame::json(&ServerFrame::Ack {
                 client_message_id,
                 id: message.id,

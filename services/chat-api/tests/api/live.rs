@@ -40,6 +40,7 @@ impl TestApp {
             author_id: Some(UserId::mint(&*self.clock)),
             recipient_id: None,
             body: body.to_owned(),
+            files: Default::default(),
             now: self.clock.now(),
         };
         match self.store.reply(&reply).await.unwrap() {

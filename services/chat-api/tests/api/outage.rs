@@ -1,12 +1,12 @@
 //! During a database outage clients get a quick 503 with `Retry-After`, and nothing is lost or duplicated.
 
+use deskbell_testkit::TcpProxy;
 use deskbell_testkit::service::Database;
 use std::time::{Duration, Instant};
 
 use deskbell_testkit::{PostgresServer, wait_until};
 
 use crate::app::{Answer, Chat, TestApp, message, token};
-use crate::tcp_proxy::TcpProxy;
 
 /// The five seconds promised to clients, plus slack for a busy machine. A real hang never ends.
 const AT_MOST: Duration = Duration::from_secs(20);

@@ -114,6 +114,8 @@ async fn a_window_is_told_about_the_company(app: TestApp) {
             "urgent_allowed": true,
             "phone_digits_min": 10,
             "answers_by": [],
+            "files_allowed": app.store.file().is_some(),
+            "reads_heic": false,
             "text_terms": null,
             "contact_first": false,
             "greeting": null,

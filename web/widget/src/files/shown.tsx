@@ -33,7 +33,7 @@ export function shown(kit: Kit, announced: AnnouncedFile[], at: Date, from: stri
           return note(id, words[`${kind}Removed`]);
         }
         if (state === "coming" && !upload) {
-          const isLost = outgoing.isGivenUp(id) || Date.now() - at.getTime() > AWAITED_MS;
+          const isLost = file.refused || outgoing.isGivenUp(id) || Date.now() - at.getTime() > AWAITED_MS;
           if (!isLost) stored.expect();
           return note(id, words[isLost ? (`${kind}Lost` as const) : (`${kind}Coming` as const)]);
         }

@@ -1,0 +1,59 @@
+//! `PUT /api/v1/conversations/{id}/files/{file_id}`
+
+use actix_web::http::header::ContentLength;
+use actix_web::web::{Data, Header, Path, Payload};
+use actix_web::{HttpResponse, ResponseError as _};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileView};
+use deskbell_domain::{ConversationId, FileId};
+use deskbell_files::{FileBytes, FileError, Upload};
+use deskbell_http::{ClientIp, Problem};
+
+use crate::openapi::FileProblems;
+use crate::state::AppState;
+use crate::visitor_auth::VisitorAuth;
+
+/// Sends the bytes of a file that a message has announced.
+///
+/// Repeat it until it is answered. Photos and recordings are written anew, without what they say of place, time and device.
+#[utoipa::path(
+    put,
+    path = "/api/v1/conversations/{conversation_id}/files/{file_id}",
+    operation_id = "put_file",
+    tag = "conversations",
+    params(
+        ("conversation_id" = String, Path, format = Uuid, description = "The conversation"),
+        ("file_id" = String, Path, format = Uuid, description = "As it was announced"),
+    ),
+    request_body(content = FileBytes, content_type = "application/octet-stream"),
+    responses(
+        (status = 201, description = "Stored", body = FileView),
+        (status = 200, description = "It had been stored or removed before; nothing changed", body = FileView),
+        FileProblems,
+    ),
+    security(("visitor_token" = [])),
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    visitor: VisitorAuth,
+    path: Path<(ConversationId, FileId)>,
+    length: Option<Header<ContentLength>>,
+    body: Payload,
+) -> Result<HttpResponse, Problem> {
+    let ((chat, file), network) = (path.into_inner(), client.network());
+    let length = length.map_or(FILE_BYTES_MAX, |length| length.0.0);
+    if length > FILE_BYTES_MAX {
+        return Err(FileError::TooLarge.into());
+    }
+    state.limits.count_read(network)?;
+    visitor.check(&state.store, chat).await?;
+    let _running = state.limits.uploads.admit(network).ok_or(FileError::Busy)?;
+    state.limits.count_file(network, length)?;
+    let upload = Upload { chat, file, by: Author::Visitor, is_allowed: state.takes_files() };
+    state.files.put(upload, body).await.map_err(Problem::from).inspect_err(|problem| {
+        if problem.status_code().is_server_error() {
+            state.limits.forget_file(network);
+        }
+    })
+}

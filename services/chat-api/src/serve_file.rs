@@ -1,0 +1,115 @@
+//! `GET /files/{key}/{grant}`: a photo, PDF or voice message, for whoever has its address.
+//!
+//! Files are served here because this origin knows no cookies. Whatever a browser made of one would run in a sandbox.
+
+use std::io::ErrorKind;
+use std::ops::Range;
+
+use actix_web::body::SizedStream;
+use actix_web::http::StatusCode;
+use actix_web::http::header::{self, Header as _};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use deskbell_domain::FileId;
+use deskbell_domain::conversations::files::{
+    Attachment, Content, FileKind, Grant, GrantError, Size, StoredFile,
+};
+use deskbell_http::{ClientIp, Problem};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+
+use crate::problems::read;
+use crate::state::AppState;
+
+/// Without `allow-same-origin` and `media-src`, a recording would not play in a tab of its own.
+const POLICY: &str = "default-src 'none'; img-src 'self'; media-src 'self'; style-src 'unsafe-inline'; sandbox allow-same-origin allow-downloads";
+
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    request: HttpRequest,
+    path: Path<(FileId, String)>,
+) -> HttpResponse {
+    let served = serve(&state, client, &request, path.0, Grant(&path.1)).await;
+    let mut response = served.unwrap_or_else(HttpResponse::from_error);
+    for (name, value) in
+        [(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"), (header::CROSS_ORIGIN_RESOURCE_POLICY, "cross-origin")]
+    {
+        response.headers_mut().insert(name, header::HeaderValue::from_static(value));
+    }
+    response
+}
+
+async fn serve(
+    state: &AppState,
+    client: ClientIp,
+    request: &HttpRequest,
+    key: FileId,
+    grant: Grant<'_>,
+) -> Result<HttpResponse, Problem> {
+    state.limits.count_read(client.network())?;
+    let file = read(state.store.file_by_key(key)).await?.ok_or_else(gone)?;
+    let (Content::Here(stored), Ok(storage)) = (&file.content, state.files.storage()) else {
+        return Err(gone());
+    };
+    let size = grant.check(stored, state.clock.now()).map_err(|error| match error {
+        GrantError::Forged => gone(),
+        GrantError::Expired => Problem::new(StatusCode::GONE, "address_expired", "This address has run out")
+            .with_detail("go back to the chat, load it again, and open the file from there"),
+    })?;
+    let length = if size == Size::Small { stored.small_bytes } else { stored.bytes }.unsigned_abs();
+    let mut response = HttpResponse::Ok();
+    let range = match wanted(request, length) {
+        None => 0..length,
+        Some(Some(range)) => {
+            let told = format!("bytes {}-{}/{length}", range.start, range.end - 1);
+            response.status(StatusCode::PARTIAL_CONTENT).insert_header((header::CONTENT_RANGE, told));
+            range
+        }
+        Some(None) => {
+            let told = (header::CONTENT_RANGE, format!("bytes */{length}"));
+            return Ok(HttpResponse::RangeNotSatisfiable().insert_header(told).finish());
+        }
+    };
+    let pieces =
+        storage.read(&size.name_of(key), range.clone()).await.map_err(|error| match error.kind() {
+            ErrorKind::NotFound => {
+                tracing::warn!(file = %key, "a chat's file is not in {storage}: run `deskbell doctor`");
+                gone()
+            }
+            _ => Problem::unavailable("files cannot be read right now, try again in a moment", error),
+        })?;
+    Ok(response
+        .content_type(stored.media_type.as_str())
+        .insert_header((
+            header::CONTENT_DISPOSITION,
+            disposition(&file, stored, request.query_string() == "download"),
+        ))
+        .insert_header((header::ACCEPT_RANGES, "bytes"))
+        .insert_header((header::CONTENT_SECURITY_POLICY, POLICY))
+        .insert_header((header::CACHE_CONTROL, "private, max-age=3600"))
+        .body(SizedStream::new(range.end - range.start, pieces)))
+}
+
+fn gone() -> Problem {
+    Problem::new(StatusCode::NOT_FOUND, "file_not_found", "No such file")
+        .with_detail("it was deleted, or the address is cut off")
+}
+
+/// Safari plays no sound without ranges. `Some(None)` lies outside the file; several ranges get the whole.
+fn wanted(request: &HttpRequest, length: u64) -> Option<Option<Range<u64>>> {
+    let header::Range::Bytes(ranges) = header::Range::parse(request).ok()? else { return None };
+    let [range] = &ranges[..] else { return None };
+    Some(range.to_satisfiable_range(length).map(|(first, last)| first..last + 1))
+}
+
+fn disposition(file: &Attachment, stored: &StoredFile, is_saved: bool) -> String {
+    let ending = match &*stored.media_type {
+        "image/jpeg" => "jpg",
+        "audio/mp4" => "m4a",
+        other => other.rsplit('/').next().unwrap_or(other),
+    };
+    let own = || format!("{}-{:04x}.{ending}", file.kind, stored.key.as_uuid().as_u128() as u16);
+    let name = file.name.clone().unwrap_or_else(own);
+    let how = if is_saved || file.kind == FileKind::Document { "attachment" } else { "inline" };
+    format!("{how}; filename*=UTF-8''{}", utf8_percent_encode(&name, NON_ALPHANUMERIC))
+}

@@ -1,0 +1,158 @@
+//! What is taken as a file, within which limits, and how it is served. The stories follow files through all services.
+
+use std::time::Duration;
+
+use deskbell_testkit::photo;
+use deskbell_testkit::service::Database;
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::app::{Answer, Chat, TestApp, message, token};
+
+const PDF: &[u8] = b"%PDF-1.7 0123456789";
+
+fn with(words: &str, kinds: &[&str]) -> Value {
+    let mut request = message(words);
+    request["files"] = kinds.iter().map(|kind| json!({ "id": Uuid::new_v4(), "kind": kind })).collect();
+    request
+}
+
+async fn put(app: &TestApp, chat: &Chat, file: &Value, bytes: &[u8]) -> Answer {
+    let path = format!("/api/v1/conversations/{}/files/{}", chat.id, file["id"].as_str().unwrap());
+    app.call(Method::PUT, &path, &[("authorization", &chat.authorization())], bytes.to_vec()).await
+}
+
+/// Begins a chat with one file, and sends its bytes.
+async fn send(app: &TestApp, kind: &str, bytes: &[u8]) -> (Chat, Answer) {
+    let request = with("", &[kind]);
+    let chat = app.started(&request).await;
+    let answer = put(app, &chat, &request["files"][0], bytes).await;
+    (chat, answer)
+}
+
+fn path_of(file: &Value) -> &str {
+    let url = file["url"].as_str().unwrap();
+    &url[url.find("/files/").unwrap()..]
+}
+
+on_each_database!(the_same_message_has_the_same_files);
+
+async fn the_same_message_has_the_same_files(app: TestApp) {
+    let mut first = with("", &["photo"]);
+    first["visitor_token"] = token('a').into();
+    let (chat, further) = (app.started(&first).await, with("", &["voice", "photo"]));
+    assert_eq!((app.start(&first).await.status, app.send(&chat, &further).await.status), (200, 201));
+    assert_eq!(app.send(&chat, &further).await.json()["files"][1]["state"], "coming");
+    first["files"] = further["files"].clone();
+    app.start(&first).await.assert_problem(409, "client_message_id_conflict");
+    let mut other = with("", &["photo"]);
+    other["client_message_id"] = further["client_message_id"].clone();
+    app.send(&chat, &other).await.assert_problem(409, "client_message_id_conflict");
+    for wrong in [with(" ", &[]), with("Many", &["photo"; 11]), with("A film", &["video"])] {
+        app.send(&chat, &wrong).await.assert_problem(422, "invalid_body");
+        app.start(&wrong).await.assert_problem(422, "invalid_body");
+    }
+}
+
+#[tokio::test]
+async fn a_photo_needs_an_answer_whatever_its_words() {
+    let app = TestApp::on_sqlite().await;
+    let chat = app.started(&message("Hello")).await;
+    for (kinds, waits) in [(&[][..], false), (&["photo"], true)] {
+        app.execute("UPDATE conversations SET waiting_since = NULL, status = 'open'").await;
+        app.send(&chat, &with("Thank you", kinds)).await;
+        let conversation = app.store.conversation(chat.id.parse().unwrap()).await.unwrap().unwrap();
+        assert_eq!(conversation.waiting_since.is_some(), waits);
+    }
+}
+
+#[tokio::test]
+async fn only_what_was_announced_is_taken_and_only_from_its_sender() {
+    let app = TestApp::on_sqlite().await;
+    for (kind, bytes) in [
+        ("photo", &b"<html>"[..]),
+        ("photo", PDF),
+        ("document", &photo(8, 8)),
+        ("voice", PDF),
+        ("photo", b""),
+    ] {
+        send(&app, kind, bytes).await.1.assert_problem(415, "unreadable_file");
+    }
+    assert_eq!(app.store.file_usage(None).await.unwrap().files, 0);
+    let request = with("", &["document"]);
+    let (chat, other, file) =
+        (app.started(&request).await, app.started(&message("Hi")).await, &request["files"][0]);
+    // Large enough to be still on its way when the answer is known.
+    put(&app, &other, file, &PDF.repeat(500_000)).await.assert_problem(404, "file_not_found");
+    put(&app, &Chat { token: other.token, ..chat.clone() }, file, PDF)
+        .await
+        .assert_problem(404, "conversation_not_found");
+    assert_eq!(put(&app, &chat, file, PDF).await.status, 201);
+}
+
+#[tokio::test]
+async fn an_address_is_served_in_a_sandbox_in_ranges_and_runs_out() {
+    let app = TestApp::on_sqlite().await;
+    let (chat, answer) = send(&app, "document", PDF).await;
+    let file = answer.json();
+    let whole = app.get(path_of(&file)).await;
+    assert_eq!((whole.text.as_bytes(), &file["bytes"]), (PDF, &PDF.len().into()));
+    for (name, part) in [
+        ("content-type", "application/pdf"),
+        ("content-disposition", "attachment"),
+        ("content-security-policy", "sandbox"),
+        ("x-content-type-options", "nosniff"),
+        ("cache-control", "private"),
+    ] {
+        assert!(whole.headers[name].to_str().unwrap().contains(part), "{name}");
+    }
+    for (range, status, text) in [
+        ("bytes=0-1", 206, "%P"),
+        ("bytes=17-", 206, "89"),
+        ("bytes=-1", 206, "9"),
+        ("bytes=18-99", 206, "9"),
+    ] {
+        let part = app.call(Method::GET, path_of(&file), &[("range", range)], Vec::new()).await;
+        assert_eq!((part.status, &*part.text), (status, text));
+    }
+    assert_eq!(
+        app.call(Method::GET, path_of(&file), &[("range", "bytes=19-")], Vec::new()).await.status,
+        416
+    );
+    app.get(&path_of(&file).replace("full", "small")).await.assert_problem(404, "file_not_found");
+
+    app.clock.advance(Duration::from_hours(2));
+    let late = app.get(path_of(&file)).await;
+    late.assert_problem(410, "address_expired");
+    assert_eq!(late.headers["access-control-allow-origin"], "*", "a window has to see that it ran out");
+    assert_eq!(app.get(path_of(&app.messages(&chat).await[0]["files"][0])).await.status, 200);
+}
+
+#[tokio::test]
+async fn where_files_are_refused_words_go_on() {
+    let app = TestApp::with(Database::sqlite(), &[("DESKBELL__FILES__MAX_TOTAL_MB", "1")]).await;
+    assert_eq!(send(&app, "document", &PDF.repeat(60_000)).await.1.status, 201);
+    send(&app, "document", PDF).await.1.assert_problem(503, "files_full");
+
+    let app = TestApp::with(Database::sqlite(), &[("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "3")]).await;
+    assert_eq!(send(&app, "document", &PDF.repeat(220_000)).await.1.status, 201, "it counts twice");
+    let (chat, _) = send(&app, "document", PDF).await;
+    send(&app, "document", PDF).await.1.assert_problem(429, "too_many_requests");
+    assert_eq!(app.send(&chat, &message("Still here")).await.status, 201);
+
+    let app = TestApp::on_sqlite().await;
+    let ((chat, _), more) = (send(&app, "document", PDF).await, with("", &["document"]));
+    app.execute("UPDATE files SET bytes = 100000000").await;
+    app.send(&chat, &more).await;
+    put(&app, &chat, &more["files"][0], PDF).await.assert_problem(409, "chat_files_full");
+    assert_eq!(send(&app, "document", PDF).await.1.status, 201, "another chat has room");
+}
+
+#[tokio::test]
+async fn without_a_place_for_files_the_window_offers_none() {
+    for (app, is_allowed) in [(TestApp::on_sqlite().await, true), (TestApp::on_postgres().await, false)] {
+        assert_eq!(app.get("/api/v1/widget").await.json()["files_allowed"], is_allowed);
+        assert_eq!(send(&app, "document", PDF).await.1.code(), if is_allowed { "" } else { "files_off" });
+    }
+}
