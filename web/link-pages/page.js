@@ -32,7 +32,7 @@ const messageId = find("#answer [name=client_message_id]", HTMLInputElement);
 const notice = find("#notice", HTMLParagraphElement);
 const thread = find("#thread", HTMLDivElement);
 /** Where this chat is; a page that answers a form stands elsewhere. */
-const chat = new URL(form.action).pathname.replace(/\/reply$/, "");
+const chat = new URL(form.action).pathname.replace(/\/\w+$/, "");
 const draftKey = `answer ${chat.split("/").at(-1)}`;
 const unsentKey = `unsent ${draftKey}`;
 
@@ -51,6 +51,8 @@ const served = new Map(
 );
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let typingEnds;
+/** @type {import("./files.js").Files | undefined} */
+let files;
 
 /**
  * Reads a page of ours; browsers run no script of such a document.
@@ -84,6 +86,7 @@ function show(page) {
   document.title = page.title;
   const height = thread.scrollHeight;
   const unfolded = [...document.querySelectorAll("details[open]")];
+  const heard = [...thread.querySelectorAll("audio")].filter(({ played }) => played.length);
   for (const [id, before] of served) {
     const fresh = page.getElementById(id);
     if (!fresh || fresh.outerHTML === before) continue;
@@ -91,6 +94,10 @@ function show(page) {
     document.getElementById(id)?.replaceWith(fresh);
   }
   for (const { id } of unfolded) document.getElementById(id)?.setAttribute("open", "");
+  // What is being played goes on.
+  for (const player of heard)
+    if (!player.isConnected) document.getElementById(player.id)?.replaceWith(player);
+  files?.show();
   // It counts from below: who reads further up goes on reading there.
   if (thread.scrollTop < 0) thread.scrollTop -= thread.scrollHeight - height;
   return true;
@@ -150,14 +157,19 @@ function connect() {
 }
 
 async function send() {
-  if (isSending || !field.value.trim()) return;
+  // An answer from before a reload may have files.
+  if (unsent) await filesLoaded;
+  const announced = (await files?.announced()) ?? [];
+  if (isSending || !(field.value.trim() || announced.length)) return;
   isSending = true;
   const text = field.value;
   if (!unsent) say("Sending…");
   unsent = false;
   form.ariaBusy = "true";
   try {
-    const page = await read("POST", form.action, new URLSearchParams({ ...entries(), body: text }));
+    const answer = new URLSearchParams({ client_message_id: messageId.value, body: text });
+    if (announced.length) answer.set("files", JSON.stringify(announced));
+    const page = await read("POST", `${chat}/reply`, answer);
     if (!show(page)) return;
     const wrong = page.querySelector("#notice")?.textContent ?? "";
     say(wrong, wrong !== "");
@@ -177,8 +189,12 @@ async function send() {
   }
 }
 
-function entries() {
-  return Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)]));
+async function loadFiles() {
+  const chooser = document.querySelector("#chooser");
+  if (!(chooser instanceof HTMLInputElement)) return;
+  /** @type {typeof import("./files.js")} */
+  const { Files } = await import(new URL("/assets/link-pages/files.js", location.href).href);
+  files = new Files({ chat: chat.split("/").at(-1) ?? "", chooser, say, changed });
 }
 
 function keepDraft() {
@@ -212,6 +228,8 @@ function sendUnsent() {
 }
 
 form.addEventListener("submit", (event) => {
+  // The script for files has not loaded, so the browser sends them.
+  if (new FormData(form).getAll("file").some((file) => file instanceof File && file.size)) return;
   event.preventDefault();
   // Not the button: a phone would close its keyboard.
   field.focus();
@@ -250,6 +268,8 @@ for (const sign of ["pointermove", "pointerdown", "keydown", "scroll"]) {
 }
 
 find("#refresh", HTMLParagraphElement).hidden = true;
+// Without it the field for photos stays, which needs no script.
+const filesLoaded = loadFiles().catch(() => undefined);
 takeUpDraft();
 sendUnsent();
 addEventListener("online", sendUnsent);

@@ -7,6 +7,7 @@ use actix_web::web::Data;
 use anyhow::Context as _;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
+use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Probes, StrictTransport, bind};
 use deskbell_relay::{Relay, RelaySettings, beat};
 use deskbell_runtime::shutdown::drain;
@@ -14,7 +15,7 @@ use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
 use crate::background::retention::RetentionSweeper;
-use crate::background::{follow_ups, reaching, sms_answers};
+use crate::background::{files, follow_ups, reaching, sms_answers};
 use crate::live::Live;
 use crate::login::credentials::Credentials;
 use crate::readiness::probes;
@@ -65,9 +66,11 @@ impl Application {
         tasks
             .spawn("trying to write", beat(store.clone(), Arc::clone(&clock), "admin-api", shutdown.clone()));
 
-        let (live, live_tasks) = Live::open(&store, &bus, &clock, settings.notifications.default_country())
-            .await
-            .context("names and the epoch cannot be read from the database")?;
+        let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
+        let (live, live_tasks) =
+            Live::open(&store, &bus, &files.addresses, settings.notifications.default_country())
+                .await
+                .context("names and the epoch cannot be read from the database")?;
         // WebSockets are closed first: the HTTP server does not track them and would drop them.
         let drained = CancellationToken::new();
         tokio::spawn(Arc::clone(&live.registry).drain_after(shutdown.clone(), drained.clone()));
@@ -76,6 +79,8 @@ impl Application {
         let probes = probes(&store, &bus);
         let state = Data::new(AppState {
             store,
+            files,
+            file_trouble: Default::default(),
             bus,
             clock,
             outbox: relay.events,
@@ -86,6 +91,7 @@ impl Application {
         });
         tasks.spawn("answers by SMS", sms_answers::run(state.clone().into_inner(), shutdown.clone()));
         tasks.spawn("reaching customers", reaching::run(state.clone().into_inner(), shutdown.clone()));
+        tasks.spawn("looking after files", files::run(state.clone().into_inner(), shutdown.clone()));
         tasks.spawn("follow-ups", follow_ups::run(state.clone().into_inner(), shutdown.clone()));
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::at(&settings.public.admin_url);

@@ -12,6 +12,7 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 
 mod chat_view;
+mod files;
 mod form;
 mod icons;
 mod layout;
@@ -25,6 +26,7 @@ pub(crate) mod list_chats;
 pub(crate) mod open_link;
 pub(crate) mod renew_link;
 pub(crate) mod reply;
+pub(crate) mod send_files;
 pub(crate) mod show_chat;
 pub(crate) mod show_link;
 

@@ -16,8 +16,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::Bus;
+use deskbell_domain::UserId;
+use deskbell_domain::conversations::files::FileAddresses;
 use deskbell_domain::phone::Country;
-use deskbell_domain::{Clock, UserId};
 use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, RoomsOptions};
 use deskbell_runtime::{CancellationToken, Tasks};
 use deskbell_store::{Store, StoreResult};
@@ -53,9 +54,10 @@ impl Live {
     pub(crate) async fn open(
         store: &Store,
         bus: &Bus,
-        clock: &Arc<dyn Clock>,
+        addresses: &FileAddresses,
         default_country: Country,
     ) -> StoreResult<(Self, BackgroundTasks)> {
+        let clock = &addresses.clock;
         let registry = ConnectionRegistry::new(ConnectionLimits {
             connections: PANELS_MAX,
             of_one_network: PANELS_OF_ONE_NETWORK_MAX,
@@ -63,7 +65,7 @@ impl Live {
         let people = People::read(store.clone()).await?;
         let panels = Arc::new(Panels::default());
         let options = RoomsOptions { look_interval: LOOK_INTERVAL };
-        let encoder = encoder::agent_encoder(people.clone());
+        let encoder = encoder::agent_encoder(people.clone(), addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
         let panel_notifier = PanelNotifier::new(

@@ -4,10 +4,12 @@
 //! a 404.
 
 use actix_web::http::header::{self, Accept, Header as _, HeaderValue};
+use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use deskbell_http::{Problem, WebFile, WebFiles};
 
 use crate::link_pages;
+use crate::state::AppState;
 
 static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
 
@@ -19,7 +21,7 @@ const NAMED_CACHED: &str = "no-cache";
 
 /// Allows only the panel's own files and API, and no conversion of text to markup or script. The one Trusted
 /// Types policy is for registering the service worker.
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; \
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
                       connect-src 'self'; font-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
                       form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; \
                       trusted-types deskbell";
@@ -32,8 +34,8 @@ const REFERRER_POLICY: &str = "same-origin";
 /// Unknown paths under these prefixes are 404s, not panel routes.
 const RESERVED_PREFIXES: [&str; 2] = ["/api", "/assets"];
 
-pub(crate) async fn home(request: HttpRequest) -> HttpResponse {
-    page(&request)
+pub(crate) async fn home(state: Data<AppState>, request: HttpRequest) -> HttpResponse {
+    page(&state, &request)
 }
 
 pub(crate) async fn asset(request: HttpRequest) -> HttpResponse {
@@ -41,10 +43,10 @@ pub(crate) async fn asset(request: HttpRequest) -> HttpResponse {
 }
 
 /// Any other GET: a top-level file such as the service worker, or a panel route.
-pub(crate) async fn place(request: HttpRequest) -> HttpResponse {
+pub(crate) async fn place(state: Data<AppState>, request: HttpRequest) -> HttpResponse {
     let path = request.path();
     if path == PAGE {
-        return page(&request);
+        return page(&state, &request);
     }
     if let Some(file) = FILES.find(path) {
         let mut response = file.answer(&request, NAMED_CACHED);
@@ -60,7 +62,7 @@ pub(crate) async fn place(request: HttpRequest) -> HttpResponse {
     if RESERVED_PREFIXES.iter().any(|root| is_below(path, root)) || !wants_page(&request) {
         return Problem::not_found("there is nothing at this address").error_response();
     }
-    page(&request)
+    page(&state, &request)
 }
 
 pub(crate) fn warn_unless_built() {
@@ -71,11 +73,12 @@ pub(crate) fn warn_unless_built() {
     }
 }
 
-fn page(request: &HttpRequest) -> HttpResponse {
+fn page(state: &AppState, request: &HttpRequest) -> HttpResponse {
     let page: &WebFile = FILES.find(PAGE).expect("the build embeds a page, be it the placeholder");
     let mut response = page.answer(request, NAMED_CACHED);
     let headers = response.headers_mut();
-    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
+    let policy = HeaderValue::try_from(format!("{POLICY}; {}", state.site.policy_for_files()));
+    headers.insert(header::CONTENT_SECURITY_POLICY, policy.expect("an origin is plain ASCII"));
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static(REFERRER_POLICY));
     response
 }

@@ -2,14 +2,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_doctor::Doctor;
+use deskbell_doctor::{Check, Doctor};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, RecipientId, Timestamp, UserId};
+use deskbell_files::Files;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
-use tokio::sync::mpsc;
+use tokio::sync::{mpsc, watch};
 use url::Url;
 
 use crate::live::Live;
@@ -31,6 +32,9 @@ const DOCTORS_PER_MINUTE: u32 = 10;
 
 pub(crate) struct AppState {
     pub(crate) store: Store,
+    pub(crate) files: Files,
+    /// What was wrong with the file store when it was last tried.
+    pub(crate) file_trouble: watch::Sender<Option<Check>>,
     pub(crate) bus: Bus,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) outbox: mpsc::Sender<OutboxEvent>,
@@ -116,6 +120,8 @@ pub(crate) struct Site {
     pub(crate) url: String,
     /// The chat's public URL.
     pub(crate) chat_url: Url,
+    /// For how many days backups keep what was deleted; 0 where Deskbell makes none.
+    pub(crate) backup_days: u16,
     pub(crate) doctor: Doctor,
 }
 
@@ -132,8 +138,15 @@ impl Site {
             default_country: settings.notifications.default_country(),
             due_alarm: Duration::from_millis(settings.notifier.oldest_due_alarm_ms),
             chat_url: settings.public.chat_url.clone(),
+            backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
             doctor: Doctor::new(settings).of_one_service(),
         }
+    }
+
+    /// What a page's security policy needs to show photos and play recordings: the chat's, and those not sent yet.
+    pub(crate) fn policy_for_files(&self) -> String {
+        let chat = self.chat_url.origin().ascii_serialization();
+        format!("img-src 'self' data: blob: {chat}; media-src blob: {chat}")
     }
 
     /// Derived from the expiry, since using a session extends it.

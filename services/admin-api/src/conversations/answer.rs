@@ -1,6 +1,7 @@
 //! Answering a customer.
 
 use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
@@ -21,6 +22,7 @@ pub(crate) async fn answer(
     by: Assignee,
     client_message_id: ClientMessageId,
     body: MessageBody,
+    files: Attachments,
 ) -> Result<Replied, Problem> {
     let (author_id, recipient_id) = match by {
         Assignee::User(user) => (Some(user), None),
@@ -33,6 +35,7 @@ pub(crate) async fn answer(
         author_id,
         recipient_id,
         body: body.into_string(),
+        files,
         now: state.now(),
     };
     let replied = state.store.reply(&reply).await.map_err(store_problem)?;

@@ -13,6 +13,8 @@ pub(crate) mod list;
 pub(crate) mod list_messages;
 pub(crate) mod list_notes;
 pub(crate) mod list_same_customer;
+pub(crate) mod put_file;
+pub(crate) mod remove_file;
 pub(crate) mod reopen;
 pub(crate) mod reply;
 pub(crate) mod revoke_links;

@@ -2,11 +2,13 @@
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
+use actix_web::web::Path;
 
 const STYLESHEET: &str = concat!(
     include_str!("../../../../web/tokens/tokens.css"),
     include_str!("../../../../web/link-pages/page.css"),
-    include_str!("../../../../web/link-pages/chat.css")
+    include_str!("../../../../web/link-pages/chat.css"),
+    include_str!("../../../../web/link-pages/files.css")
 );
 const CHAT_SCRIPT: &str = include_str!("../../../../web/link-pages/page.js");
 const LIST_SCRIPT: &str = include_str!("../../../../web/link-pages/chats.js");
@@ -21,6 +23,18 @@ pub(crate) async fn chat_script() -> HttpResponse {
 
 pub(crate) async fn list_script() -> HttpResponse {
     asset("text/javascript; charset=utf-8", LIST_SCRIPT)
+}
+
+/// Their paths are those under `web/`, so that they can import each other.
+pub(crate) async fn module(path: Path<(String, String)>) -> HttpResponse {
+    let source = match (path.0.as_str(), path.1.as_str()) {
+        ("link-pages", "files.js") => include_str!("../../../../web/link-pages/files.js"),
+        ("files", "prepare.js") => include_str!("../../../../web/files/prepare.js"),
+        ("files", "record.js") => include_str!("../../../../web/files/record.js"),
+        ("files", "uploads.js") => include_str!("../../../../web/files/uploads.js"),
+        _ => return HttpResponse::NotFound().finish(),
+    };
+    asset("text/javascript; charset=utf-8", source)
 }
 
 fn asset(content_type: &'static str, content: &'static str) -> HttpResponse {

@@ -5,9 +5,11 @@ use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
 use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::conversations::files::AWAITED_FOR;
 use deskbell_domain::conversations::quick_reply::{QuickReply, with_name};
 use deskbell_domain::conversations::{Author, ConversationStatus, Via};
 use deskbell_domain::phone::dialled;
+use deskbell_files::Files;
 use deskbell_http::Problem;
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
@@ -18,7 +20,7 @@ use super::icons::{BACK, MORE, PHONE, SEND, icon};
 use super::layout::chat_page;
 use super::status_line::{customer, is_waiting, status_line, who_was_texted};
 use super::tappable::tappable;
-use super::{LIST, address, company_clock};
+use super::{LIST, address, company_clock, files};
 use crate::access::LinkHolder;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
@@ -66,6 +68,7 @@ pub(super) async fn show(
     }
     let chat = Chat {
         texted,
+        files: &state.files,
         holder,
         others: Others::read(state, holder).await?,
         names: Names::read(store).await?,
@@ -77,7 +80,7 @@ pub(super) async fn show(
         conversation,
         messages,
     };
-    Ok(chat_page(status, &format!("Chat with {}", chat.customer()), &chat.markup(draft)))
+    Ok(chat_page(&state.site, status, &format!("Chat with {}", chat.customer()), &chat.markup(draft)))
 }
 
 async fn mark_seen(state: &AppState, chat: &Conversation) -> Result<(), Problem> {
@@ -106,7 +109,8 @@ impl Others {
     }
 }
 
-struct Chat {
+struct Chat<'a> {
+    files: &'a Files,
     /// Until somebody has answered.
     texted: Option<String>,
     holder: LinkHolder,
@@ -121,7 +125,7 @@ struct Chat {
     messages: Vec<Message>,
 }
 
-impl Chat {
+impl Chat<'_> {
     fn customer(&self) -> &str {
         customer(&self.conversation)
     }
@@ -290,9 +294,13 @@ impl Chat {
         let seen = message.author == Author::Agent
             && message.seq == self.conversation.last_seq
             && message.seq <= self.conversation.seen_by_visitor;
+        let addresses = &self.files.addresses;
+        let from = format!("from {by}, {}", self.clock.show(message.created_at));
+        let is_awaited = addresses.clock.now().since(message.created_at) < AWAITED_FOR;
         html! {
             li.(message.author.as_str()) {
-                p dir="auto" { (tappable(&message.body, self.clock.country())) }
+                @for file in addresses.views(&message.files) { (files::file(&file, &from, is_awaited)) }
+                @if !message.body.is_empty() { p dir="auto" { (tappable(&message.body, self.clock.country())) } }
                 @if !goes_on {
                     span.by {
                         span.who { bdi { (by) } ", " }
@@ -307,8 +315,11 @@ impl Chat {
 
     fn answer(&self, draft: Draft<'_>) -> Markup {
         let name = self.conversation.name.as_deref();
+        let (chat, has_files) = (address(self.holder.conversation_id), self.files.has_place());
+        let (action, encoding) =
+            if has_files { ("files", Some("multipart/form-data")) } else { ("reply", None) };
         html! {
-            form id="answer" method="post" action=(format_args!("{}/reply", address(self.holder.conversation_id))) {
+            form id="answer" method="post" action=(format_args!("{chat}/{action}")) enctype=[encoding] {
                 input type="hidden" name="client_message_id" value=(self.form_id);
                 p.wrong[draft.wrong.is_some()] id="notice" role="status" { (draft.wrong.unwrap_or_default()) }
                 @if !self.quick_replies.is_empty() {
@@ -322,15 +333,18 @@ impl Chat {
                     }
                 }
                 div.write {
+                    @if has_files { (files::camera()) }
                     // No `maxlength`: it would silently truncate pasted text.
-                    textarea id="body" name="body" rows="2" required aria-label="Your answer"
+                    textarea id="body" name="body" rows="2" required[!has_files] aria-label="Your answer"
                         placeholder=(with_name("Answer {name}", name))
                         aria-invalid=[draft.wrong.map(|_| "true")] aria-describedby="notice" {
                         // A browser drops the first line break of a text area.
                         "\n" (draft.text)
                     }
+                    @if has_files { (files::microphone()) }
                     button.send type="submit" aria-label="Send" { (icon(SEND)) }
                 }
+                @if has_files { (files::field()) }
             }
         }
     }

@@ -2,8 +2,11 @@ use deskbell_http::{BoundedBody, Problem};
 use serde::de::DeserializeOwned;
 
 pub(super) fn read<T: DeserializeOwned>(body: &BoundedBody) -> Result<T, Problem> {
-    serde_urlencoded::from_bytes(&body.0)
-        .map_err(|_| Problem::bad_request("invalid_form", "this is not a form of this site"))
+    serde_urlencoded::from_bytes(&body.0).map_err(|_| foreign())
+}
+
+pub(super) fn foreign() -> Problem {
+    Problem::bad_request("invalid_form", "this is not a form of this site")
 }
 
 /// Browsers submit line breaks as CR LF.

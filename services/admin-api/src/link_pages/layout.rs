@@ -6,6 +6,8 @@ use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
 use maud::{DOCTYPE, Markup, html};
 
+use crate::state::Site;
+
 /// Appended to [`POLICY`] for live pages. Their scripts never turn text into markup.
 const LIVE_POLICY: &str =
     "; script-src 'self'; connect-src 'self'; require-trusted-types-for 'script'; trusted-types 'none'";
@@ -21,17 +23,14 @@ pub(super) fn page(status: StatusCode, title: &str, content: &Markup) -> HttpRes
     respond(status, POLICY, document(title, &html! { main.door { (content) } }))
 }
 
-pub(super) fn chat_page(status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
-    live_page(status, title, &html! { main.chat { (content) } }, "/assets/page.js")
+pub(super) fn chat_page(site: &Site, status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
+    let body = html! { main.chat { (content) } script src="/assets/page.js" defer {} };
+    respond(status, &format!("{POLICY}{LIVE_POLICY}; {}", site.policy_for_files()), document(title, &body))
 }
 
 pub(super) fn list_page(title: &str, content: &Markup) -> HttpResponse {
-    live_page(StatusCode::OK, title, &html! { main { (content) } }, "/assets/chats.js")
-}
-
-fn live_page(status: StatusCode, title: &str, main: &Markup, script: &str) -> HttpResponse {
-    let body = html! { (main) script src=(script) defer {} };
-    respond(status, &format!("{POLICY}{LIVE_POLICY}"), document(title, &body))
+    let body = html! { main { (content) } script src="/assets/chats.js" defer {} };
+    respond(StatusCode::OK, &format!("{POLICY}{LIVE_POLICY}"), document(title, &body))
 }
 
 fn document(title: &str, body: &Markup) -> Markup {

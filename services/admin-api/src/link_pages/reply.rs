@@ -5,6 +5,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use deskbell_domain::ClientMessageId;
 use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_http::{BoundedBody, Problem};
 use deskbell_store::model::conversation::{Assignee, Replied};
 use serde::Deserialize;
@@ -19,26 +20,35 @@ use crate::state::AppState;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Answer {
-    client_message_id: ClientMessageId,
-    body: String,
+pub(super) struct Answer {
+    pub(super) client_message_id: ClientMessageId,
+    pub(super) body: String,
+    /// The files that the script announces, as JSON.
+    pub(super) files: Option<String>,
     /// Set when a quick reply is tapped without JavaScript. It is appended to the draft, not sent.
-    quick_reply: Option<String>,
+    pub(super) quick_reply: Option<String>,
 }
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
-    answer(&state, holder, &body).await.unwrap_or_else(|problem| refusal(&problem))
+    let sent = async { submit(&state, holder, form::read(&body)?).await };
+    sent.await.unwrap_or_else(|problem| refusal(&problem))
 }
 
-async fn answer(state: &AppState, holder: LinkHolder, body: &BoundedBody) -> Result<HttpResponse, Problem> {
-    let answer: Answer = form::read(body)?;
+/// Redirects if the answer is stored, and otherwise shows the chat with it.
+pub(super) async fn submit(
+    state: &AppState,
+    holder: LinkHolder,
+    answer: Answer,
+) -> Result<HttpResponse, Problem> {
     let text = form::lines(&answer.body);
     if let Some(quick_reply) = answer.quick_reply {
         let text = format!("{} {}", text.trim_end(), form::lines(&quick_reply));
         return show(state, holder, StatusCode::OK, Draft { text: text.trim_start(), wrong: None }, true)
             .await;
     }
-    let message = match MessageBody::parse(&text) {
+    let files = answer.files.as_deref().map_or(Ok(Vec::new()), serde_json::from_str);
+    let files = files.ok().and_then(|files| Attachments::parse(files).ok()).ok_or_else(form::foreign)?;
+    let message = match MessageBody::beside(&text, &files) {
         Ok(message) => message,
         Err(error) => {
             let wrong = error.to_string();
@@ -47,7 +57,7 @@ async fn answer(state: &AppState, holder: LinkHolder, body: &BoundedBody) -> Res
         }
     };
     let (id, by) = (holder.conversation_id, Assignee::Recipient(holder.recipient_id));
-    match answer::answer(state, id, by, answer.client_message_id, message).await? {
+    match answer::answer(state, id, by, answer.client_message_id, message, files).await? {
         Replied::Created(_) | Replied::Repeated(_) => Ok(see_other(&format!("{}#body", address(id)))),
         Replied::Conflict => {
             let wrong =

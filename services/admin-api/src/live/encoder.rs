@@ -2,18 +2,20 @@
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::FileAddresses;
 use deskbell_live::{Frame, FrameEncoder, RoomEvent};
 
 use super::frames::ServerFrame;
 use super::people::People;
 use crate::view::conversation::MessageView;
 
-pub(super) fn agent_encoder(people: People) -> Box<FrameEncoder> {
+pub(super) fn agent_encoder(people: People, addresses: FileAddresses) -> Box<FrameEncoder> {
     Box::new(move |conversation_id, event| match event {
         RoomEvent::Message(message) => {
-            let message = &MessageView::new(message, &people.names());
+            let message = &MessageView::new(message, &people.names(), &addresses);
             Some(Frame::json(&ServerFrame::Message { conversation_id, message }))
         }
+        RoomEvent::File(seq) => Some(Frame::json(&ServerFrame::File { conversation_id, seq })),
         RoomEvent::Typing(author, agent) => {
             let agent = agent.map(|agent| people.names().person(agent));
             Some(Frame::json(&ServerFrame::Typing { conversation_id, author, agent }))

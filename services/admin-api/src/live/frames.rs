@@ -79,6 +79,15 @@ pub(crate) enum ServerFrame<'a> {
         /// The message.
         message: &'a MessageView,
     },
+    /// A file of a message has arrived or was removed: read that message again. This frame can be lost, so while a file is
+    /// `coming`, do so now and then.
+    File {
+        /// Where.
+        conversation_id: ConversationId,
+        /// The message's number.
+        #[schema(minimum = 1)]
+        seq: i64,
+    },
     /// Somebody is writing in a followed conversation; true for 5 seconds. Agents are told of themselves, too.
     Typing {
         /// Where.

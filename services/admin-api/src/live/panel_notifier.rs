@@ -139,8 +139,8 @@ impl PanelNotifier {
             ConversationActivity::Noted => {
                 self.panels.post(&Frame::json(&ServerFrame::Note { conversation_id }));
             }
-            // Followers get this through the room.
-            ConversationActivity::Typing { .. } => {}
+            // Followers get these through the room.
+            ConversationActivity::Typing { .. } | ConversationActivity::File { .. } => {}
         }
     }
 

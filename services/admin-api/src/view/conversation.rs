@@ -1,4 +1,5 @@
 use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::conversations::files::{FileAddresses, FileView};
 use deskbell_domain::conversations::search::Hit;
 use deskbell_domain::conversations::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
@@ -94,7 +95,7 @@ pub(crate) struct PreviewView {
     author: Author,
     /// Who wrote it, by name; null for customers.
     by: Option<String>,
-    /// Up to 120 characters; to be shown as text.
+    /// Up to 120 characters, behind a mark such as "(photo)" for files; to be shown as text.
     body: String,
 }
 
@@ -217,13 +218,16 @@ pub(crate) struct MessageView {
     #[schema(nullable = false)]
     via: Option<Via>,
     client_message_id: ClientMessageId,
-    /// To be shown as text, whoever wrote it.
+    /// To be shown as text, whoever wrote it. It may be empty beside files.
     body: String,
+    /// Its photos, PDFs and voice messages; absent if it has none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    files: Vec<FileView>,
     created_at: Timestamp,
 }
 
 impl MessageView {
-    pub(crate) fn new(message: &Message, names: &Names) -> Self {
+    pub(crate) fn new(message: &Message, names: &Names, addresses: &FileAddresses) -> Self {
         Self {
             id: message.id,
             seq: message.seq,
@@ -233,6 +237,7 @@ impl MessageView {
             via: message.via(),
             client_message_id: message.client_message_id,
             body: message.body.clone(),
+            files: addresses.views(&message.files),
             created_at: message.created_at,
         }
     }

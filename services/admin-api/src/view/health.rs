@@ -34,6 +34,7 @@ enum Part {
     Settings,
     Services,
     Backup,
+    Files,
 }
 
 /// How a part stands.
@@ -269,6 +270,10 @@ impl HealthFacts<'_> {
 impl HealthItem {
     pub(crate) fn of_mail(check: &Check) -> Self {
         of_check(Part::Mail, check)
+    }
+
+    pub(crate) fn of_files(check: &Check) -> Self {
+        of_check(Part::Files, check)
     }
 
     pub(crate) fn of_backup(check: &Check) -> Self {

@@ -156,6 +156,7 @@ fn only_ways_to_log_in_and_pages_are_open_to_everybody() {
             "GET /assets/page.css",
             "GET /assets/page.js",
             "GET /assets/chats.js",
+            "GET /assets/{folder}/{module}",
             "GET /r/{token}",
             "POST /r/{token}",
             "POST /r/{token}/renew",

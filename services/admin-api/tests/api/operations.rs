@@ -161,7 +161,11 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     let words = agent.get("/api/v1/health").await.ok(200)["words"].clone();
     let parts: Vec<&str> =
         words.as_array().unwrap().iter().map(|word| word["part"].as_str().unwrap()).collect();
-    assert_eq!(parts[7..], ["backup"][..usize::from(app.store.file().is_some())], "only of a SQLite file");
+    assert_eq!(
+        parts[7..],
+        ["backup", "files"][..2 * usize::from(app.store.file().is_some())],
+        "by default only with SQLite"
+    );
     assert_eq!(parts[..7], ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);
     let status: Vec<&str> =
         words.as_array().unwrap().iter().map(|word| word["status"].as_str().unwrap()).collect();

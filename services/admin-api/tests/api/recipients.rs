@@ -148,7 +148,7 @@ async fn a_recipient_that_was_switched_off_can_be_switched_on(app: TestApp) {
     let admin = app.admin().await;
     let one = added(&admin, recipient("Mo", "+14155552671")).await;
     let (from, received_at) = ("+14155552671", app.clock.now());
-    let stop = InboundSms { sid: "SM1", from, to: None, body: "STOP", has_picture: false, received_at };
+    let stop = InboundSms { sid: "SM1", from, to: None, body: "STOP", media: &[], received_at };
     assert_eq!(app.store.heed_sms(&stop, SmsWish::Stop).await.unwrap(), TakenIn::Heeded);
     assert_eq!(admin.get(PATH).await.ok(200)["recipients"][0]["disabled_reason"], "opted_out");
     let on = admin.patch(&path_of(&one), json!({ "disabled_reason": null })).await.ok(200);

@@ -23,7 +23,7 @@ async fn a_change_is_kept_logged_and_told(mut app: TestApp) {
         assert_eq!(
             site["widget"],
             json!({ "colour": "#0f6b66", "position": "end", "greeting": null, "locale": null, "contact_first": false,
-                "label": null, "hidden_on": [] })
+                "label": null, "hidden_on": [], "files_allowed": true })
         );
         site["business_name"] = "Bright Homes".into();
         site["allowed_origins"] =
@@ -35,7 +35,7 @@ async fn a_change_is_kept_logged_and_told(mut app: TestApp) {
         assert_eq!(
             saved["widget"],
             json!({ "colour": "#aa3300", "position": "left", "greeting": "¡Hola!", "locale": "es", "contact_first": true,
-                "label": "Ask us", "hidden_on": ["/cart"] })
+                "label": "Ask us", "hidden_on": ["/cart"], "files_allowed": true })
         );
         assert_eq!(read(&app.agent("Ada").await).await, saved, "an agent may read it");
         for never_read in [site["version"].clone(), i64::MAX.into()] {

@@ -82,7 +82,7 @@ fn outcome<'a>(
         SettledAnswer::NoChat => {
             (None, "not sent, no customer was told of here lately. All chats:".to_owned())
         }
-        SettledAnswer::Picture => (None, "not sent, customers cannot see pictures. All chats:".to_owned()),
+        SettledAnswer::Attachment(customer) => (customer.as_ref(), not_passed_on(customer.as_ref())),
     };
     if answer.left > 0 {
         // Keep the phrase that introduces the link at the end.
@@ -90,6 +90,14 @@ fn outcome<'a>(
         receipt.insert_str(end, ". What you wrote before was not sent");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
+}
+
+fn not_passed_on(customer: Option<&TextedCustomer>) -> String {
+    let place = customer.map_or_else(
+        || "All chats".to_owned(),
+        |one| format!("Write or record it in the chat with {}", whole(one)),
+    );
+    format!("not sent, customers cannot see or hear this. {place}:")
 }
 
 /// Names the colleague who has the chat, if any.
@@ -109,7 +117,7 @@ fn after(message: &Message, names: &Names) -> String {
         (None, Some(recipient)) => names.recipient(recipient),
         (None, None) => "somebody",
     };
-    let words: String = single_line(&message.body).take(ANSWER_CHARS).collect();
+    let words: String = single_line(&message.marked()).take(ANSWER_CHARS).collect();
     format!(". {who} answered just before: \"{}\"", words.trim_end())
 }
 

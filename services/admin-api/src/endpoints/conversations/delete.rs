@@ -27,7 +27,7 @@ pub(crate) struct DeleteConversation {
 
 /// Delete a conversation
 ///
-/// Its messages, notes, texts and links go with it, and events about it that are on their way or were set aside. Texts that wait
+/// Its messages, files, notes, texts and links go with it, and events about it that are on their way or were set aside. Texts that wait
 /// are not sent. It cannot be undone. What was texted stays on the phones, and in the provider's log.
 #[utoipa::path(delete, path = "/api/v1/conversations/{id}", operation_id = "delete_conversation", tag = "conversations",
     params(("id" = Uuid, Path), DeleteConversation), responses((status = 204, description = "Deleted."))

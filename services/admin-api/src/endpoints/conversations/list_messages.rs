@@ -49,6 +49,10 @@ pub(crate) async fn handle(
         return Err(no_such_conversation());
     }
     let names = Names::read(&state.store).await?;
-    let messages = page.messages.iter().map(|message| MessageView::new(message, &names)).collect();
+    let messages = page
+        .messages
+        .iter()
+        .map(|message| MessageView::new(message, &names, &state.files.addresses))
+        .collect();
     Ok(Json(Messages { messages, has_more: page.has_more }))
 }

@@ -3,6 +3,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::conversation::{Assignee, Replied};
@@ -23,8 +24,12 @@ use crate::view::user::Names;
 pub(crate) struct Reply {
     /// Chosen by the client, so that a repeated request is recognised.
     client_message_id: ClientMessageId,
-    /// 1 to 4,000 characters.
+    /// Up to 4,000 characters. It may be empty only beside files.
     body: String,
+    /// Photos, PDFs and voice messages whose bytes follow.
+    #[serde(default)]
+    #[schema(max_items = 10)]
+    files: Vec<Attachment>,
 }
 
 /// Answer a customer
@@ -41,13 +46,19 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     JsonBody(body): JsonBody<Reply>,
 ) -> Result<HttpResponse, Problem> {
-    let text = MessageBody::parse(&body.body)
+    let files = Attachments::parse(body.files)
+        .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
+    let text = MessageBody::beside(&body.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
-    let replied = answer(&state, *id, Assignee::User(user.id), body.client_message_id, text).await?;
+    let replied = answer(&state, *id, Assignee::User(user.id), body.client_message_id, text, files).await?;
     let names = Names::read(&state.store).await?;
     match replied {
-        Replied::Created(message) => Ok(HttpResponse::Created().json(MessageView::new(&message, &names))),
-        Replied::Repeated(message) => Ok(HttpResponse::Ok().json(MessageView::new(&message, &names))),
+        Replied::Created(message) => {
+            Ok(HttpResponse::Created().json(MessageView::new(&message, &names, &state.files.addresses)))
+        }
+        Replied::Repeated(message) => {
+            Ok(HttpResponse::Ok().json(MessageView::new(&message, &names, &state.files.addresses)))
+        }
         Replied::Conflict => Err(Problem::conflict(
             "client_message_id_conflict",
             "this client_message_id was used for something else",

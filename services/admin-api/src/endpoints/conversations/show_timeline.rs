@@ -89,7 +89,9 @@ pub(crate) async fn handle(
         .iter()
         .map(|message| TimelineEntry {
             at: message.created_at,
-            what: TimelineEvent::Message { message: MessageView::new(message, &names) },
+            what: TimelineEvent::Message {
+                message: MessageView::new(message, &names, &state.files.addresses),
+            },
         })
         .collect();
     entries.extend(notes.into_iter().map(|note| TimelineEntry {

@@ -37,8 +37,23 @@ pub(crate) struct Health {
     circuit_open_until: Option<Timestamp>,
     /// Whether the broker takes events.
     broker_ready: bool,
+    /// Absent if there is no place for files.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    files: Option<FileStorage>,
     /// The same for people: a sentence for each part.
     words: Vec<HealthItem>,
+}
+
+/// The room for photos, PDFs and voice messages.
+#[derive(Serialize, ToSchema)]
+struct FileStorage {
+    used_bytes: i64,
+    max_bytes: i64,
+    /// For how many days backups keep what was deleted; 0 where Deskbell makes none.
+    backup_days: u16,
+    /// Whether photos may be in HEIC.
+    reads_heic: bool,
 }
 
 /// Show whether notices get out
@@ -69,6 +84,8 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let is_misset = trouble.as_ref().is_some_and(|check| check.status == Status::Failed);
     let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing || is_misset;
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let used = state.store.file_usage(None).await.map_err(store_problem)?;
+    let files = state.file_trouble.borrow().clone().or_else(|| state.site.doctor.room_for_files(used));
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -80,6 +97,12 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         unpublished: notices.unpublished,
         circuit_open_until: notices.circuit_until,
         broker_ready,
+        files: state.files.has_place().then(|| FileStorage {
+            used_bytes: used.bytes,
+            max_bytes: state.files.max_total_bytes,
+            backup_days: state.site.backup_days,
+            reads_heic: deskbell_files::READS_HEIC,
+        }),
         words: HealthFacts {
             notices: &notices,
             broker: &broker,
@@ -95,6 +118,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .chain(mails.as_ref().map(HealthItem::of_mail))
         .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
         .chain(state.site.doctor.backup(&state.store, now).as_ref().map(HealthItem::of_backup))
+        .chain(files.as_ref().map(HealthItem::of_files))
         .collect(),
     }))
 }

@@ -59,18 +59,35 @@ struct LookBody {
     #[serde(default)]
     #[schema(example = json!(["/checkout"]))]
     hidden_on: Vec<String>,
+    /// Whether customers may send photos, PDFs and voice messages; true if absent.
+    #[serde(default = "allowed")]
+    files_allowed: bool,
+}
+
+const fn allowed() -> bool {
+    true
 }
 
 impl From<VersionedSite> for SiteBody {
     fn from(VersionedSite { business_name, site, version }: VersionedSite) -> Self {
-        let WidgetLook { colour, position, greeting, locale, contact_first, label, hidden_on } = site.widget;
+        let WidgetLook { colour, position, greeting, locale, contact_first, label, hidden_on, refuses_files } =
+            site.widget;
         let hidden_on = hidden_on.into_iter().map(String::from).collect();
         Self {
             version,
             business_name,
             allowed_origins: site.allowed_origins.into_iter().map(String::from).collect(),
             emergency_phone: site.emergency_phone,
-            widget: LookBody { colour, position, greeting, locale, contact_first, label, hidden_on },
+            widget: LookBody {
+                colour,
+                position,
+                greeting,
+                locale,
+                contact_first,
+                label,
+                hidden_on,
+                files_allowed: !refuses_files,
+            },
         }
     }
 }
@@ -81,7 +98,8 @@ impl TryFrom<SiteBody> for VersionedSite {
     fn try_from(body: SiteBody) -> Result<Self, Problem> {
         let business_name = body.business_name.trim().to_owned();
         check_business_name(&business_name).map_err(|error| refused(error.field, &error.expected))?;
-        let LookBody { colour, position, greeting, locale, contact_first, label, hidden_on } = body.widget;
+        let LookBody { colour, position, greeting, locale, contact_first, label, hidden_on, files_allowed } =
+            body.widget;
         let trimmed = |text: Option<String>| text.map(|text| text.trim().to_owned());
         let site = SiteSettings {
             allowed_origins: parsed("allowed_origins", &body.allowed_origins)?,
@@ -94,6 +112,7 @@ impl TryFrom<SiteBody> for VersionedSite {
                 contact_first,
                 label: trimmed(label).filter(|text| !text.is_empty()),
                 hidden_on: parsed("widget/hidden_on", &hidden_on)?,
+                refuses_files: !files_allowed,
             },
         };
         site.validate().map_err(|error| refused(error.field, &error.expected))?;

@@ -106,14 +106,14 @@ function Present({ file, from, stored }: Origin & { file: ChatFile }) {
   );
 }
 
-function Absent({ file: { id, kind, state }, stored }: Origin & { file: ChatFile }) {
+function Absent({ file: { id, kind, state, refused }, stored }: Origin & { file: ChatFile }) {
   const isGivenUp = useKeptFiles().places.get(id)?.stage === "given_up";
   const isLate = useNow((now) => Number(stored !== undefined && !isAwaited(stored.at, now))) > 0;
   if (state === "removed") return <p className={styles.absent}>{titleOf(kind)} removed</p>;
   const noun = FILE_NOUNS[kind];
   return (
     <p className={styles.absent}>
-      {isLate || isGivenUp ? `The ${noun} did not arrive.` : `A ${noun} is on its way.`}
+      {isLate || isGivenUp || refused ? `The ${noun} did not arrive.` : `A ${noun} is on its way.`}
     </p>
   );
 }

@@ -1,0 +1,29 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path, Payload};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::FileView;
+use deskbell_domain::{ConversationId, FileId};
+use deskbell_files::{FileBytes, Upload};
+use deskbell_http::Problem;
+
+use crate::state::AppState;
+
+/// Send the bytes of a file that an answer has announced
+///
+/// Repeat it until it is answered. Limits and refusals are those of the chat API's `put_file`.
+#[utoipa::path(put, path = "/api/v1/conversations/{id}/files/{file_id}", operation_id = "put_file", tag = "conversations",
+    params(("id" = Uuid, Path), ("file_id" = Uuid, Path)),
+    request_body(content = FileBytes, content_type = "application/octet-stream"),
+    responses(
+        (status = 201, description = "Stored.", body = FileView),
+        (status = 200, description = "It had been stored or removed before.", body = FileView)
+    )
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    path: Path<(ConversationId, FileId)>,
+    body: Payload,
+) -> Result<HttpResponse, Problem> {
+    let (chat, file) = path.into_inner();
+    Ok(state.files.put(Upload { chat, file, by: Author::Agent, is_allowed: true }, body).await?)
+}

@@ -1,0 +1,49 @@
+use actix_web::HttpResponse;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::Content;
+use deskbell_domain::{ConversationId, FileId};
+use deskbell_http::Problem;
+use serde_json::json;
+
+use crate::access::AdminUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Remove a photo, PDF or voice message
+///
+/// Its message says so from then on. Its addresses end at once, and its bytes are deleted within a minute. It cannot be undone.
+#[utoipa::path(delete, path = "/api/v1/conversations/{id}/files/{file_id}", operation_id = "remove_file", tag = "conversations",
+    params(("id" = Uuid, Path), ("file_id" = Uuid, Path)), responses((status = 204, description = "Removed."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    path: Path<(ConversationId, FileId)>,
+) -> Result<HttpResponse, Problem> {
+    let (id, file) = path.into_inner();
+    // A customer may have announced an id of the company's once more.
+    let mut places = Vec::new();
+    for by in [None, Some(Author::Visitor)] {
+        places.extend(state.store.announced_file(id, file, by).await.map_err(store_problem)?);
+    }
+    places.dedup();
+    if places.is_empty() {
+        return Err(Problem::new(StatusCode::NOT_FOUND, "file_not_found", "No such file"));
+    }
+    for place in places.iter().filter(|place| place.file.content != Content::Removed) {
+        let detail = json!({ "kind": place.file.kind });
+        let entry = audit::entry(
+            &*state.clock,
+            &admin.actor(),
+            "conversation.remove_file",
+            audit::of_conversation(id),
+            detail,
+        );
+        state.store.remove_file(place, FileId::mint(&*state.clock), &entry).await.map_err(store_problem)?;
+        state.files.tell(id, place.seq);
+    }
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,66 @@
+//! Photos, PDFs and voice messages on a chat's page.
+
+use deskbell_domain::conversations::files::{FileKind, FileState, FileView};
+use maud::{Markup, html};
+
+use super::icons::{CAMERA, MICROPHONE, icon};
+
+const ACCEPT: &str = "image/jpeg,image/png,application/pdf";
+
+/// `from` is such as "from Maria, 14:02".
+pub(super) fn file(file: &FileView, from: &str, is_awaited: bool) -> Markup {
+    let (thing, title) = match file.kind {
+        FileKind::Photo => ("photo", "Photo"),
+        FileKind::Document => ("PDF", "PDF"),
+        FileKind::Voice => ("voice message", "Voice message"),
+    };
+    let is_awaited = is_awaited && !file.refused;
+    let label = format!("{title} {from}");
+    html! {
+        @match (&file.url, file.kind) {
+            (None, _) if file.state == FileState::Removed => p.absent { (title) " removed" },
+            (None, _) => p.absent data-coming=(file.id) data-moving[is_awaited] {
+                @if is_awaited { "A " (thing) " is on its way." } @else { "The " (thing) " did not arrive." }
+            },
+            (Some(url), FileKind::Photo) => a.photo href=(url) target="_blank" {
+                img src=[&file.small_url] width=[file.width] height=[file.height] alt=(label) loading="lazy";
+            },
+            (Some(url), FileKind::Document) => p {
+                a href=(url) { bdi { (file.name.as_deref().unwrap_or("PDF")) } }
+                " (" (size(file.bytes.unwrap_or_default())) ")"
+            },
+            // Players show no length until they have loaded the beginning.
+            (Some(url), FileKind::Voice) => audio id=(file.id) controls preload="metadata" src=(url) aria-label=(label) {},
+        }
+    }
+}
+
+fn size(bytes: i64) -> String {
+    if bytes < 999_000 {
+        format!("{} kB", ((bytes + 500) / 1_000).max(1))
+    } else {
+        format!("{:.1} MB", bytes as f64 / 1e6)
+    }
+}
+
+/// What the script shows once it has loaded.
+pub(super) fn camera() -> Markup {
+    html! {
+        input id="chooser" type="file" accept=(ACCEPT) multiple hidden data-reads-heic[deskbell_files::READS_HEIC];
+        button.sign id="camera" type="button" aria-label="Send a photo" hidden { (icon(CAMERA)) }
+    }
+}
+
+pub(super) fn microphone() -> Markup {
+    html! { button.sign id="microphone" type="button" aria-label="Record a voice message" hidden { (icon(MICROPHONE)) } }
+}
+
+/// For a page without script.
+pub(super) fn field() -> Markup {
+    html! {
+        details id="upload" {
+            summary { "Add a photo" }
+            input type="file" name="file" accept=(ACCEPT) multiple aria-label="Photos or PDFs";
+        }
+    }
+}

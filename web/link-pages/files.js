@@ -1,0 +1,216 @@
+/** Photos, PDFs and voice messages on a chat's page: choosing, recording, and how their sending stands. */
+
+import { announce, FILES_MAX, prepare } from "../files/prepare.js";
+import { canRecord, minutes, RECORDING_MAX_MS, record } from "../files/record.js";
+import { Uploads } from "../files/uploads.js";
+
+/** @typedef {import("../files/prepare.js").Draft} Draft */
+
+const SCREENSHOT = "Take a screenshot of it and send that.";
+const RED_AFTER_MS = RECORDING_MAX_MS - 10_000;
+const THINGS = { photo: "photo", document: "PDF", voice: "voice message" };
+/** By the browser's or the server's code. @type {Record<string, string>} */
+const REASONS = {
+  not_a_file: "This is not a photo or a PDF.",
+  unreadable_file: "It cannot be read. Choose or record it again.",
+  too_large: "It has more than 25 MB.",
+  body_too_large: "It is too large for the server.",
+  too_many_pixels: `It is too large. ${SCREENSHOT}`,
+  heic: `This photo's format (HEIC) cannot be read here. ${SCREENSHOT}`,
+  heic_unreadable: `Its format (HEIC) cannot be read here. ${SCREENSHOT}`,
+  files_full: "The server has no room for more files. See Health in the inbox.",
+  chat_files_full: "This chat has as many files as it can hold.",
+};
+
+/** @type {<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, fields?: Partial<HTMLElementTagNameMap[Tag]>, ...children: (Node | string)[]) => HTMLElementTagNameMap[Tag]} */
+function make(tag, fields, ...children) {
+  const element = Object.assign(document.createElement(tag), fields);
+  element.append(...children);
+  return element;
+}
+
+/** @type {(words: string, onclick: () => void, ariaLabel?: string) => HTMLButtonElement} */
+const button = (words, onclick, ariaLabel = words) =>
+  make("button", { type: "button", className: "quiet", onclick, ariaLabel }, words);
+
+export class Files {
+  /** Those that go with the next answer, each with how it is shown. @type {Map<Draft, HTMLElement>} */
+  #chosen = new Map();
+  #tray = make("div", { className: "chosen" });
+  /** @type {Promise<unknown>} */
+  #preparing;
+  #uploads;
+  #page;
+
+  /** @param {{ chat: string, chooser: HTMLInputElement, say(text: string, isProblem?: boolean): void, changed(): void }} page */
+  constructor(page) {
+    this.#page = page;
+    /** @type {import("../files/uploads.js").Put} */
+    const put = (chat, { id, blob }, signal) =>
+      fetch(`/r/chat/${chat}/files/${id}`, { method: "PUT", body: blob, signal });
+    this.#uploads = new Uploads("deskbell:link", put, () => this.show());
+    this.#preparing = this.#uploads.loaded.then(() => this.#takeUp());
+    const { chooser } = page;
+    chooser.parentElement?.before(this.#tray);
+    chooser.onchange = () => {
+      this.#choose([...(chooser.files ?? [])]);
+      chooser.value = "";
+    };
+    Object.assign(document.getElementById("camera") ?? {}, { hidden: false, onclick: () => chooser.click() });
+    const onclick = () => void this.#record();
+    Object.assign(document.getElementById("microphone") ?? {}, { hidden: !canRecord(), onclick });
+    document.getElementById("upload")?.remove();
+  }
+
+  /** Waits for photos that are still being made small. */
+  async announced() {
+    await this.#preparing;
+    return [...this.#chosen.keys()].map(announce);
+  }
+
+  /** Call it whenever the messages were read: a file that stands among them can follow its message. */
+  show() {
+    for (const place of document.querySelectorAll("p[data-coming]")) {
+      const id = place.getAttribute("data-coming") ?? "";
+      const upload = this.#uploads.all.get(id);
+      if (!upload) continue;
+      this.#uploads.release(id, this.#page.chat);
+      this.#drop(upload.draft);
+      const thing = THINGS[upload.draft.kind];
+      if (upload.state !== "failed") {
+        place.textContent = navigator.onLine
+          ? `Sending ${thing} …`
+          : `The ${thing} goes when you are online again.`;
+        continue;
+      }
+      const remove = () => {
+        this.#uploads.remove(id);
+        place.textContent = `The ${thing} was not sent.`;
+      };
+      place.replaceChildren(
+        make(
+          "span",
+          { className: "urgent", role: "alert" },
+          `This ${thing} could not be sent. ${REASONS[upload.code ?? ""] ?? ""} `,
+        ),
+        button("Try again", () => this.#uploads.retry(id)),
+        button("Remove", remove),
+      );
+    }
+  }
+
+  /** @param {File[]} files */
+  #choose(files) {
+    const { say, chooser, changed } = this.#page;
+    this.#preparing = this.#preparing.then(async () => {
+      say("");
+      for (const file of files) {
+        if (this.#chosen.size === FILES_MAX) return say("Ten at a time, please.", true);
+        const draft = await prepare(file, "readsHeic" in chooser.dataset).catch(() => "not_a_file");
+        if (typeof draft === "string") say(REASONS[draft] ?? "", true);
+        else await this.#keep(draft).then(changed);
+      }
+    });
+  }
+
+  async #record() {
+    const { say, changed } = this.#page;
+    if (this.#chosen.size === FILES_MAX) return say("Ten at a time, please.", true);
+    const form = this.#tray.closest("form");
+    if (form?.querySelector(".recording")) return;
+    const time = make("span", { role: "timer" }, "● 0:00 of 2:00");
+    const bar = make("div", { className: "recording" }, time);
+    const end = () => {
+      bar.remove();
+      document.getElementById("microphone")?.focus();
+    };
+    /** @param {number} ms */
+    const tick = (ms) =>
+      Object.assign(time, {
+        textContent: `● ${minutes(ms)} of 2:00`,
+        className: ms < RED_AFTER_MS ? "" : "urgent",
+      });
+    this.#tray.after(bar);
+    say("");
+    try {
+      const recording = await record(tick, (draft, why) => {
+        end();
+        if (!draft) return say("Nothing was recorded. Try again, or write.", true);
+        if (why !== "stopped") say(`Recording ended at ${minutes(draft.duration_ms ?? 0)}. Send it?`);
+        void this.#keep(draft).then(changed);
+      });
+      const cancel = () => {
+        recording.cancel();
+        end();
+      };
+      const stop = Object.assign(button("Stop", recording.stop), { className: "" });
+      bar.append(button("Cancel", cancel), stop);
+      stop.focus();
+    } catch {
+      bar.remove();
+      say(
+        "Your browser does not let this page use the microphone. You can allow it in the browser's settings, or write.",
+        true,
+      );
+      form?.querySelector("textarea")?.focus();
+    }
+  }
+
+  /** @param {Draft} draft */
+  async #keep(draft) {
+    this.#add(draft);
+    await this.#uploads.keep([draft]);
+  }
+
+  /** @param {Draft} draft */
+  #add(draft) {
+    const src = URL.createObjectURL(draft.blob);
+    const shown = {
+      photo: () => make("img", { src, alt: "Photo" }),
+      voice: () => make("audio", { src, controls: true }),
+      document: () => make("bdi", {}, draft.name ?? "PDF"),
+    };
+    const remove = () => {
+      this.#drop(draft);
+      this.#uploads.remove(draft.id);
+      this.#page.changed();
+    };
+    const item = make(
+      "div",
+      { className: draft.kind },
+      shown[draft.kind](),
+      button("×", remove, `Remove the ${THINGS[draft.kind]}`),
+    );
+    this.#chosen.set(draft, item);
+    this.#tray.append(item);
+    this.#note();
+  }
+
+  /** @param {Draft} draft */
+  #drop(draft) {
+    const item = this.#chosen.get(draft);
+    if (!item) return;
+    URL.revokeObjectURL(item.querySelector("[src]")?.getAttribute("src") ?? "");
+    item.remove();
+    this.#chosen.delete(draft);
+    this.#note();
+  }
+
+  /** A phone may drop the page while its camera is open. Browsers may keep nothing for this site. */
+  #note() {
+    const ids = [...this.#chosen.keys()].map(({ id }) => id).join();
+    try {
+      if (ids) localStorage.setItem(`files ${this.#page.chat}`, ids);
+      else localStorage.removeItem(`files ${this.#page.chat}`);
+    } catch {}
+  }
+
+  #takeUp() {
+    try {
+      for (const id of localStorage.getItem(`files ${this.#page.chat}`)?.split(",") ?? []) {
+        const upload = this.#uploads.all.get(id);
+        if (upload && !upload.chat) this.#add(upload.draft);
+      }
+    } catch {}
+  }
+}
