@@ -123,6 +123,9 @@ async fn route(sim: &Arc<Sim>, call: &Call<'_>, request: &Request<Bytes>) -> Res
     authenticate(sim, call.account, request)?;
     let content = match (request.method().as_str(), call.resource) {
         ("POST", "/Messages.json") => return create::create(sim, call).await,
+        (method, resource) if resource.contains("/Media") => {
+            return crate::media::api(&mut sim.state(), method, resource).ok_or(ApiError::NOT_FOUND);
+        }
         ("GET", "/Messages.json") => read::list(&sim.state(), call)?,
         ("GET", "/IncomingPhoneNumbers.json") => read::numbers(&sim.state(), call),
         ("GET", ".json") => read::account(call),

@@ -6,7 +6,8 @@ use deskbell_twilio::MessageStatus::Queued;
 use deskbell_twilio::callback::{OptOutType, opt_out_word};
 use serde::{Deserialize, Serialize};
 
-use crate::api::is_phone_number;
+use crate::api::{ROOT, is_phone_number};
+use crate::media::{Media, NewMedia};
 use crate::message::{Direction, Message, plan};
 use crate::settings::Outcome;
 use crate::sim::{Sim, State};
@@ -22,7 +23,7 @@ pub struct NewInbound {
     /// Defaults to the number that last texted `from`.
     pub to: Option<String>,
     pub body: String,
-    pub picture: bool,
+    pub media: Vec<NewMedia>,
     /// How often the webhook is called; Twilio may repeat it. Defaults to once.
     pub times: Option<u32>,
     /// Only posts to the webhook, with a wrong signature. Twilio itself never sees such a message.
@@ -75,13 +76,14 @@ fn message_of(sms: &NewInbound, account: Option<&str>, state: &mut State) -> Res
         return Err("from must be a phone number in international form");
     }
     let sid = state.new_sid();
+    let media = sms.media.iter().map(|new| Media::new(state.new_sid().replace("SM", "ME"), new)).collect();
     let last = state.messages.iter().rfind(|message| message.to == sms.from);
     let to = sms.to.as_ref().or(last.map(|last| &last.from));
     let to = to.ok_or("to is missing, and nobody has texted this phone yet")?;
     let account = account.or(last.map(|last| last.account_sid.as_str())).unwrap_or(DEFAULT_ACCOUNT);
     Ok(Message {
         service_sid: last.and_then(|last| last.service_sid.clone()),
-        has_picture: sms.picture,
+        media,
         ..Message::new(sid, account, &sms.from, to, &sms.body)
     })
 }
@@ -102,10 +104,14 @@ fn form_of(message: &Message, advanced_opt_out: bool) -> Form {
     let mut form = Form::about(message);
     form.add("SmsStatus", "received");
     form.add("Body", &message.body);
-    form.add("NumMedia", u8::from(message.has_picture).to_string());
-    if message.has_picture {
-        form.add("MediaUrl0", format!("https://api.twilio.com/{}/Media/0", message.sid));
-        form.add("MediaContentType0", "image/jpeg");
+    form.add("NumMedia", message.media.len().to_string());
+    for (index, media) in message.media.iter().enumerate() {
+        let url = format!(
+            "https://api.twilio.com{ROOT}{}/Messages/{}/Media/{}",
+            message.account_sid, message.sid, media.sid
+        );
+        form.add(&format!("MediaUrl{index}"), url);
+        form.add(&format!("MediaContentType{index}"), &media.content_type);
     }
     match opt_out_word(&message.body).filter(|_| advanced_opt_out) {
         Some(OptOutType::Stop) => form.add("OptOutType", "STOP"),

@@ -8,6 +8,7 @@ mod api;
 mod control;
 mod faults;
 mod inbound;
+mod media;
 mod message;
 mod page;
 mod server;
@@ -17,6 +18,7 @@ mod webhooks;
 
 pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
+pub use media::NewMedia;
 pub use message::AcceptedMessage;
 pub use settings::{Behaviour, CallbackMode, Outcome, RecipientRule, SimSettings};
 pub use sim::{CallbackRecord, Counts, RequestRecord, SimHandle, TwilioSim};

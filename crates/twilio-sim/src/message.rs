@@ -8,6 +8,7 @@ use deskbell_twilio::MessageStatus::{self, Delivered, Failed, Received, Sent, Un
 use serde::Serialize;
 use tokio::time::Instant;
 
+use crate::media::Media;
 use crate::settings::Outcome;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -56,7 +57,7 @@ pub(crate) struct Message {
     pub to: String,
     pub body: String,
     pub service_sid: Option<String>,
-    pub has_picture: bool,
+    pub media: Vec<Media>,
     pub status_callback: Option<String>,
     pub created_at: Timestamp,
     pub born: Instant,
@@ -76,7 +77,7 @@ impl Message {
             to: to.to_owned(),
             body: body.to_owned(),
             service_sid: None,
-            has_picture: false,
+            media: Vec::new(),
             status_callback: None,
             created_at: SystemClock.now(),
             born: Instant::now(),
@@ -119,6 +120,8 @@ pub struct AcceptedMessage {
     pub to: String,
     pub from: Option<String>,
     pub body: String,
+    /// Attachments that have not been deleted.
+    pub media: usize,
     pub segments: u32,
     pub status: String,
     pub status_callback: Option<String>,
@@ -132,6 +135,7 @@ impl From<&Message> for AcceptedMessage {
             to: message.to.clone(),
             from: Some(message.from.clone()),
             body: message.body.clone(),
+            media: message.media.iter().filter(|media| media.bytes.is_some()).count(),
             segments: message.segments(),
             status: message.current_step().status.to_string(),
             status_callback: message.status_callback.clone(),

@@ -105,14 +105,15 @@ fn push_phone(html: &mut String, phone: &Phone<'_>) {
     let _ = write!(
         html,
         "</ol><form><label><span>Answer as {number}</span><input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" \
-         required placeholder=\"Answer\"></label><button>Send</button></form></section>"
+         placeholder=\"Answer\"></label><button>Send</button><input type=\"file\" name=\"media\" multiple \
+         aria-label=\"Pictures\"></form></section>"
     );
 }
 
 fn push_message(html: &mut String, message: &Message) {
     let step = message.current_step();
     let side = if message.direction == Direction::Inbound { "mine" } else { "theirs" };
-    let body = with_links(&message.body);
+    let body = "(attachment) ".repeat(message.media.len()) + &with_links(&message.body);
     let status = escape(step.status.as_str());
     let code = step.error_code.map(|code| format!(" · {code}")).unwrap_or_default();
     let segments = match message.segments() {

@@ -17,9 +17,10 @@ use serde_json::Value;
 use tokio::net::{TcpListener, TcpStream};
 
 use crate::sim::Sim;
-use crate::{api, control, page};
+use crate::{api, control, media, page};
 
-const BODY_BYTES_MAX: usize = 64 * 1024;
+/// An MMS of 5 MB, in Base64.
+const BODY_BYTES_MAX: usize = 7_000_000;
 
 /// A complete response, which a fault may still tamper with.
 pub(crate) type Reply = Response<Bytes>;
@@ -65,6 +66,8 @@ async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> Answer {
         api::answer(&sim, path, &request).await
     } else if let Some(path) = path.strip_prefix("/control/") {
         whole(control::answer(&sim, path, &request).await)
+    } else if let Some(sid) = path.strip_prefix(media::CDN) {
+        whole(media::download(&sim.state(), sid, &request))
     } else {
         whole(page::answer(&sim, path))
     }

@@ -1,12 +1,14 @@
 //! The HTTP client for the Messages API. It never retries, and reports each request's exact outcome.
 
 mod credentials;
+mod media;
 mod outcome;
 mod reading;
 mod request;
 mod transport;
 
 pub use credentials::{Auth, Credentials};
+pub use media::Media;
 pub use outcome::{ReadError, SendError};
 pub use request::{ListFilter, NewMessage, Sender};
 pub use transport::{BuildError, http_client};

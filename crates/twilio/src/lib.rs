@@ -12,8 +12,8 @@ mod number;
 pub mod signature;
 
 pub use client::{
-    Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, NewMessage, ReadError, SendError,
-    Sender, http_client,
+    Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, Media, NewMessage, ReadError,
+    SendError, Sender, http_client,
 };
 pub use errors::{ErrorClass, Explanation, LOOK_UP_CODE, Phase, explain, explain_in, known, repeat_after};
 pub use message::{Account, Message, MessageStatus};

@@ -5,6 +5,7 @@ use actix_web::web::Data;
 use anyhow::Context as _;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
+use deskbell_files::Files;
 use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
 use deskbell_mail::Mailer;
 use deskbell_relay::beat;
@@ -16,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 use crate::dispatcher::LaneOptions;
 use crate::engine::{Engine, EngineOptions};
 use crate::faults::Faults;
+use crate::mms::MmsFetcher;
 use crate::reception::Reception;
 use crate::routes::{AppState, configure, document};
 use crate::{consumer, dispatcher, maintenance, providers};
@@ -27,6 +29,7 @@ pub struct Application {
     engine: Engine,
     mail_engine: Option<Engine>,
     reception: Arc<Reception>,
+    mms: Option<MmsFetcher>,
     bus: Bus,
     clock: Arc<dyn Clock>,
     lanes: [LaneOptions; 2],
@@ -46,6 +49,8 @@ impl Application {
         shutdown: CancellationToken,
     ) -> anyhow::Result<Self> {
         let (provider, auth_token) = providers::open(settings, Arc::clone(&clock))?;
+        let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
+        let mms = provider.media_client().map(|twilio| MmsFetcher { twilio, files, store: store.clone() });
         let options = EngineOptions::from(settings);
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
@@ -93,6 +98,7 @@ impl Application {
             engine,
             mail_engine,
             reception,
+            mms,
             bus,
             clock,
             lanes,
@@ -134,6 +140,9 @@ impl Application {
         tasks.spawn("sending urgent texts", urgent_lane.run(wake, stop()));
         tasks.spawn("writing down what became of texts", settling);
         tasks.spawn("reading which SMS came in", self.reception.read_list(engine(), stop()));
+        if let Some(mms) = self.mms {
+            tasks.spawn("fetching pictures", mms.run(stop()));
+        }
         let store = self.engine.store().clone();
         tasks.spawn("trying to write", beat(store, self.clock, "sms-notifier", stop()));
         tasks.spawn("looking after texts", maintenance::run(engine(), self.oldest_due_alarm, stop()));

@@ -57,6 +57,8 @@ pub struct EngineOptions {
     pub is_panel_public: bool,
     /// Whether mails are sent, by the engine from [`Engine::for_mail`].
     pub has_mail: bool,
+    /// Whether there is a place for the pictures of an MMS.
+    pub keeps_files: bool,
     /// Used if the company has set no country; decides how texts format times.
     pub default_country: Country,
 }
@@ -101,6 +103,7 @@ impl From<&Settings> for EngineOptions {
             is_chat_public: Reach::of(&settings.public.chat_url) != Reach::ThisMachine,
             is_panel_public: Reach::of(&settings.public.admin_url) != Reach::ThisMachine,
             has_mail: settings.mail.account().is_some(),
+            keeps_files: settings.file_place().is_some(),
             default_country: settings.notifications.default_country(),
         }
     }

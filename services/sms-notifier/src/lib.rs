@@ -18,6 +18,7 @@ pub mod engine;
 pub mod events;
 pub mod faults;
 mod maintenance;
+mod mms;
 mod process;
 pub mod providers;
 mod reception;

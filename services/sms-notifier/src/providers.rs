@@ -9,6 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::delivery::{Delivery, Lookup, SendOutcome, TWILIO};
 use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
@@ -77,8 +78,8 @@ pub struct ReceivedSms {
     pub to: String,
     /// May be empty.
     pub body: String,
-    /// Whether it has attachments.
-    pub has_picture: bool,
+    /// Its attachments; `None` for one that a chat cannot show.
+    pub media: Vec<Option<FileKind>>,
     /// When the provider received it.
     pub received_at: Timestamp,
     /// Set if the text is a keyword such as STOP, START or HELP.
@@ -125,6 +126,11 @@ pub trait Provider: Debug + Send + Sync {
     /// Inbound SMS since then, oldest first; `None` if the provider does not answer.
     async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
         Some(Vec::new())
+    }
+
+    /// From where the attachments of inbound messages are fetched.
+    fn media_client(&self) -> Option<deskbell_twilio::Client> {
+        None
     }
 }
 

@@ -86,7 +86,7 @@ pub(super) fn view(message: &Message, step: &Step, sent_at: Option<Timestamp>) -
         "from": is_queued.then_some(&message.from),
         "to": message.to,
         "body": message.body,
-        "num_media": u8::from(message.has_picture).to_string(),
+        "num_media": message.media.len().to_string(),
         "num_segments": segments.to_string(),
         "status": step.status.as_str(),
         "error_code": step.error_code,

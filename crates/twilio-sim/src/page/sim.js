@@ -34,18 +34,27 @@ function updateList(shown, fresh) {
   if (atEnd) shown.scrollTop = shown.scrollHeight;
 }
 
+async function asMedia(file) {
+  const reader = new FileReader();
+  reader.readAsDataURL(file);
+  await new Promise((resolve) => reader.addEventListener("loadend", resolve));
+  return { content_type: file.type, bytes: reader.result.split(",")[1] };
+}
+
 async function send(form) {
   const input = form.elements.body;
   const thread = form.closest(".phone")?.dataset;
   const typed = (name) => form.elements[name].value.replace(/[\s().-]/g, "");
   const from = thread?.number ?? typed("from");
   const to = thread?.company ?? typed("to");
+  const media = await Promise.all([...(form.elements.media?.files ?? [])].map(asMedia));
+  if (!input.value && !media.length) return;
   const answer = await fetch("/control/inbound", {
     method: "POST",
     headers: { "Content-Type": "application/json" },
-    body: JSON.stringify({ from, to, body: input.value }),
+    body: JSON.stringify({ from, to, body: input.value, media }),
   });
-  if (answer.ok) input.value = "";
+  if (answer.ok) for (const field of [input, form.elements.media ?? input]) field.value = "";
   if (!thread) form.querySelector("output").value = answer.ok ? "" : (await answer.json()).error;
   await refresh();
 }

@@ -115,7 +115,7 @@ async fn pages_hold_every_matching_message_once_newest_first() {
 async fn lists_filter_by_sender_and_day_and_may_lag() {
     let sim = start_with(|settings| settings.behaviour.step_ms = 60_000).await;
     let unsent = send(&sim, TO).await.unwrap();
-    sim.receive(NewInbound { picture: true, ..inbound("") }).await.unwrap();
+    sim.receive(NewInbound { media: vec![Default::default()], ..inbound("") }).await.unwrap();
     sim.update_behaviour(|behaviour| behaviour.list_visibility_delay_ms = 60_000);
     send(&sim, TO).await.unwrap();
 

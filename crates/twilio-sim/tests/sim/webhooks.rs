@@ -132,7 +132,7 @@ async fn only_the_failure_carries_the_error_code() {
 #[tokio::test]
 async fn an_inbound_text_is_posted_as_often_as_asked() {
     let mut stage = Stage::start("<Response></Response>").await;
-    let sms = NewInbound { times: Some(2), picture: true, ..inbound(" Hello\n😀 ") };
+    let sms = NewInbound { times: Some(2), media: vec![Default::default()], ..inbound(" Hello\n😀 ") };
     let receipt = stage.sim.receive(sms).await.unwrap();
     assert_eq!((receipt.answers, receipt.replies.len()), (vec![Some(200); 2], 0));
     let post = stage.next().await;

@@ -27,7 +27,11 @@ impl Engine {
             from: &todays_number(&sms.from),
             to: Some(&*sms.to).filter(|to| *to != self.provider.sender()),
             body: &sms.body.replace('\0', ""),
-            has_picture: sms.has_picture,
+            media: &sms
+                .media
+                .iter()
+                .map(|kind| kind.filter(|_| self.options.keeps_files))
+                .collect::<Vec<_>>(),
             received_at: sms.received_at,
         };
         Ok(match sms.wish {

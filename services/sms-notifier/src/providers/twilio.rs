@@ -100,6 +100,10 @@ impl Provider for Twilio {
         &self.chat_numbers
     }
 
+    fn media_client(&self) -> Option<Client> {
+        Some(self.client.clone())
+    }
+
     fn kind(&self) -> SenderKind {
         match &self.sender {
             Sender::From(name) if name.contains(|c: char| c.is_ascii_alphabetic()) => SenderKind::OneWay,

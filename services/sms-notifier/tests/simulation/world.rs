@@ -101,6 +101,7 @@ impl World {
         let provider = Arc::new(Provider::new(Arc::clone(&clock), Arc::clone(&rng)));
         let (crashes, crash_rate) = (Arc::default(), Arc::new(Mutex::new(8)));
         let options = EngineOptions {
+            keeps_files: false,
             policy: DeliveryPolicy::default(),
             segment_time: if days_pass { Duration::from_secs(1) } else { Duration::ZERO },
             admin_url: "https://chat.acme.example".to_owned(),

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::files::{FILES_PER_MESSAGE, FileKind};
 use deskbell_domain::reaching::SenderKind;
 use deskbell_store::model::inbound_sms::SmsWish;
 use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_word};
@@ -26,7 +27,7 @@ pub(crate) fn received_by_webhook(message: InboundMessage, received_at: Timestam
         from: message.from,
         to: message.to,
         body: message.body,
-        has_picture: !message.media.is_empty(),
+        media: message.media.iter().map(|(_, media_type)| FileKind::of_mms(media_type)).collect(),
         received_at,
     }
 }
@@ -112,7 +113,8 @@ fn from_list(message: Message) -> Option<ReceivedSms> {
         to: message.to?,
         wish: opt_out_word(&body).map(|word| wish(word, &body)),
         body,
-        has_picture: message.num_media.is_some_and(|count| count > 0),
+        // The list does not say what they are. Anything but a photo then "did not arrive".
+        media: vec![Some(FileKind::Photo); FILES_PER_MESSAGE.min(message.num_media.unwrap_or(0) as usize)],
         received_at: Timestamp::from_micros(message.date_created?.as_microsecond()).plus(CUT_OFF),
     })
 }

@@ -76,6 +76,6 @@ fn what_came_in_is_told_in_twilios_order_and_of_our_numbers_only() {
             [("SM1", "stop", Some(SmsWish::Stop)), ("SM3", "First", None), ("SM4", "Second", None)]
         );
         assert!(received.is_sorted_by(|one, next| one.received_at < next.received_at), "{received:?}");
-        assert!(received[0].has_picture && received[0].from == "+14155552671");
+        assert!(received[0].media.len() == 1 && received[0].from == "+14155552671");
     }
 }

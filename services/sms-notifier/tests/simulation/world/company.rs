@@ -76,6 +76,7 @@ impl World {
             client_message_id: ClientMessageId::mint(clock),
             token_hash: talk.token_hash,
             body: "And tomorrow?".to_owned(),
+            files: Default::default(),
             now,
             needs_answer: true,
             is_over: false,
@@ -100,6 +101,7 @@ impl World {
             author_id: None,
             recipient_id: self.recipients.get(number).map(|recipient| recipient.id),
             body: format!("On my way, {}", self.talks[&id].messages),
+            files: Default::default(),
             now,
         };
         self.store.reply(&reply).await.unwrap();

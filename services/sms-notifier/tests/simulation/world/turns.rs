@@ -36,6 +36,7 @@ impl World {
             client_message_id: ClientMessageId::mint(clock),
             token_hash,
             body: "Water is leaking".to_owned(),
+            files: Default::default(),
             visitor: Visitor {
                 phone: Some(phone.clone()),
                 email: Some(format!("customer{}@example.com", self.started.len())),
@@ -53,11 +54,13 @@ impl World {
             id: command.client_message_id,
             phone,
             body: command.body.clone(),
+            files: Default::default(),
             received_at: command.now,
         };
         self.store.start_conversation(command).await.unwrap();
         if is_by_text {
-            self.store.settle_text(&text, conversation_id, clock.now()).await.unwrap();
+            let first = self.store.messages(conversation_id, 0, 1).await.unwrap().messages.remove(0);
+            self.store.settle_text(&text, &first, clock.now()).await.unwrap();
         }
         self.started.push(Chat { event_id, conversation_id, stranger: false });
         if self.days_pass {

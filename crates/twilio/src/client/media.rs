@@ -1,0 +1,74 @@
+//! The attachments of an inbound MMS. Their addresses are built here, so the credentials go to Twilio's own host only.
+
+use reqwest::header::LOCATION;
+use serde::Deserialize;
+use url::Url;
+
+use super::outcome::{ReadError, describe, read_body};
+use super::{Client, reading};
+
+/// Twilio takes 5 MB in one MMS.
+const BYTES_MAX: usize = 6_000_000;
+/// Twilio leads on to its CDN, and that may lead on to S3.
+const REDIRECTS_MAX: usize = 4;
+
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct Media {
+    pub sid: String,
+    pub content_type: String,
+}
+
+#[derive(Deserialize)]
+struct MediaPage {
+    media_list: Vec<Media>,
+}
+
+impl Client {
+    pub async fn list_media(&self, message: &str) -> Result<Vec<Media>, ReadError> {
+        let page: MediaPage = self.read(self.media_url(message, None, ".json")).await?;
+        Ok(page.media_list)
+    }
+
+    /// Just after the message has come, it may still be unknown.
+    pub async fn fetch_media(&self, message: &str, media: &Media) -> Result<Vec<u8>, ReadError> {
+        let mut request = self.authorized(self.http.get(self.media_url(message, Some(media), "")));
+        for _ in 0..=REDIRECTS_MAX {
+            let response =
+                request.send().await.map_err(|error| ReadError::Transport(describe(&error.without_url())))?;
+            if response.status().is_success() {
+                return read_body(response, BYTES_MAX).await.map_err(ReadError::Transport);
+            }
+            let next = response
+                .headers()
+                .get(LOCATION)
+                .and_then(|next| response.url().join(next.to_str().ok()?).ok());
+            match next
+                .filter(|next| response.status().is_redirection() && next.scheme() == response.url().scheme())
+            {
+                Some(next) => request = self.http.get(next),
+                None => {
+                    return Err(ReadError::Api {
+                        status: response.status().as_u16(),
+                        code: None,
+                        retry_after: None,
+                    });
+                }
+            }
+        }
+        Err(ReadError::Unreadable("too many redirects".to_owned()))
+    }
+
+    /// Twilio keeps media until it is told to delete it.
+    pub async fn delete_media(&self, message: &str, media: &Media) -> Result<(), ReadError> {
+        match self.authorized(self.http.delete(self.media_url(message, Some(media), ".json"))).send().await {
+            Ok(response) if response.status().is_success() => Ok(()),
+            failed => reading::parse_read_response(failed).await,
+        }
+    }
+
+    fn media_url(&self, message: &str, media: Option<&Media>, ending: &str) -> Url {
+        let segment = |sid: &str| sid.chars().filter(char::is_ascii_alphanumeric).collect::<String>();
+        let media = media.map(|media| format!("/{}", segment(&media.sid))).unwrap_or_default();
+        self.account_url(&format!("/Messages/{}/Media{media}{ending}", segment(message)))
+    }
+}

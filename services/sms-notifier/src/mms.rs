@@ -1,0 +1,87 @@
+//! Fetches the photos and PDFs of inbound MMS, whose words have gone ahead, and then deletes them at Twilio.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::files::FileKind;
+use deskbell_files::{FileError, Files};
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::model::file::MmsFile;
+use deskbell_store::{Store, StoreResult};
+use deskbell_twilio::Client;
+
+const BATCH: i64 = 50;
+const LEASE: Duration = Duration::from_secs(60);
+/// The pause between tries is the age of the message, within these.
+const PAUSE_MIN: Duration = Duration::from_secs(1);
+const PAUSE_MAX: Duration = Duration::from_secs(10 * 60);
+const TRIED_FOR: Duration = Duration::from_secs(24 * 3_600);
+
+pub(crate) struct MmsFetcher {
+    pub(crate) twilio: Client,
+    pub(crate) files: Files,
+    pub(crate) store: Store,
+}
+
+impl MmsFetcher {
+    /// Safe to run in several processes at once.
+    pub(crate) async fn run(self, stop: CancellationToken) {
+        stop.run_until_cancelled(poll("pictures of MMS", &stop, || self.fetch_due())).await;
+    }
+
+    async fn fetch_due(&self) -> StoreResult<()> {
+        let now = || self.files.addresses.clock.now();
+        for sid in self.store.mms_due(now(), BATCH).await? {
+            let files = self.store.lease_mms(&sid, now(), now().plus(LEASE)).await?;
+            let Some(came_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
+            let again_at = self.fetch(&sid, &files).await.err().and_then(|error| {
+                let (age, error) = (now().since(came_at), format!("{error:#}"));
+                tracing::warn!(error, sms.sid = sid, "the pictures of an MMS are still with Twilio");
+                (age < TRIED_FOR).then(|| now().plus(age.clamp(PAUSE_MIN, PAUSE_MAX)))
+            });
+            match again_at {
+                Some(at) => self.store.fetch_mms_at(&sid, at).await?,
+                None => self.store.end_mms(&sid, now()).await?,
+            };
+        }
+        Ok(())
+    }
+
+    async fn fetch(&self, sid: &str, files: &[MmsFile]) -> anyhow::Result<()> {
+        let mut media = self.twilio.list_media(sid).await?;
+        let is_fetched = files.iter().all(|file| file.is_fetched);
+        anyhow::ensure!(is_fetched || media.len() >= files.len(), "Twilio does not list them yet");
+        let (mut stored, mut is_whole) = (Vec::new(), true);
+        for file in files {
+            let Some(at) =
+                media.iter().position(|one| FileKind::of_mms(&one.content_type) == Some(file.kind))
+            else {
+                continue;
+            };
+            let one = media.remove(at);
+            if !file.is_fetched {
+                match self
+                    .files
+                    .keep_fetched(file.key, file.kind, self.twilio.fetch_media(sid, &one).await?)
+                    .await
+                {
+                    Err(FileError::Refused(refusal)) => {
+                        tracing::warn!(
+                            sms.sid = sid,
+                            ?refusal,
+                            "a picture of an MMS cannot be read, and stays with Twilio"
+                        );
+                        is_whole = false;
+                    }
+                    kept => kept?,
+                }
+            }
+            stored.push(one);
+        }
+        // Deleting only some would shift the others to another file's place, should this be repeated.
+        for one in stored.iter().filter(|_| is_whole) {
+            self.twilio.delete_media(sid, one).await?;
+        }
+        Ok(())
+    }
+}
