@@ -2,11 +2,13 @@
 
 mod checkpoint;
 mod examine;
+mod files;
 mod lock;
 mod nightly;
 mod restore;
 mod snapshot;
 
+pub use files::Gathered;
 pub use lock::{InUse, Lock};
 pub use nightly::{Backup, NightlyBackups};
 

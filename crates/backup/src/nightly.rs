@@ -10,7 +10,7 @@ use anyhow::{Context as _, ensure};
 use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
-use crate::SqliteFile;
+use crate::{Gathered, SqliteFile};
 
 /// A day's backup is due from this long after midnight.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
@@ -32,6 +32,12 @@ pub struct Backup {
     day: Date,
 }
 
+impl Backup {
+    pub fn lacks_files(&self) -> bool {
+        SqliteFile::at(&self.path).lacks_files()
+    }
+}
+
 impl NightlyBackups {
     /// `None` if none are to be kept. The default folder is `backups`, beside the database.
     pub fn of(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Option<Self> {
@@ -48,13 +54,18 @@ impl NightlyBackups {
         self.list().into_iter().max_by_key(|backup| backup.made_at)
     }
 
-    /// Makes the day's backup unless it is there, and deletes old ones. Returns the new one's path.
-    pub fn make_if_due(&self, now: &ZonedDateTime) -> anyhow::Result<Option<PathBuf>> {
+    /// Makes the day's backup unless it is there, and deletes old ones. Returns the new one's path, and its files.
+    pub fn make_if_due(
+        &self,
+        now: &ZonedDateTime,
+        files: Option<&Path>,
+    ) -> anyhow::Result<Option<(PathBuf, Gathered)>> {
         let today = now.saturating_sub(DUE_AFTER).date();
         let mut older = self.list();
-        if older.iter().any(|backup| backup.day == today) {
+        if older.iter().any(|backup| backup.day == today && !backup.lacks_files()) {
             return Ok(None);
         }
+        older.retain(|backup| backup.day != today);
         let folder = self.folder.display();
         DirBuilder::new()
             .recursive(true)
@@ -72,13 +83,30 @@ impl NightlyBackups {
             "the disk of {folder} is too full: it needs twice the database's size free"
         );
         let path = self.folder.join(self.name_for(today));
-        self.database
-            .back_up(&path)
+        // On another disk, what the last backup has need not be copied again.
+        let last = older.first().map(|last| SqliteFile::at(&last.path).files());
+        let sources: Vec<&Path> = files.into_iter().chain(files.and(last.as_deref())).collect();
+        let (_, gathered) = self
+            .database
+            .back_up(&path, &sources)
             .with_context(|| format!("see that {folder} has room, and belongs to Deskbell's user"))?;
         for old in older.iter().skip(fitting(&sizes, bytes, free).min(self.days - 1)) {
             fs::remove_file(&old.path)?;
         }
-        Ok(Some(path))
+        self.remove_lone_files()?;
+        Ok(Some((path, gathered?)))
+    }
+
+    /// Those of backups that were deleted, or never finished.
+    fn remove_lone_files(&self) -> std::io::Result<()> {
+        for entry in fs::read_dir(&self.folder)?.flatten() {
+            let name = entry.file_name().into_string().unwrap_or_default();
+            let backup = name.strip_suffix(".files").filter(|backup| self.day_of(backup).is_some());
+            if backup.is_some_and(|backup| !self.folder.join(backup).exists()) {
+                fs::remove_dir_all(entry.path())?;
+            }
+        }
+        Ok(())
     }
 
     /// For a database that is new: takes the backups of the one before out of the rotation.
@@ -89,6 +117,10 @@ impl NightlyBackups {
             let name = backup.path.file_name().unwrap_or_default();
             // One of the same day is older, so it is more likely the one that is missed.
             if !earlier.join(name).exists() {
+                let files = SqliteFile::at(&backup.path).files();
+                if files.exists() {
+                    fs::rename(files, SqliteFile::at(&earlier.join(name)).files())?;
+                }
                 fs::rename(&backup.path, earlier.join(name))?;
             }
         }
@@ -102,12 +134,15 @@ impl NightlyBackups {
 
     fn list(&self) -> Vec<Backup> {
         let backup = |entry: fs::DirEntry| {
-            let name = entry.file_name().into_string().ok()?;
-            let day: Date = name.strip_prefix(&self.prefix())?.strip_suffix(".sqlite")?.parse().ok()?;
-            let file = entry.metadata().ok().filter(|_| name == self.name_for(day))?;
+            let (day, file) = (self.day_of(entry.file_name().to_str()?)?, entry.metadata().ok()?);
             Some(Backup { day, bytes: file.len(), made_at: file.modified().ok()?, path: entry.path() })
         };
         fs::read_dir(&self.folder).into_iter().flatten().flatten().filter_map(backup).collect()
+    }
+
+    fn day_of(&self, name: &str) -> Option<Date> {
+        let day = name.strip_prefix(&self.prefix())?.strip_suffix(".sqlite")?.parse().ok()?;
+        (name == self.name_for(day)).then_some(day)
     }
 
     fn name_for(&self, day: Date) -> String {

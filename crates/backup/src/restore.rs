@@ -5,6 +5,7 @@ use anyhow::{Context as _, ensure};
 use diesel::connection::SimpleConnection as _;
 use jiff::Timestamp;
 
+use crate::files::{Gathered, gather, names_in};
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
 
@@ -15,8 +16,14 @@ const RESTORED: &str = "\
     UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
 
 impl Lock {
-    /// Puts a backup in the database's place, and returns where the database is kept. A bad backup changes nothing.
-    pub fn restore(&self, backup: &Path, now: Timestamp) -> anyhow::Result<Option<PathBuf>> {
+    /// Puts a backup in the database's place, and its files in the folder `files`. Returns where the database is kept, which
+    /// gets the files that it had. A bad backup changes nothing.
+    pub fn restore(
+        &self,
+        backup: &Path,
+        files: Option<&Path>,
+        now: Timestamp,
+    ) -> anyhow::Result<(Option<PathBuf>, Gathered)> {
         let (database, backup) = (&self.database, SqliteFile::at(backup));
         let shown = backup.path.display();
         ensure!(backup.path != database.path, "{shown} is the database itself: name a backup");
@@ -32,9 +39,17 @@ impl Lock {
             format!("{shown} holds none of Deskbell's data, and nothing has changed: try another backup")
         })?;
         database.give_to_owner(&snapshot.file);
-        let kept = database.set_aside(now)?;
+        let (kept, names) = (database.place_aside(now), snapshot.copy.file_names()?);
+        if let Some(files) = files {
+            let present = names_in(files);
+            gather(&(&present | &names), &[&backup.files()], files, |file| database.give_to_owner(file))
+                .with_context(|| format!("{shown} was not restored, and the database is as it was"))?;
+            gather(&present, &[files], &kept.files(), |_| {})?;
+        }
+        let existed = database.set_aside(&kept)?;
         snapshot.put_at(database)?;
-        Ok(kept)
+        let gathered = files.map(|files| gather(&names, &[], files, |_| {}));
+        Ok((existed.then_some(kept.path), gathered.transpose()?.unwrap_or_default()))
     }
 }
 
@@ -44,11 +59,14 @@ impl SqliteFile {
         Ok(self.connect("mode=rw")?.batch_execute(&statements)?)
     }
 
-    /// Renames it with its log. It may be damaged, so it is not opened.
-    fn set_aside(&self, now: Timestamp) -> anyhow::Result<Option<PathBuf>> {
+    fn place_aside(&self, now: Timestamp) -> Self {
         let stamp = now.strftime("%Y-%m-%d-%H%M%S");
         let mut names = (1..).map(|number| self.with_suffix(&format!(".replaced-{stamp}-{number}")));
-        let kept = Self { path: names.find(|name| !name.exists()).expect("there is no last number") };
+        Self { path: names.find(|name| !name.exists()).expect("there is no last number") }
+    }
+
+    /// Renames it with its log, and returns whether it was there. It may be damaged, so it is not opened.
+    fn set_aside(&self, kept: &Self) -> anyhow::Result<bool> {
         let existed = self.exists();
         if existed {
             fs::rename(&self.path, &kept.path)?;
@@ -57,6 +75,6 @@ impl SqliteFile {
             fs::rename(self.with_suffix("-wal"), kept.with_suffix("-wal"))?;
         }
         let _not_always_there = fs::remove_file(self.with_suffix("-shm"));
-        Ok(existed.then_some(kept.path))
+        Ok(existed)
     }
 }

@@ -10,6 +10,7 @@ use diesel::sql_types::Text;
 use diesel::{RunQueryDsl as _, SqliteConnection, sql_query};
 
 use crate::examine::{quick_check, with_remedy};
+use crate::files::{Gathered, gather};
 use crate::{SqliteFile, create_private};
 
 const UNFINISHED: &str = ".deskbell-unfinished";
@@ -22,8 +23,9 @@ pub(crate) struct Snapshot {
 }
 
 impl SqliteFile {
-    /// Writes a backup and returns its size. An older backup in that place is replaced once the new one is whole.
-    pub fn back_up(&self, to: &Path) -> anyhow::Result<u64> {
+    /// Writes a backup, with the files from the first of these folders that has them. Returns its size, and what became of the
+    /// files: the chats are saved without them if need be. An older backup in that place is replaced once the new one is whole.
+    pub fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<Gathered>)> {
         let to = Self::at(to);
         let shown = to.path.display();
         ensure!(
@@ -38,8 +40,12 @@ impl SqliteFile {
             .and_then(|mut source| Snapshot::take(&mut source, &to))
             .map_err(with_remedy)?;
         let bytes = snapshot.file.metadata()?.len();
+        let gathered = match files {
+            [] => Ok(Gathered::default()),
+            _ => snapshot.copy.file_names().and_then(|names| gather(&names, files, &to.files(), |_| {})),
+        };
         snapshot.put_at(&to)?;
-        Ok(bytes)
+        Ok((bytes, gathered))
     }
 
     pub(crate) fn is_sqlite(&self) -> anyhow::Result<bool> {

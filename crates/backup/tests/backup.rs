@@ -1,7 +1,7 @@
 //! What can go wrong with the files. The stories do the same with a large database that is being written to.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 
 use deskbell_backup::{InUse, NightlyBackups, SqliteFile};
@@ -72,9 +72,9 @@ fn names_in(folder: &Path) -> Vec<String> {
 fn a_backup_is_private_and_replaces_only_a_backup() {
     let (site, mut connection) = Site::running();
     let backup = site.file("backup");
-    site.database.back_up(&backup).unwrap();
+    site.database.back_up(&backup, &[]).unwrap().1.unwrap();
     write_late(&mut connection);
-    site.database.back_up(&backup).unwrap();
+    site.database.back_up(&backup, &[]).unwrap().1.unwrap();
     assert_eq!(ask(&backup, NOTES), "early,late");
     assert_eq!(fs::metadata(&backup).unwrap().permissions().mode() & 0o777, 0o600);
 
@@ -90,7 +90,7 @@ fn a_backup_is_private_and_replaces_only_a_backup() {
         ("", "is a folder"),
         ("missing/backup", "cannot write into the folder"),
     ] {
-        let error = site.database.back_up(&site.file(name)).unwrap_err().to_string();
+        let error = site.database.back_up(&site.file(name), &[]).unwrap_err().to_string();
         assert!(error.contains(said), "{name}: {error}");
     }
 }
@@ -98,20 +98,20 @@ fn a_backup_is_private_and_replaces_only_a_backup() {
 #[test]
 fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
     let (site, mut connection) = Site::running();
-    site.database.back_up(&site.file("backup")).unwrap();
+    site.database.back_up(&site.file("backup"), &[]).unwrap().1.unwrap();
     write_late(&mut connection);
     let lock = site.database.lock().unwrap();
     assert!(site.database.lock().unwrap_err().is::<InUse>());
     site.kill(connection);
 
-    let kept = lock.restore(&site.file("backup"), NOW).unwrap().unwrap();
+    let kept = lock.restore(&site.file("backup"), None, NOW).unwrap().0.unwrap();
     site.database.check_before_opening().unwrap();
     let (restored, epoch) = (site.database.path(), ask(site.database.path(), EPOCH));
     assert_eq!(ask(restored, NOTES), "early");
     assert_ne!(epoch, "first");
     assert_eq!(ask(restored, "SELECT group_concat(state) FROM deliveries WHERE resend NOT NULL"), "ready");
 
-    lock.restore(&kept, NOW).unwrap();
+    lock.restore(&kept, None, NOW).unwrap();
     assert_eq!(ask(restored, NOTES), "early,late", "with what was only in its log");
     assert_eq!(ask(&kept, NOTES), "early,late", "a second restore keeps its own");
     assert_ne!(ask(restored, EPOCH), epoch);
@@ -121,7 +121,7 @@ fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
 fn a_bad_backup_changes_nothing() {
     let (site, connection) = Site::running();
     fs::copy(site.database.path(), site.file("before-a-checkpoint")).unwrap();
-    site.database.back_up(&site.file("cut")).unwrap();
+    site.database.back_up(&site.file("cut"), &[]).unwrap().1.unwrap();
     drop(connection);
     fs::write(site.file("cut"), &fs::read(site.file("cut")).unwrap()[..6_000]).unwrap();
     fs::write(site.file("packed"), [0x1f, 0x8b, 8, 0]).unwrap();
@@ -134,7 +134,7 @@ fn a_bad_backup_changes_nothing() {
         ("missing", "cannot read"),
         ("deskbell.sqlite", "the database itself"),
     ] {
-        let error = lock.restore(&site.file(name), NOW).unwrap_err().to_string();
+        let error = lock.restore(&site.file(name), None, NOW).unwrap_err().to_string();
         assert!(error.contains(said), "{name}: {error}");
     }
     assert_eq!(names_in(site.folder.path()), before);
@@ -169,8 +169,9 @@ fn a_copy_by_hand_is_whole_after_a_checkpoint_and_is_not_opened_beside_the_old_l
 fn each_night_has_one_backup_and_the_last_ones_are_kept() {
     let (site, _connection) = Site::running();
     let nightly = NightlyBackups::of(&site.database, None, 3).unwrap();
-    let made_at =
-        |time: &str| nightly.make_if_due(&format!("{time}[America/New_York]").parse().unwrap()).unwrap();
+    let made_at = |time: &str| {
+        nightly.make_if_due(&format!("{time}[America/New_York]").parse().unwrap(), None).unwrap()
+    };
     assert!(made_at("2099-01-01T12:00").is_some(), "by a clock that is wrong");
     assert!(made_at("2027-01-01T12:00").is_some());
     assert!(made_at("2027-01-02T02:59").is_none());
@@ -198,10 +199,44 @@ fn a_damaged_database_is_told_to_be_restored() {
     let mut content = fs::read(site.database.path()).unwrap();
     content[3 * 4_096..].fill(0xff);
     fs::write(site.database.path(), &content).unwrap();
-    let mut errors =
-        vec![site.database.examine().unwrap_err(), site.database.back_up(&site.file("backup")).unwrap_err()];
+    let mut errors = vec![
+        site.database.examine().unwrap_err(),
+        site.database.back_up(&site.file("backup"), &[]).unwrap_err(),
+    ];
     content[..100].fill(0);
     fs::write(site.database.path(), &content).unwrap();
     errors.push(site.database.check_before_opening().unwrap_err());
     assert!(errors.iter().all(|error| error.to_string().contains("`deskbell restore FILE`")), "{errors:?}");
+}
+
+#[test]
+fn nightly_backups_share_their_files_and_forget_deleted_ones_in_time() {
+    let (site, mut connection) = Site::running();
+    let (files, name) = (site.file("files"), "00000000-0000-0000-0000-000000000007.full");
+    fs::create_dir(&files).unwrap();
+    fs::write(files.join(name), "a PDF").unwrap();
+    let table = "CREATE TABLE files AS SELECT x'00000000000000000000000000000007' AS key, 0 AS small_bytes, \
+        'application/pdf' AS media_type, 1 AS conversation_id, NULL AS keep_until";
+    connection.batch_execute(table).unwrap();
+    let nightly = NightlyBackups::of(&site.database, None, 2).unwrap();
+    let night = |day: u8| {
+        nightly
+            .make_if_due(&format!("2027-01-0{day}T03:00[UTC]").parse().unwrap(), Some(&files))
+            .unwrap()
+            .unwrap()
+    };
+    let first = SqliteFile::at(&night(1).0);
+    fs::remove_file(first.files().join(name)).unwrap();
+    fs::write(first.files().join("incomplete"), "").unwrap();
+    assert!(nightly.newest().unwrap().lacks_files());
+    assert_eq!((night(1).1.found, first.lacks_files()), (1, false), "what was cut short is made again");
+    let kept = SqliteFile::at(&night(2).0).files().join(name);
+    assert_eq!(fs::metadata(&kept).unwrap().nlink(), 3, "one file under three names");
+
+    connection.batch_execute("DELETE FROM files").unwrap();
+    fs::remove_file(files.join(name)).unwrap();
+    night(3);
+    assert_eq!(fs::read_to_string(kept).unwrap(), "a PDF");
+    night(4);
+    assert_eq!(names_in(nightly.folder()), ["deskbell-2027-01-03.sqlite", "deskbell-2027-01-04.sqlite"]);
 }

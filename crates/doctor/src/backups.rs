@@ -14,6 +14,11 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
     let Some(nightly) = NightlyBackups::of(database, settings.folder.as_deref(), settings.days.into()) else {
         return Check::ok(BACKUP, "nightly backups are switched off");
     };
+    if nightly.newest().is_some_and(|backup| backup.lacks_files()) {
+        let remedy = format!("Make room in {}. Deskbell tries again by itself.", nightly.folder().display());
+        return Check::warning(BACKUP, "the last backup has the chats, but not all their photos")
+            .with_remedy(remedy);
+    }
     let age = nightly.newest().map(|backup| {
         let made_at = backup.made_at.duration_since(UNIX_EPOCH).unwrap_or_default();
         now.since(Timestamp::from_micros(0).plus(made_at))

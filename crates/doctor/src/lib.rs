@@ -8,6 +8,7 @@ mod addresses;
 mod backups;
 mod content;
 mod customers;
+mod files;
 mod mail;
 
 pub use backups::earlier_backups;
@@ -23,7 +24,7 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{
-    BackupSettings, PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic,
+    BackupSettings, FilePlace, PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic,
 };
 use deskbell_store::{Store, StoreError};
 
@@ -80,6 +81,8 @@ pub struct Doctor {
     mail: Option<deskbell_mail::Account>,
     public: PublicSettings,
     backup: BackupSettings,
+    file_place: Option<FilePlace>,
+    file_bytes_max: i64,
     default_country: Country,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
@@ -95,6 +98,8 @@ impl Doctor {
             mail: settings.mail.account(),
             public: settings.public.clone(),
             backup: settings.backup.clone(),
+            file_place: settings.file_place(),
+            file_bytes_max: settings.files.max_total_bytes(),
             default_country: settings.notifications.default_country(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
@@ -116,6 +121,7 @@ impl Doctor {
         checks.extend(self.services(store, now).await);
         checks.extend(self.clock(store).await);
         checks.extend(self.backup(store, now));
+        checks.push(self.files(store).await);
         checks.push(self.broker(bus).await);
         checks.extend(self.settings());
         checks.extend(self.sms().await);

@@ -1,6 +1,7 @@
 //! The database of a process that runs all services.
 
 use std::ops::Deref;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context as _, anyhow};
@@ -17,6 +18,8 @@ pub struct OwnStore {
     store: Store,
     pub(crate) lock: Option<Arc<Lock>>,
     pub(crate) backups: Option<NightlyBackups>,
+    /// The folder whose files go into the backups.
+    pub(crate) files: Option<PathBuf>,
 }
 
 impl Deref for OwnStore {
@@ -37,7 +40,12 @@ pub async fn open_own_store(
     shutdown: &CancellationToken,
 ) -> anyhow::Result<OwnStore> {
     let Some(file) = settings.database.file().map(SqliteFile::at) else {
-        return Ok(OwnStore { store: open_store(settings, shutdown).await?, lock: None, backups: None });
+        return Ok(OwnStore {
+            store: open_store(settings, shutdown).await?,
+            lock: None,
+            backups: None,
+            files: None,
+        });
     };
     let lock = file.lock().map_err(|error| match error.downcast::<InUse>() {
         Ok(in_use) => anyhow!("{in_use}, or give this one a DATABASE_URL of its own"),
@@ -70,5 +78,5 @@ pub async fn open_own_store(
     if settings.bus.is_memory() {
         store.reclaim(clock.now()).await?;
     }
-    Ok(OwnStore { store, lock: Some(Arc::new(lock)), backups })
+    Ok(OwnStore { store, lock: Some(Arc::new(lock)), backups, files: settings.file_folder() })
 }

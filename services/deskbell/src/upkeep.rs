@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use deskbell_backup::NightlyBackups;
 use deskbell_domain::{Clock as _, SystemClock};
-use deskbell_store::Store;
 use deskbell_store::model::conversation::ConversationFilter;
 use tokio::task::spawn_blocking;
 use tokio::time::sleep;
@@ -42,7 +41,7 @@ async fn backups(store: &OwnStore) {
     }
 }
 
-async fn back_up_if_due(store: &Store, backups: NightlyBackups) -> anyhow::Result<()> {
+async fn back_up_if_due(store: &OwnStore, backups: NightlyBackups) -> anyhow::Result<()> {
     // A backup of nothing would stand for the whole first day.
     if store.users(1).await?.is_empty()
         && store.conversations(&ConversationFilter::default(), 1).await?.is_empty()
@@ -51,8 +50,15 @@ async fn back_up_if_due(store: &Store, backups: NightlyBackups) -> anyhow::Resul
     }
     let zone = store.settings().await?.settings.local_time_zone();
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?.to_zoned_datetime(zone);
-    if let Some(path) = spawn_blocking(move || backups.make_if_due(&now)).await?? {
+    let files = store.files.clone();
+    if let Some((path, files)) = spawn_blocking(move || backups.make_if_due(&now, files.as_deref())).await?? {
         tracing::info!("the database was backed up to {}", path.display());
+        if files.missing > 0 {
+            tracing::warn!(
+                missing = files.missing,
+                "photos and files are gone, and not in this backup: the older ones may have them"
+            );
+        }
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
-use deskbell_backup::SqliteFile;
+use deskbell_backup::{Gathered, SqliteFile};
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
 
@@ -12,12 +12,31 @@ pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
         "PostgreSQL has its own program for this: pg_dump --format=custom --no-privileges --file=deskbell.dump \"$DATABASE_URL\"",
     )?;
     ensure!(to != Path::new("-"), "a backup cannot go to standard output: name a file");
-    let bytes = file.back_up(to).context("no backup was made")?;
+    let folder = settings.file_folder();
+    let (bytes, gathered) = file.back_up(to, folder.as_deref().as_slice()).context("no backup was made")?;
     say(format_args!(
         "Wrote {} ({} kB). It holds your customers' chats: keep it private.",
         to.display(),
         bytes.div_ceil(1_000)
-    ))
+    ))?;
+    let Some(folder) = folder else {
+        return say(format_args!("Photos and files stay in their bucket, and are not in it."));
+    };
+    let Gathered { found, missing } = gathered?;
+    if found > 0 {
+        let files = SqliteFile::at(to).files();
+        say(format_args!(
+            "Their photos and files ({found}) are in {}. Keep the two together.",
+            files.display()
+        ))?;
+    }
+    if missing > 0 {
+        let folder = folder.display();
+        say(format_args!(
+            "Of the photos and files, {missing} are not in {folder}, so the backup lacks them. Run `deskbell doctor`."
+        ))?;
+    }
+    Ok(())
 }
 
 pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
@@ -25,11 +44,18 @@ pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
         "PostgreSQL has its own program for this, pg_restore: follow \"Restoring\" in deploy/postgres/README.md",
     )?;
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?;
-    let replaced = file.lock()?.restore(from, now)?;
+    let (replaced, gathered) = file.lock()?.restore(from, settings.file_folder().as_deref(), now)?;
     say(format_args!("Restored {} from {}. Start Deskbell.", file.path().display(), from.display()))?;
+    if gathered.missing > 0 {
+        say(format_args!(
+            "Of its photos and files, {} are missing. If you have the folder {}, put it there and restore again.",
+            gathered.missing,
+            SqliteFile::at(from).files().display()
+        ))?;
+    }
     match replaced {
         Some(kept) => say(format_args!(
-            "The database before is kept as {}. Delete it when all is well.",
+            "The database before is kept as {}. When all is well, delete it and what else begins with that name.",
             kept.display()
         )),
         None => Ok(()),

@@ -31,7 +31,12 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
             let database = doctor.database(store, now).await;
             let services = services(&doctor, settings, store, now).await;
             is_running = services.as_ref().is_some_and(|check| check.status == Status::Ok);
-            let others = [services, doctor.clock(store).await, doctor.backup(store, now)];
+            let others = [
+                services,
+                doctor.clock(store).await,
+                doctor.backup(store, now),
+                Some(doctor.files(store).await),
+            ];
             std::iter::once(database).chain(others.into_iter().flatten()).collect()
         }
         Err(check) => vec![check.clone()],

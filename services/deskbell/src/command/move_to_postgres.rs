@@ -42,7 +42,16 @@ pub(super) async fn execute(
     for CopiedTable { name, in_sqlite, in_postgres } in copied.iter().filter(|table| table.in_sqlite > 0) {
         say(format_args!("{name:<20} {in_sqlite:>10} {in_postgres:>10}"))?;
     }
-    say(format_args!("\n{}", if lock.is_some() { NEXT } else { STILL_RUNNING }))
+    if lock.is_none() {
+        return say(format_args!("\n{STILL_RUNNING}"));
+    }
+    say(format_args!("\n{NEXT}"))?;
+    settings.file_folder().map_or(Ok(()), |folder| {
+        say(format_args!(
+            "Photos and files stay in their folder. Keep it, back it up, and set DESKBELL__FILES__STORE={}",
+            folder.display()
+        ))
+    })
 }
 
 async fn open_target(url: String) -> anyhow::Result<Store> {

@@ -1,0 +1,91 @@
+//! The place for photos, PDFs and voice messages.
+
+use std::io;
+use std::time::Duration;
+
+use deskbell_domain::conversations::files::Size;
+use deskbell_domain::{FileId, SystemClock};
+use deskbell_files::Storage;
+use deskbell_store::Store;
+use deskbell_store::model::file::FileUsage;
+use futures_util::TryStreamExt as _;
+
+use crate::{Check, Doctor};
+
+const FILES: &str = "Files";
+const SET_PLACE: &str = "Set DESKBELL__FILES__STORE to a folder that all services share, or to a bucket.";
+const PROBE: &[u8] = b"The doctor was here.";
+const TIMEOUT: Duration = Duration::from_secs(10);
+
+impl Doctor {
+    /// `None` where there is no place for files, and none is missed.
+    pub fn room_for_files(&self, used: FileUsage) -> Option<Check> {
+        if self.file_place.is_none() {
+            let check = Check::warning(FILES, "chats have photos, but their place is not known");
+            return (used.files > 0).then(|| check.with_remedy(SET_PLACE));
+        }
+        let [used_mb, max_mb] = [used.bytes, self.file_bytes_max].map(|bytes| bytes / 1_000_000);
+        let title = format!("photos and files take {used_mb} of {max_mb} MB");
+        let remedy = "Delete old chats, or have DESKBELL__FILES__MAX_TOTAL_MB raised.";
+        Some(match used.bytes * 100 / self.file_bytes_max {
+            ..80 => Check::ok(FILES, title),
+            80..100 => Check::warning(FILES, title).with_remedy(remedy),
+            _ => Check::warning(FILES, format!("{title}, so new ones are refused")).with_remedy(remedy),
+        })
+    }
+
+    /// Writes, reads and deletes a small file, and looks for the latest one that a chat has.
+    pub async fn files(&self, store: &Store) -> Check {
+        let room = self.room_for_files(store.file_usage(None).await.unwrap_or_default());
+        let (Some(place), Some(room)) = (self.file_place.clone(), room) else {
+            return Check::warning(FILES, "there is no place for photos, so chats are text only")
+                .with_remedy(SET_PLACE);
+        };
+        let storage = match Storage::open(place) {
+            Ok(storage) => storage,
+            Err(error) => return Check::failed(FILES, format!("{error:#}")).with_remedy(SET_PLACE),
+        };
+        // Made here, it might belong to root.
+        let newest = store.newest_file().await.unwrap_or_default();
+        if storage.folder().is_some_and(|folder| !folder.exists()) {
+            if newest.is_some() {
+                return lost(&storage);
+            }
+            return Check::warning(FILES, format!("there is no folder {storage}"))
+                .with_remedy("Start Deskbell, which makes it. If it runs, let it write there, or correct DESKBELL__FILES__STORE.");
+        }
+        if let Err(error) =
+            tokio::time::timeout(TIMEOUT, probe(&storage)).await.unwrap_or_else(|late| Err(late.into()))
+        {
+            return Check::failed(FILES, format!("{storage} takes no files: {error}"))
+                .with_remedy("See that it has room and that Deskbell may write there, or correct its settings (docs/files.md).");
+        }
+        match newest {
+            Some(key) if is_lost(&storage, store, key).await => lost(&storage),
+            _ => Check { title: format!("{}, in {storage}", room.title), ..room },
+        }
+    }
+}
+
+/// It may just have been deleted.
+async fn is_lost(storage: &Storage, store: &Store, key: FileId) -> bool {
+    let read = storage.read(&Size::Full.name_of(key), 0..1).await.map(drop);
+    read.is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
+        && store.file_by_key(key).await.is_ok_and(|file| file.is_some())
+}
+
+fn lost(storage: &Storage) -> Check {
+    Check::failed(FILES, format!("the latest photo or file is not in {storage}"))
+        .with_remedy("Give all services the same DESKBELL__FILES__STORE, and copy the files there.")
+}
+
+async fn probe(storage: &Storage) -> io::Result<()> {
+    storage.nameless_file()?;
+    let name = format!("{}.probe", FileId::mint(&SystemClock));
+    let read = async {
+        storage.write(&name, PROBE.to_vec()).await?;
+        storage.read(&name, 0..PROBE.len() as u64).await?.try_collect::<Vec<_>>().await
+    };
+    let (read, deleted) = (read.await, storage.delete(&name).await);
+    if read?.concat() == PROBE { deleted } else { Err(io::Error::other("it gives back something else")) }
+}
