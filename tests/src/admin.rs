@@ -71,6 +71,11 @@ impl Admin {
         Answer::of(request).await.expect("admin-api answers")
     }
 
+    pub async fn put_bytes(&self, path: &str, bytes: &[u8]) -> Answer {
+        let request = self.http.put(format!("{}{path}", self.url)).header(COOKIE, &self.cookie);
+        Answer::of(request.body(bytes.to_vec())).await.expect("admin-api answers")
+    }
+
     pub async fn change_settings(&self, change: impl FnOnce(&mut Value)) {
         let mut settings = self.get("/api/v1/notifications/settings").await;
         change(&mut settings);
@@ -185,6 +190,23 @@ impl ChatLink {
         let client_message_id = Uuid::new_v4();
         let form = format!("client_message_id={client_message_id}&body={body}");
         self.send(Method::POST, &format!("/r/chat/{conversation_id}/reply"), Some(form)).await
+    }
+
+    /// Submits the form with photos, as a browser without script does.
+    pub async fn send_files(&self, form_id: Uuid, words: &str, files: &[(&str, &[u8])]) -> Answer {
+        let part = |name: &str, content: &[u8]| {
+            [format!("--edge\r\nContent-Disposition: form-data; {name}\r\n\r\n").as_bytes(), content, b"\r\n"]
+                .concat()
+        };
+        let mut form = part(r#"name="client_message_id""#, form_id.to_string().as_bytes());
+        form.extend(part(r#"name="body""#, words.as_bytes()));
+        form.extend(
+            files.iter().flat_map(|(name, bytes)| part(&format!(r#"name="file"; filename="{name}""#), bytes)),
+        );
+        form.extend(b"--edge--\r\n");
+        let request = self.http.post(format!("{}{}/files", self.url, self.path)).header(COOKIE, &self.cookie);
+        let request = request.header(CONTENT_TYPE, "multipart/form-data; boundary=edge").body(form);
+        Answer::of(request).await.expect("admin-api answers")
     }
 
     pub async fn send(&self, method: Method, path: &str, form: Option<String>) -> Answer {

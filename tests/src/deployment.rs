@@ -226,6 +226,19 @@ impl Deployment {
         url.clone_into(&mut self.ground.database_url);
     }
 
+    /// For the processes that are started from now on.
+    pub fn set(&mut self, name: &str, value: &str) {
+        self.setup = self.setup.clone().with(name, value);
+    }
+
+    /// What is in the file store.
+    pub fn files(&self) -> Vec<Vec<u8>> {
+        let entries = std::fs::read_dir(self.folder().join("files")).into_iter().flatten().flatten();
+        let entries =
+            entries.filter(|entry| entry.path().extension().is_some_and(|ending| ending != "probe"));
+        entries.filter_map(|entry| std::fs::read(entry.path()).ok()).collect()
+    }
+
     /// Where its processes run, and its SQLite file is.
     pub fn folder(&self) -> &Path {
         self.folder.path()

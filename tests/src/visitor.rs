@@ -29,6 +29,7 @@ pub struct Opening {
     name: Option<String>,
     email: Option<String>,
     urgent: bool,
+    files: Vec<Value>,
 }
 
 #[derive(Debug, Clone)]
@@ -53,6 +54,7 @@ impl Opening {
             name: None,
             email: None,
             urgent: false,
+            files: Vec::new(),
         }
     }
 
@@ -62,6 +64,10 @@ impl Opening {
 
     pub fn reached_at(self, email: &str) -> Self {
         Self { email: Some(email.to_owned()), ..self }
+    }
+
+    pub fn announcing(self, files: &[Value]) -> Self {
+        Self { files: files.to_vec(), ..self }
     }
 
     pub fn urgent(self) -> Self {
@@ -86,11 +92,11 @@ impl Website {
 
     /// Can be retried with the same opening.
     pub async fn try_begin(&self, opening: &Opening) -> Result<Chat, String> {
-        let Opening { client_message_id, token, body, name, email, urgent } = opening;
+        let Opening { client_message_id, token, body, name, email, urgent, files } = opening;
         self.ledger.sending(*client_message_id, body);
         let request = json!({
             "client_message_id": client_message_id, "visitor_token": token, "body": body, "name": name,
-            "email": email, "urgent": urgent,
+            "email": email, "urgent": urgent, "files": files,
         });
         let answer = self.post("/api/v1/conversations", None, &request).await?;
         let id = uuid_of(&answer["conversation_id"]);
@@ -162,14 +168,27 @@ impl Chat {
         Answer::of(request).await.expect("chat-api answers").succeeded().json()
     }
 
+    /// Sends the bytes of an announced file to this address of chat-api.
+    pub async fn put(&self, url: &str, file: &Value, bytes: &[u8]) -> reqwest::Result<Answer> {
+        let url = format!("{url}/api/v1/conversations/{}/files/{}", self.id, uuid_of(&file["id"]));
+        Answer::of(self.website.http.put(url).bearer_auth(&self.token).body(bytes.to_vec())).await
+    }
+
     /// The author and body of each message.
     pub async fn read(&self) -> Vec<(String, String)> {
+        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        self.messages()
+            .await
+            .iter()
+            .map(|message| (text(&message["author"]), text(&message["body"])))
+            .collect()
+    }
+
+    pub async fn messages(&self) -> Vec<Value> {
         let url = format!("{}/api/v1/conversations/{}/messages?limit=200", self.website.url, self.id);
         let request = self.website.http.get(url).bearer_auth(&self.token);
         let page = Answer::of(request).await.expect("chat-api answers").succeeded().json();
-        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        let messages = page["messages"].as_array().expect("a page holds messages");
-        messages.iter().map(|message| (text(&message["author"]), text(&message["body"]))).collect()
+        page["messages"].as_array().expect("a page holds messages").clone()
     }
 }
 

@@ -7,12 +7,14 @@
 //! ```
 //!
 //! It prints `done` after each, and shuts down cleanly at the end of the input.
-//! `deskbell-stage services` runs three services on PostgreSQL and RabbitMQ; the default is one process.
+//! `deskbell-stage services` runs three services on PostgreSQL and RabbitMQ; the default is one process. With
+//! `slow` after the mode, customers send at 200 kbit/s, and the first connection that has sent 40 kB breaks.
 
 use std::io::{BufRead as _, Write as _};
 
 use anyhow::{Context as _, Result, bail};
 use deskbell_e2e::{ADMIN_EMAIL, ADMIN_PASSWORD, Deployment, Mode, OWNER, Service, Setup};
+use deskbell_testkit::TcpProxy;
 use serde_json::json;
 
 #[tokio::main]
@@ -22,8 +24,17 @@ async fn main() -> Result<()> {
         None | Some("embedded") => Mode::Embedded,
         Some(other) => bail!("there is no mode {other}: say `services` or `embedded`"),
     };
-    let mut deskbell = Deployment::start(mode, Setup::ordinary()).await;
-    say(&scene(&deskbell).to_string())?;
+    let mut deskbell = Deployment::prepare(mode, Setup::ordinary()).await;
+    let mut scene = scene(&deskbell);
+    if std::env::args().nth(2).is_some_and(|line| line == "slow") {
+        let proxy = TcpProxy::to(&deskbell.url(Service::ChatApi)).await;
+        proxy.slow_to(200);
+        proxy.break_after(40_000);
+        deskbell.set("PUBLIC_CHAT_URL", &proxy.url());
+        scene["chat"] = proxy.url().into();
+    }
+    deskbell.start_all().await;
+    say(&scene.to_string())?;
     for line in std::io::stdin().lock().lines() {
         obey(&mut deskbell, &line?).await?;
         say("done")?;

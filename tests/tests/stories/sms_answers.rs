@@ -3,6 +3,8 @@
 use deskbell_e2e::{Chat, Deployment, MANAGER, OWNER, Opening, SENDER, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::NewInbound;
 
+use crate::mms::media;
+
 stories! {
     whoever_is_taken_for_a_machine_is_told_so,
     an_answer_by_sms_reaches_the_customer_once,
@@ -24,7 +26,7 @@ pub fn sms(from: &str, body: &str) -> NewInbound {
     }
 }
 
-async fn receives(deskbell: &Deployment, sms: NewInbound) {
+pub async fn receives(deskbell: &Deployment, sms: NewInbound) {
     let calls = sms.times.unwrap_or(1);
     let received = deskbell.twilio.receive(sms).await.expect("the stand-in takes it");
     assert_eq!(received.answers, vec![Some(200); calls as usize]);
@@ -74,9 +76,11 @@ async fn what_is_no_answer_gets_into_no_chat(deskbell: &mut Deployment) {
     for body in [&format!("Liked “{}”", text.body), "", "Help"] {
         receives(deskbell, sms(OWNER, body)).await;
     }
-    receives(deskbell, NewInbound { picture: true, ..sms(OWNER, "This one?") }).await;
+    receives(deskbell, NewInbound { media: vec![media("audio/amr", b"#!AMR")], ..sms(OWNER, "This one?") })
+        .await;
     let told = deskbell.texts(OWNER, 3).await.remove(2);
-    assert!(told.body.contains("Your answer: not sent, customers cannot see pictures"), "{}", told.body);
+    assert!(told.body.contains("Your answer: not sent, customers cannot see or hear this"), "{}", told.body);
+    assert!(told.body.contains("in the chat with Ada: http") && told.body.contains("/r/"), "{}", told.body);
 
     receives(deskbell, sms(OWNER, "Ada: Now I write")).await;
     reads(&chat, &["Now I write"]).await;

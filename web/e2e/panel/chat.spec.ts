@@ -69,10 +69,13 @@ test("Retry sends at once, and what the server refuses can be changed", async ({
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
-  server.refusals.push(problem(422, "invalid_body", "must not be rude", "/body"));
+  // Answering also takes the chat, and either request may come first.
+  const reply = `POST /api/v1/conversations/${id}/messages`;
+  server.answers.set(reply, problem(422, "invalid_body", "must not be rude", "/body"));
   await answer(page).fill("Go away");
   await page.keyboard.press("Control+Enter");
   await expect(page.getByText("Not sent: Must not be rude.")).toBeVisible();
+  server.answers.delete(reply);
   await page.getByRole("button", { name: "Edit", exact: true }).click();
   await expect(answer(page)).toHaveValue("Go away");
   await answer(page).fill("Good morning");

@@ -195,6 +195,7 @@ for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit
     test.slow();
     fill(officeOf(desk), desk);
     await page.goto(`${server.url}${path}${secret ? `#${secret(officeOf(desk))}` : ""}`);
+    await expect(page.locator("h1").first()).toBeAttached();
     for (const [selector, texts] of Object.entries(shows))
       for (const text of texts)
         await expect(page.locator(selector).filter({ hasText: text }).first()).toBeVisible();

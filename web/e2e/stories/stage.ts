@@ -14,6 +14,9 @@ interface Scene {
   password: string;
 }
 
+/** A slow line takes 200 kbit/s from customers, and breaks once. */
+type Line = "fast" | "slow";
+
 const START_TIMEOUT_MS = 120_000;
 
 export class Stage {
@@ -23,10 +26,10 @@ export class Stage {
     readonly scene: Scene,
   ) {}
 
-  static async start(mode: string): Promise<Stage> {
+  static async start(mode: string, line: Line): Promise<Stage> {
     const program = process.env.DESKBELL_STAGE;
     if (!program) throw new Error("DESKBELL_STAGE is not set: run the stories with `make test-web`");
-    const child = spawn(program, [mode], { stdio: ["pipe", "pipe", "inherit"] });
+    const child = spawn(program, [mode, line], { stdio: ["pipe", "pipe", "inherit"] });
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     const { value, done } = await lines.next();
     if (done) throw new Error("the servers did not start: see what is written above");
@@ -68,11 +71,11 @@ export class Stage {
   }
 }
 
-export const test = base.extend<object, { stage: Stage }>({
+export const test = base.extend<object, { line: Line; stage: Stage }>({
+  line: ["fast", { scope: "worker", option: true }],
   stage: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from here
-    async ({}, use, worker) => {
-      const stage = await Stage.start(String(worker.project.metadata.mode));
+    async ({ line }, use, worker) => {
+      const stage = await Stage.start(String(worker.project.metadata.mode), line);
       await use(stage);
       await stage.stop();
     },

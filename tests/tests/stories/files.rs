@@ -1,0 +1,279 @@
+//! Photos, PDFs and voice messages: the words go first, the bytes follow, and both go with their chat.
+
+use std::time::Duration;
+
+use deskbell_e2e::{
+    Chat, ChatLink, Deployment, Mode, OWNER, Opening, SOON, Service, Setup, eventually, stories,
+};
+use deskbell_testkit::{PLACE, S3Server, TcpProxy, photo, shared, wait_until};
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::reaching::with_terms;
+
+const RECORDING: &[u8] = include_bytes!("../../../crates/media/tests/recordings/firefox.webm");
+const A_MINUTE: Duration = Duration::from_secs(60);
+
+stories! {
+    the_text_goes_ahead_and_the_files_follow,
+    a_photo_on_its_way_outlasts_a_broken_line_and_a_kill,
+    the_company_sends_files_and_an_admin_removes_one,
+    a_page_without_script_sends_photos_once,
+}
+
+pub fn announced(kind: &str) -> Value {
+    json!({ "id": Uuid::new_v4(), "kind": kind })
+}
+
+pub async fn download(url: &Value) -> reqwest::Response {
+    let client = reqwest::Client::builder().no_proxy().build().expect("a client can be built");
+    client.get(url.as_str().expect("it has an address")).send().await.expect("chat-api answers")
+}
+
+async fn with_photo(deskbell: &Deployment) -> Chat {
+    let file = announced("photo");
+    let chat = deskbell.website.begin(Opening::saying("").announcing(std::slice::from_ref(&file))).await;
+    chat.put(&deskbell.url(Service::ChatApi), &file, &photo(60, 40)).await.expect("it answers").succeeded();
+    chat
+}
+
+async fn first_url(chat: &Chat) -> Value {
+    chat.messages().await[0]["files"][0]["url"].take()
+}
+
+async fn the_text_goes_ahead_and_the_files_follow(deskbell: &mut Deployment) {
+    let (url, mut files) = (deskbell.url(Service::ChatApi), [announced("photo"), announced("voice")]);
+    files[1]["duration_ms"] = 6_200.into();
+    let chat =
+        deskbell.website.begin(Opening::saying("Water under the sink").by("Maria").announcing(&files)).await;
+    let text = deskbell.first_text(OWNER).await.body;
+    assert!(text.contains("Maria: (photo, voice 0:06) Water under the sink"), "{text}");
+    let phone = ChatLink::open(&ChatLink::find(&text)).await.expect("the link opens");
+    assert!(phone.read().await.text.contains("A photo is on its way."));
+
+    assert_eq!(chat.put(&url, &files[0], b"<html>").await.expect("it answers").status, 415);
+    assert!(phone.read().await.text.contains("The photo did not arrive."));
+    for status in [201, 200] {
+        for (file, bytes) in files.iter().zip([&photo(600, 400), RECORDING]) {
+            assert_eq!(chat.put(&url, file, bytes).await.expect("it answers").status, status);
+        }
+    }
+    let page = phone.read().await.text;
+    assert!(
+        page.contains(r#"width="400" height="600" alt="Photo from Maria, "#) && page.contains("<audio"),
+        "{page}"
+    );
+    assert_eq!(deskbell.files().len(), 3, "two sizes and a recording");
+    assert!(!deskbell.files().iter().any(|file| String::from_utf8_lossy(file).contains(PLACE)));
+    let address = first_url(&chat).await;
+    assert!(deskbell.files().contains(&download(&address).await.bytes().await.expect("it is whole").into()));
+    let (admin, path) = (deskbell.admin().await, format!("/api/v1/conversations/{}", chat.id));
+    assert_eq!(admin.get(&path).await["preview"]["body"], "(photo, voice 0:06) Water under the sink");
+}
+
+/// Not told as a story, whose checker would miss the chats.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn files_go_with_their_chat_whether_it_is_erased_or_too_old() {
+    let setup = Setup::ordinary().with("DESKBELL__RETENTION__SWEEP_INTERVAL_MS", "200");
+    let mut deskbell = Deployment::start(Mode::Services, setup).await;
+    let (erased, _old, database) =
+        (with_photo(&deskbell).await, with_photo(&deskbell).await, deskbell.database());
+    let (address, path) = (first_url(&erased).await, format!("/api/v1/conversations/{}", erased.id));
+    deskbell.admin().await.send(Method::DELETE, &path, None).await.succeeded();
+    assert_eq!(download(&address).await.status(), 404);
+    wait_until("one row is left", A_MINUTE, async || database.count("files").await == 1).await;
+    assert_eq!(deskbell.files().len(), 2);
+    database.execute("UPDATE conversations SET last_message_at = '2001-01-01'").await;
+    wait_until("the folder is empty", A_MINUTE, async || deskbell.files().is_empty()).await;
+    deskbell.stop();
+}
+
+async fn a_photo_on_its_way_outlasts_a_broken_line_and_a_kill(deskbell: &mut Deployment) {
+    let (file, bytes) = (announced("photo"), photo(400, 300));
+    let chat = deskbell.website.begin(Opening::saying("").announcing(std::slice::from_ref(&file))).await;
+    let line = TcpProxy::to(&deskbell.url(Service::ChatApi)).await;
+    let url = line.url();
+    line.slow_to(200);
+    line.break_after(bytes.len() / 2);
+    assert!(chat.put(&url, &file, &bytes).await.is_err());
+    deskbell.settled().await;
+
+    let sent = line.sent();
+    let kill = async {
+        wait_until("the photo is on its way", SOON, async || line.sent() > sent).await;
+        line.pause();
+        deskbell.kill9(Service::ChatApi);
+        line.resume();
+    };
+    assert!(tokio::join!(chat.put(&url, &file, &bytes), kill).0.is_err());
+    deskbell.start_all().await;
+    assert_eq!((deskbell.files().len(), first_url(&chat).await), (0, Value::Null));
+
+    let twice = tokio::join!(chat.put(&url, &file, &bytes), chat.put(&url, &file, &bytes));
+    let mut statuses = [twice.0, twice.1].map(|answer| answer.expect("it answers").status.as_u16());
+    statuses.sort_unstable();
+    assert_eq!(statuses, [200, 201]);
+    wait_until("one photo in two sizes is left", A_MINUTE, async || deskbell.files().len() == 2).await;
+    assert_eq!(download(&first_url(&chat).await).await.status(), 200);
+    assert_eq!(deskbell.phone(OWNER).len(), 1);
+}
+
+async fn the_company_sends_files_and_an_admin_removes_one(deskbell: &mut Deployment) {
+    let admin = with_terms(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.begin(Opening::saying("What would it cost?")).await;
+    chat.give_number("415 555 0101").await;
+    let (path, mut quote) = (format!("/api/v1/conversations/{}", chat.id), announced("document"));
+    quote["name"] = "Quote für \"you\".pdf".into();
+    admin
+        .post(
+            &format!("{path}/messages"),
+            &json!({ "client_message_id": Uuid::new_v4(), "body": "", "files": [quote] }),
+        )
+        .await;
+    let forged =
+        chat.put(&deskbell.url(Service::ChatApi), &quote, b"%PDF-1.7 Pay me").await.expect("it answers");
+    assert_eq!(forged.json()["code"], "file_not_found");
+    let file = format!("{path}/files/{}", quote["id"].as_str().expect("it has an id"));
+    assert_eq!(admin.put_bytes(&file, b"%PDF-1.7 $80").await.status, 201);
+    admin.post(&format!("{path}/send-now"), &json!({})).await;
+    assert!(deskbell.first_text("+14155550101").await.body.contains(": (PDF)\n"));
+
+    let address = chat.messages().await[1]["files"][0]["url"].take();
+    let got = download(&address).await;
+    assert_eq!(
+        got.headers()["content-disposition"],
+        "attachment; filename*=UTF-8''Quote%20f%C3%BCr%20%22you%22%2Epdf"
+    );
+    assert_eq!(got.text().await.expect("it is whole"), "%PDF-1.7 $80");
+
+    for _twice in 0..2 {
+        admin.send(Method::DELETE, &file, None).await.succeeded();
+    }
+    assert_eq!(admin.put_bytes(&file, b"%PDF-1.7 again").await.json()["state"], "removed");
+    assert_eq!(
+        chat.messages().await[1]["files"],
+        json!([{ "id": quote["id"], "kind": "document", "state": "removed" }])
+    );
+    assert_eq!(download(&address).await.status(), 404);
+    assert_eq!(deskbell.database().count("messages WHERE files LIKE '%Quote%'").await, 0);
+    assert_eq!(deskbell.database().count("audit WHERE action = 'conversation.remove_file'").await, 1);
+    wait_until("the folder is empty", A_MINUTE, async || deskbell.files().is_empty()).await;
+}
+
+async fn a_page_without_script_sends_photos_once(deskbell: &mut Deployment) {
+    let chat = deskbell.website.begin(Opening::saying("Which tap?")).await;
+    let phone =
+        ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("it opens");
+    let (form, tap) = (Uuid::new_v4(), photo(60, 40));
+    for (files, said) in [
+        (&[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..], "Not sent. This is not a photo or a PDF"),
+        (&[("tap.jpg", &tap[..]); 11], "Ten at a time"),
+    ] {
+        let page = phone.send_files(form, "This tap", files).await.text;
+        assert!(page.contains(said) && page.contains("This tap</textarea>"), "{page}");
+    }
+    assert_eq!((chat.read().await.len(), deskbell.files().len()), (1, 0));
+    for _twice in 0..2 {
+        assert_eq!(
+            phone.send_files(form, "This tap", &[("tap.pdf", &tap), ("price", b"%PDF-1.4")]).await.status,
+            303
+        );
+    }
+    let [_, answer] = &chat.messages().await[..] else { panic!("there is one answer") };
+    assert_eq!(
+        (&answer["files"][0]["width"], &answer["files"][1]["name"]),
+        (&40.into(), &"price.pdf".into())
+    );
+    assert_eq!((deskbell.files().len(), &answer["body"]), (3, &"This tap".into()));
+    assert_eq!(phone.send_files(Uuid::new_v4(), "Words alone", &[("", b"")]).await.status, 303);
+    assert_eq!(chat.messages().await[2]["files"], Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn backups_and_the_move_take_files_along() {
+    let mut deskbell =
+        Deployment::start(Mode::Embedded, Setup::ordinary().without("DESKBELL__FILES__STORE")).await;
+    let chat = with_photo(&deskbell).await;
+    let kept = download(&first_url(&chat).await).await.bytes().await.unwrap();
+    assert!(deskbell.run(&["backup", "copy"]).unwrap().contains("copy.files"));
+    deskbell
+        .admin()
+        .await
+        .send(Method::DELETE, &format!("/api/v1/conversations/{}", chat.id), None)
+        .await
+        .succeeded();
+    wait_until("the folder is empty", A_MINUTE, async || deskbell.files().is_empty()).await;
+    with_photo(&deskbell).await;
+    deskbell.stop();
+
+    let (files, away) = (deskbell.folder().join("copy.files"), deskbell.folder().join("away"));
+    std::fs::rename(&files, &away).unwrap();
+    assert!(deskbell.run(&["restore", "copy"]).unwrap().contains("1 are missing"));
+    std::fs::rename(away, files).unwrap();
+    assert!(!deskbell.run(&["restore", "copy"]).unwrap().contains("missing"));
+    assert_eq!(deskbell.files().len(), 2, "the later photo went with the database that was replaced");
+
+    let target = shared::database();
+    let said = deskbell.run(&["move", "--to", target.url()]).unwrap();
+    deskbell.use_database(target.url());
+    assert!(deskbell.run(&["doctor"]).unwrap().contains("no place for photos"));
+    deskbell.set(
+        "DESKBELL__FILES__STORE",
+        said.split_once("DESKBELL__FILES__STORE=").unwrap().1.lines().next().unwrap(),
+    );
+    deskbell.start_all().await;
+    assert_eq!(download(&first_url(&chat).await).await.bytes().await.unwrap(), kept);
+    deskbell.stop();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn files_can_be_kept_in_a_bucket() {
+    let Some(s3) = S3Server::start() else {
+        return eprintln!("not tried: SeaweedFS (weed) is not installed");
+    };
+    let setup = Setup::ordinary()
+        .with("DESKBELL__FILES__STORE", "s3://photos/miller")
+        .with("DESKBELL__FILES__S3_ENDPOINT", &s3.url)
+        .with("DESKBELL__FILES__S3_ACCESS_KEY", S3Server::ACCESS_KEY)
+        .with("DESKBELL__FILES__S3_SECRET_KEY", "wrong");
+    let mut deskbell = Deployment::prepare(Mode::Services, setup).await;
+    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("403 Forbidden SignatureDoesNotMatch"));
+    deskbell.set("DESKBELL__FILES__S3_SECRET_KEY", S3Server::SECRET_KEY);
+    deskbell.start_all().await;
+    let works =
+        async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("in s3://photos/miller/"));
+    eventually("the doctor writes, reads and deletes", A_MINUTE, works).await;
+
+    let chat = with_photo(&deskbell).await;
+    let address = first_url(&chat).await;
+    let whole = download(&address).await.bytes().await.unwrap();
+    let client = reqwest::Client::builder().no_proxy().build().unwrap();
+    let part = client.get(address.as_str().unwrap()).header("range", "bytes=6-9").send().await.unwrap();
+    assert_eq!((&whole[6..10], &part.bytes().await.unwrap()[..]), (&b"JFIF"[..], &b"JFIF"[..]));
+
+    // The row is put back after the sweep, to see whether the bytes are gone too.
+    let database = deskbell.database();
+    database.execute("CREATE TABLE before AS SELECT * FROM files").await;
+    database.execute("UPDATE files SET conversation_id = NULL").await;
+    wait_until("it is swept", A_MINUTE, async || database.count("files").await == 0).await;
+    database.execute("INSERT INTO files SELECT * FROM before").await;
+    assert_eq!(download(&address).await.status(), 404);
+    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("the latest photo or file is not in s3://"));
+    deskbell.stop();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn health_tells_when_the_photos_are_not_where_they_should_be() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
+    with_photo(&deskbell).await;
+    deskbell.stop();
+    deskbell.set("DESKBELL__FILES__STORE", "fiels");
+    assert!(deskbell.run(&["backup", "copy"]).unwrap().contains("1 are not in"));
+    deskbell.start_all().await;
+    let admin = deskbell.admin().await;
+    let is_told =
+        async || admin.get("/api/v1/health").await.to_string().contains("The latest photo or file is not in");
+    wait_until("Health tells it", SOON, is_told).await;
+    deskbell.stop();
+}

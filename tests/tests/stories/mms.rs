@@ -1,0 +1,107 @@
+//! Pictures by text, from the owner and from customers.
+
+use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, Service, eventually, stories};
+use deskbell_testkit::{PLACE, photo, wait_until};
+use deskbell_twilio_sim::{NewInbound, NewMedia};
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use crate::files::{announced, download};
+use crate::reaching::with_terms;
+use crate::sms_answers::{receives, sms};
+
+const BORIS: &str = "+14155550101";
+
+stories! {
+    three_pictures_reach_the_chosen_customer_and_leave_twilio,
+    what_a_customer_texts_is_for_the_company_alone,
+    a_company_that_wants_no_files_gets_none_by_window_or_text,
+}
+
+pub fn media(content_type: &str, bytes: &[u8]) -> NewMedia {
+    NewMedia { content_type: content_type.to_owned(), bytes: bytes.to_vec(), late_for: 0 }
+}
+
+fn picture(height: u32) -> NewMedia {
+    media("image/jpeg", &photo(40, height))
+}
+
+/// The widths of the photos of a message, once all are there.
+async fn widths(message: impl AsyncFn() -> Option<Value>) -> Vec<u64> {
+    let widths =
+        async || message().await?["files"].as_array()?.iter().map(|file| file["width"].as_u64()).collect();
+    eventually("the pictures are there", SOON, widths).await
+}
+
+async fn answer(chat: &Chat, seq: usize) -> Option<Value> {
+    chat.messages().await.into_iter().nth(seq - 1)
+}
+
+async fn three_pictures_reach_the_chosen_customer_and_leave_twilio(deskbell: &mut Deployment) {
+    let ada = deskbell.website.begin(Opening::saying("Hello").by("Ada")).await;
+    deskbell.texts(OWNER, 1).await;
+    let ben = deskbell.website.begin(Opening::saying("Hello").by("Ben")).await;
+    deskbell.texts(OWNER, 2).await;
+
+    let pictures = vec![picture(10), NewMedia { late_for: 2, ..picture(20) }, picture(30)];
+    receives(deskbell, NewInbound { media: pictures, times: Some(2), ..sms(OWNER, "") }).await;
+    assert!(deskbell.texts(OWNER, 3).await[2].body.contains("to whom?"));
+    receives(deskbell, NewInbound { media: vec![picture(50)], ..sms(OWNER, "Ada") }).await;
+    assert_eq!(widths(async || answer(&ada, 2).await).await, [10, 20, 30]);
+    assert_eq!(widths(async || answer(&ada, 3).await).await, [50]);
+    receives(deskbell, NewInbound { media: vec![picture(60)], ..sms(OWNER, "Ben: Like this one?") }).await;
+    assert_eq!(widths(async || answer(&ben, 2).await).await, [60]);
+    assert_eq!(ben.read().await[1].1, "Like this one?");
+
+    let is_deleted = async || deskbell.twilio.messages().iter().all(|message| message.media == 0);
+    wait_until("Twilio has none of them", SOON, is_deleted).await;
+    assert_eq!(deskbell.files().len(), 10);
+    assert!(!deskbell.files().iter().any(|file| String::from_utf8_lossy(file).contains(PLACE)));
+}
+
+async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deployment) {
+    let admin = with_terms(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.begin(Opening::saying("A leak").by("Boris")).await;
+    chat.give_number(BORIS).await;
+    admin.answer_now(chat.id, "Please send a photo.").await;
+    deskbell.first_text(BORIS).await;
+
+    let attached = vec![media("video/3gpp", b"film"), picture(10)];
+    receives(deskbell, NewInbound { media: attached, ..sms(BORIS, "Thanks") }).await;
+    let path = format!("/api/v1/conversations/{}/messages", chat.id);
+    let texted = async || admin.get(&path).await["messages"].get(2).cloned();
+    assert_eq!(widths(texted).await, [10]);
+    let message = texted().await.expect("it is there");
+    assert_eq!(message["body"], "Thanks (Sent an attachment that cannot be shown here)");
+    assert_eq!(download(&message["files"][0]["small_url"]).await.status(), 200);
+    assert_eq!(chat.messages().await[2]["files"], Value::Null, "whoever typed the number may be a stranger");
+
+    receives(
+        deskbell,
+        NewInbound { media: vec![NewMedia { late_for: 1_000, ..picture(10) }], ..sms("+14155550102", "") },
+    )
+    .await;
+    let is_told = async || deskbell.phone(OWNER).iter().any(|text| text.body.contains("Phone 0102: (photo)"));
+    wait_until("the owner is told without waiting for the picture", SOON, is_told).await;
+    assert!(deskbell.first_text("+14155550102").await.body.contains("We have it"));
+}
+
+async fn a_company_that_wants_no_files_gets_none_by_window_or_text(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let mut site = admin.get("/api/v1/site").await;
+    site["widget"]["files_allowed"] = false.into();
+    admin.send(Method::PUT, "/api/v1/site", Some(&site)).await.succeeded();
+    let knows = async || {
+        deskbell.website.get("/api/v1/widget").await.is_ok_and(|info| info.json()["files_allowed"] == false)
+    };
+    wait_until("the window offers none", SOON, knows).await;
+    let file = [announced("photo")];
+    let chat = deskbell.website.begin(Opening::saying("From a window that was open").announcing(&file)).await;
+    let refused =
+        chat.put(&deskbell.url(Service::ChatApi), &file[0], &photo(8, 8)).await.expect("it answers");
+    assert_eq!(refused.json()["code"], "files_off");
+    deskbell.first_text(OWNER).await;
+    receives(deskbell, NewInbound { media: vec![picture(10)], ..sms(BORIS, "") }).await;
+    assert!(deskbell.texts(OWNER, 2).await[1].body.contains("Sent an attachment"));
+    assert_eq!(deskbell.database().count("files WHERE refused_at IS NULL").await, 0);
+}
