@@ -33,6 +33,12 @@ pub static LONE_P99: Figure = figure("acknowledgement at one connection, p99", "
 pub static SMS_P50: Figure = figure("POST to SMS, p50", "ms", Bar::TimesAtMost(0.75));
 pub static SMS_P99: Figure = figure("POST to SMS, p99", "ms", Bar::None);
 pub static SMS_MISSING: Figure = figure("SMS that did not come", "", Bar::AtMost(0.0));
+pub static PHOTO_P50_RATIO: Figure =
+    figure("POST to SMS, with a photo a second : without", "×", Bar::AtMost(1.1));
+pub static PHOTO_P99_RATIO: Figure = figure("the same, p99", "×", Bar::None);
+pub static FLOOD_P99: Figure = figure("POST to SMS in a flood of files, p99", "ms", Bar::AtMost(1_000.0));
+pub static FLOOD_RATE: Figure = figure("files answered in that flood", "1/min", Bar::None);
+pub static FLOOD_MEMORY: Figure = figure("peak memory of chat-api in it", "MB", Bar::AtMost(256.0));
 pub static DRAIN_RATE: Figure = figure("SMS drained, 10 in flight", "1/s", Bar::TimesAtLeast(5.0));
 pub static IDLE_MEMORY: Figure = figure("idle memory, chat-api + sms-notifier", "MB", Bar::AtMost(35.0));
 pub static IDLE_SHARE: Figure = figure("the same, shared pages counted once", "MB", Bar::None);

@@ -35,6 +35,11 @@ impl Connection {
         !matches!(self.stream.try_read(&mut byte), Err(error) if error.kind() == std::io::ErrorKind::WouldBlock)
     }
 
+    /// Sends the beginning of a request; `exchange` sends the rest.
+    pub async fn begin(&mut self, head: &[u8]) -> Result<()> {
+        Ok(self.stream.write_all(head).await?)
+    }
+
     pub async fn exchange(&mut self, request: &[u8]) -> Result<Answer<'_>> {
         self.received.clear();
         self.stream.write_all(request).await?;

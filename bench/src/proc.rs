@@ -29,9 +29,18 @@ pub fn memory(pid: u32) -> Result<Memory> {
 
 /// `RssAnon` in KiB: the process's data, without its code.
 pub fn anonymous_memory(pid: u32) -> Result<u64> {
+    status(pid, "RssAnon:")
+}
+
+/// The most that was ever resident, in KiB.
+pub fn peak_memory(pid: u32) -> Result<u64> {
+    status(pid, "VmHWM:")
+}
+
+fn status(pid: u32, name: &str) -> Result<u64> {
     let text = fs::read_to_string(format!("/proc/{pid}/status"))?;
-    let field = text.lines().find_map(|line| line.strip_prefix("RssAnon:")?.split_whitespace().next());
-    Ok(field.context("the status has no RssAnon")?.parse()?)
+    let field = text.lines().find_map(|line| line.strip_prefix(name)?.split_whitespace().next());
+    Ok(field.with_context(|| format!("the status has no {name}"))?.parse()?)
 }
 
 /// User and system time that a process and its living descendants have used.

@@ -5,6 +5,7 @@ mod drain;
 mod idle;
 mod ingest;
 mod pages;
+mod photos;
 mod sms;
 mod sockets;
 mod start;
@@ -35,6 +36,8 @@ pub enum Scenario {
     Acknowledge,
     /// From the customer's POST to the SMS.
     Sms,
+    /// The same beside a photo a second, and beside a flood of them.
+    Photos,
     /// A queue full of events.
     Drain,
     /// Memory with nothing to do.
@@ -55,10 +58,11 @@ pub enum Scenario {
 
 impl Scenario {
     /// In report order.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::Ingest,
         Self::Acknowledge,
         Self::Sms,
+        Self::Photos,
         Self::Drain,
         Self::Idle,
         Self::Sockets,
@@ -79,7 +83,7 @@ impl Scenario {
     }
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
-        stack.is_ours() || !matches!(self, Self::Sockets | Self::Pages)
+        stack.is_ours() || !matches!(self, Self::Photos | Self::Sockets | Self::Pages)
     }
 
     pub async fn run(self, bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
@@ -87,6 +91,7 @@ impl Scenario {
             Self::Ingest => ingest::run(bench, stack).await,
             Self::Acknowledge => acknowledge::run(bench, stack).await,
             Self::Sms => sms::run(bench, stack).await,
+            Self::Photos => photos::run(bench, stack).await,
             Self::Drain => drain::run(bench, stack).await,
             Self::Idle => idle::run(bench, stack).await,
             Self::Sockets => sockets::run(bench).await,

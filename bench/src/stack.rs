@@ -8,7 +8,7 @@ use std::net::SocketAddr;
 
 use anyhow::Result;
 
-pub use deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell};
+pub use deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, uuid};
 pub use seed::SeedStack;
 pub use service::{Launch, Ready, Service, free_address};
 

@@ -42,7 +42,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     ])
 }
 
-async fn time(
+pub(super) async fn time(
     sink: &mut Sink,
     server: &Service,
     request: &Request,

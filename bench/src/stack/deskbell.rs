@@ -154,7 +154,7 @@ pub(super) fn said(number: u64, urgency: Urgency) -> String {
 }
 
 /// Sets the version and variant bits of a random UUID (RFC 9562 §5.4).
-fn uuid(bits: u128) -> String {
+pub fn uuid(bits: u128) -> String {
     let digits = format!("{bits:032x}");
     format!("{}-{}-4{}-8{}-{}", &digits[..8], &digits[8..12], &digits[13..16], &digits[17..20], &digits[20..])
 }
