@@ -24,7 +24,7 @@ x-service: &service
   networks: [edge, data]
   mem_limit: 256m
   stop_grace_period: 40s
-  volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro"]
+  volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro", "files:/var/lib/deskbell"]
   depends_on:
     roles: { condition: service_completed_successfully }
     rabbitmq: { condition: service_started }
@@ -39,6 +39,13 @@ x-settings: &settings
   DEFAULT_COUNTRY: ${DEFAULT_COUNTRY:-}
   TIME_ZONE: ${TIME_ZONE:-}
   RUST_LOG: ${RUST_LOG:-}
+  DESKBELL__FILES__STORE: ${DESKBELL__FILES__STORE:-/var/lib/deskbell/files}
+  DESKBELL__FILES__S3_ENDPOINT: ${DESKBELL__FILES__S3_ENDPOINT:-}
+  DESKBELL__FILES__S3_REGION: ${DESKBELL__FILES__S3_REGION:-us-east-1}
+  DESKBELL__FILES__S3_ACCESS_KEY: ${DESKBELL__FILES__S3_ACCESS_KEY:-}
+  DESKBELL__FILES__S3_SECRET_KEY: ${DESKBELL__FILES__S3_SECRET_KEY:-}
+  # Uploads for a bucket wait here, since /tmp is memory.
+  TMPDIR: /var/lib/deskbell
 
 services:
   caddy:
@@ -244,6 +251,7 @@ networks:
 volumes:
   caddy-config:
   caddy-data:
+  files:
   postgres:
   prometheus:
   rabbitmq:

@@ -37,8 +37,8 @@ spec:
           args: [admin-api]
           ports: [{ name: http, containerPort: 8081 }]
           env: [{ name: DESKBELL_CONFIG, value: /etc/deskbell/deskbell.toml }]
-          envFrom: [{ secretRef: { name: admin-api } }]
-          volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }]
+          envFrom: [{ secretRef: { name: admin-api } }, { secretRef: { name: deskbell-files, optional: true } }]
+          volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }, { name: uploads, mountPath: /tmp }]
           startupProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 1
@@ -64,6 +64,8 @@ spec:
       volumes:
         - name: settings
           configMap: { name: deskbell-settings }
+        - name: uploads
+          emptyDir: { sizeLimit: 600Mi }
 ---
 apiVersion: v1
 kind: Service

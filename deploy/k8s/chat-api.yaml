@@ -36,8 +36,8 @@ spec:
           args: [chat-api]
           ports: [{ name: http, containerPort: 8080 }]
           env: [{ name: DESKBELL_CONFIG, value: /etc/deskbell/deskbell.toml }]
-          envFrom: [{ secretRef: { name: chat-api } }]
-          volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }]
+          envFrom: [{ secretRef: { name: chat-api } }, { secretRef: { name: deskbell-files, optional: true } }]
+          volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }, { name: uploads, mountPath: /tmp }]
           startupProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 1
@@ -63,6 +63,8 @@ spec:
       volumes:
         - name: settings
           configMap: { name: deskbell-settings }
+        - name: uploads
+          emptyDir: { sizeLimit: 600Mi }
 ---
 apiVersion: v1
 kind: Service

@@ -5,6 +5,7 @@ metadata:
   name: deskbell
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
+    nginx.ingress.kubernetes.io/proxy-body-size: 30m
 spec:
   tls:
     - hosts: [chat.example.com, sms.example.com]
@@ -27,6 +28,7 @@ metadata:
   name: deskbell-panel
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
+    nginx.ingress.kubernetes.io/proxy-body-size: 30m
     nginx.ingress.kubernetes.io/enable-access-log: "false"
 spec:
   tls:

@@ -39,3 +39,15 @@ stringData:
   TWILIO_PHONE_NUMBER: ""
   MAIL_URL: ""
   MAIL_FROM: ""
+---
+# For all three. Without it, chats are text only.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: deskbell-files
+stringData:
+  DESKBELL__FILES__STORE: s3://bucket/prefix
+  DESKBELL__FILES__S3_ENDPOINT: https://s3.us-east-1.amazonaws.com
+  DESKBELL__FILES__S3_REGION: us-east-1
+  DESKBELL__FILES__S3_ACCESS_KEY: KEY
+  DESKBELL__FILES__S3_SECRET_KEY: SECRET

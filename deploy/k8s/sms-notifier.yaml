@@ -37,7 +37,7 @@ spec:
           args: [sms-notifier]
           ports: [{ name: http, containerPort: 8082 }]
           env: [{ name: DESKBELL_CONFIG, value: /etc/deskbell/deskbell.toml }]
-          envFrom: [{ secretRef: { name: sms-notifier } }]
+          envFrom: [{ secretRef: { name: sms-notifier } }, { secretRef: { name: deskbell-files, optional: true } }]
           volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }]
           startupProbe:
             httpGet: { path: /healthz, port: http }
