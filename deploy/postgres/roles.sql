@@ -102,7 +102,7 @@ GRANT DELETE, SELECT (
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
 GRANT UPDATE (files) ON messages TO admin_api;
-GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until), DELETE ON files TO admin_api;
+GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until, sms_sid), DELETE ON files TO admin_api;
 GRANT SELECT, INSERT, UPDATE (due_at, notice_id), DELETE ON follow_ups TO admin_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO admin_api;
 GRANT SELECT, INSERT, DELETE ON inbox TO admin_api;

@@ -38,6 +38,9 @@ methods! {
     pub change fetch_mms_at(sid: &str, at: Timestamp) -> usize = mms::fetch_at;
     /// Those of its files that have not come count as refused.
     pub change end_mms(sid: &str, now: Timestamp) -> usize = mms::end;
+    /// A file of an MMS that could not be had, with its conversation and message. It stays the next until it is settled.
+    pub read next_missed_mms() -> Option<(FileId, ConversationId, i64)> = mms::next_missed;
+    pub change settle_missed_mms(id: ConversationId, seq: i64) -> usize = mms::settle_missed;
     /// The conversation and message, as far as they are known; `None` if the file was swept meanwhile.
     pub change note_fetched(key: FileId, facts: &FileFacts) -> Option<(Option<ConversationId>, Option<i64>)> = mms::fetched;
 }

@@ -64,6 +64,7 @@ pub(crate) fn chat_taken(
 
 pub(crate) fn answer_receipt(
     clock: &dyn Clock,
+    id: EventId,
     recipient: RecipientId,
     conversation: Option<ConversationId>,
     receipt: String,
@@ -75,7 +76,7 @@ pub(crate) fn answer_receipt(
         receipt,
         in_thread,
     });
-    in_outbox(EventId::mint(clock), event, clock, None)
+    in_outbox(id, event, clock, None)
 }
 
 fn in_outbox(id: EventId, event: Event, clock: &dyn Clock, trace: Option<RequestTrace>) -> OutboxEvent {

@@ -14,6 +14,7 @@ const BORIS: &str = "+14155550101";
 
 stories! {
     three_pictures_reach_the_chosen_customer_and_leave_twilio,
+    the_owner_hears_once_of_pictures_that_cannot_be_read,
     what_a_customer_texts_is_for_the_company_alone,
     a_company_that_wants_no_files_gets_none_by_window_or_text,
 }
@@ -57,6 +58,25 @@ async fn three_pictures_reach_the_chosen_customer_and_leave_twilio(deskbell: &mu
     wait_until("Twilio has none of them", SOON, is_deleted).await;
     assert_eq!(deskbell.files().len(), 10);
     assert!(!deskbell.files().iter().any(|file| String::from_utf8_lossy(file).contains(PLACE)));
+}
+
+async fn the_owner_hears_once_of_pictures_that_cannot_be_read(deskbell: &mut Deployment) {
+    let ada = deskbell.website.begin(Opening::saying("Hello").by("Ada")).await;
+    deskbell.first_text(OWNER).await;
+    let broken = || media("image/jpeg", b"<html>");
+    receives(
+        deskbell,
+        NewInbound { media: vec![broken(), picture(10), broken()], ..sms(OWNER, "Ada: Like these?") },
+    )
+    .await;
+    assert!(
+        deskbell.texts(OWNER, 2).await[1].body.contains("a picture did not reach Ada. Send it in the chat: ")
+    );
+    assert_eq!(answer(&ada, 2).await.expect("the words are there")["files"][1]["width"], 10);
+    let is_settled = async || deskbell.database().count("files WHERE sms_sid IS NOT NULL").await == 0;
+    wait_until("nothing is left to tell", SOON, is_settled).await;
+    deskbell.settled().await;
+    assert_eq!(deskbell.phone(OWNER).len(), 2);
 }
 
 async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deployment) {

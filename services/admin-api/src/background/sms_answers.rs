@@ -5,6 +5,7 @@ mod receipt;
 
 use std::sync::Arc;
 
+use deskbell_domain::EventId;
 use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::conversations::Author;
 use deskbell_live::hint;
@@ -37,7 +38,33 @@ async fn settle_all(state: &AppState) -> StoreResult<()> {
     for sid in state.store.new_sms_answers(BATCH).await? {
         result = settle(state, &sid).await.and(result);
     }
-    result
+    tell_of_missed_picture(state).await.and(result)
+}
+
+/// Pictures are fetched after their text has been passed on, so its receipt cannot say that one is unreadable.
+async fn tell_of_missed_picture(state: &AppState) -> StoreResult<()> {
+    let Some((file, id, seq)) = state.store.next_missed_mms().await? else { return Ok(()) };
+    let message = state.store.messages(id, seq - 1, 1).await?.messages.pop();
+    if let Some(sender) = message.and_then(|message| message.recipient_id) {
+        let name = state.store.conversation(id).await?.and_then(|chat| chat.name);
+        let receipt = format!(
+            "a picture did not reach {}. Send it in the chat:",
+            name.as_deref().unwrap_or("the customer")
+        );
+        // With the file's key as its id, it is written once however often this runs.
+        let event = events::answer_receipt(
+            &*state.clock,
+            EventId::from_uuid(file.as_uuid()),
+            sender,
+            Some(id),
+            receipt,
+            false,
+        );
+        if state.store.write_unaudited_event(&event, state.now(), state.lease_until()).await? {
+            state.publish(event);
+        }
+    }
+    state.store.settle_missed_mms(id, seq).await.map(drop)
 }
 
 async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
@@ -80,6 +107,7 @@ fn describe(
     let event = receipt.map(|(chat, receipt)| {
         events::answer_receipt(
             &*state.clock,
+            EventId::mint(&*state.clock),
             answer.sender.id,
             chat.map(|chat| chat.id),
             receipt,

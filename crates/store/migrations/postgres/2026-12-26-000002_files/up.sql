@@ -25,9 +25,10 @@ CREATE TABLE files (
     removed_at timestamptz,
     -- Likewise for a file that was refused, until it is sent again.
     refused_at timestamptz,
-    -- The MMS from which it is still to be fetched, and when that is tried.
+    -- The MMS from which it is still to be fetched, and when that is tried. With no such time, it could not be had.
     sms_sid text,
     fetch_at timestamptz,
     UNIQUE (conversation_id, seq, position)
 );
 CREATE INDEX files_to_fetch ON files (fetch_at) WHERE fetch_at IS NOT NULL;
+CREATE INDEX files_not_had ON files (key) WHERE sms_sid IS NOT NULL;

@@ -78,14 +78,29 @@ pub(crate) async fn fetch_at(conn: &mut Conn, sid: &str, at: Timestamp) -> Query
     diesel::update(rows).set(files::fetch_at.eq(at)).execute(conn).await
 }
 
-/// `refused_at` means nothing on a row that has bytes.
 pub(crate) async fn end(conn: &mut Conn, sid: &str, now: Timestamp) -> QueryResult<usize> {
-    diesel::update(files::table.filter(files::fetch_at.is_not_null()).filter(files::sms_sid.eq(sid)))
-        .set((
-            files::fetch_at.eq(None::<Timestamp>),
-            files::sms_sid.eq(None::<String>),
-            files::refused_at.eq(now),
-        ))
+    let rows = || files::table.filter(files::fetch_at.is_not_null()).filter(files::sms_sid.eq(sid));
+    let done = files::fetch_at.eq(None::<Timestamp>);
+    let missing = diesel::update(rows().filter(files::media_type.is_null()));
+    missing.set((done, files::refused_at.eq(now))).execute(conn).await?;
+    diesel::update(rows()).set((done, files::sms_sid.eq(None::<String>))).execute(conn).await
+}
+
+pub(crate) async fn next_missed(conn: &mut Conn) -> QueryResult<Option<(FileId, ConversationId, i64)>> {
+    files::table
+        .filter(files::sms_sid.is_not_null().and(files::fetch_at.is_null()))
+        .filter(files::conversation_id.is_not_null())
+        .order(files::key)
+        .select((files::key, files::conversation_id.assume_not_null(), files::seq.assume_not_null()))
+        .first(conn)
+        .await
+        .optional()
+}
+
+pub(crate) async fn settle_missed(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<usize> {
+    let of_message = files::table.filter(files::conversation_id.eq(id).and(files::seq.eq(seq)));
+    diesel::update(of_message.filter(files::fetch_at.is_null()))
+        .set(files::sms_sid.eq(None::<String>))
         .execute(conn)
         .await
 }
