@@ -167,7 +167,7 @@ async fn a_page_without_script_sends_photos_once(deskbell: &mut Deployment) {
         ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("it opens");
     let (form, tap) = (Uuid::new_v4(), photo(60, 40));
     for (files, said) in [
-        (&[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..], "Not sent. This is not a photo or a PDF"),
+        (&[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..], "Not sent. x.jpg: This is not a photo or a PDF"),
         (&[("tap.jpg", &tap[..]); 11], "Ten at a time"),
     ] {
         let page = phone.send_files(form, "This tap", files).await.text;

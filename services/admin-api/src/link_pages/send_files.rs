@@ -6,6 +6,7 @@ use std::time::Duration;
 use actix_multipart::Multipart;
 use actix_web::web::Data;
 use actix_web::{HttpResponse, ResponseError as _};
+use deskbell_domain::conversations::body::preview;
 use deskbell_domain::conversations::files::{Attachment, FILES_PER_MESSAGE};
 use deskbell_domain::{ClientMessageId, FileId};
 use deskbell_files::{FileError, Received};
@@ -23,6 +24,7 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 
 const PATIENCE: Duration = Duration::from_secs(30);
+const NAME_SHOWN_MAX: usize = 60;
 const TEXT_BYTES_MAX: usize = 65_536;
 
 #[derive(Default)]
@@ -53,6 +55,13 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
     page.await.unwrap_or_else(|problem| refusal(&problem))
 }
 
+/// Says which of the chosen files is meant.
+fn about(name: &str, error: FileError) -> Problem {
+    let problem = Problem::from(error);
+    let detail = format!("{}: {}", preview(name, NAME_SHOWN_MAX), problem.detail());
+    problem.with_detail(detail)
+}
+
 impl Form {
     async fn read(&mut self, state: &AppState, mut fields: Multipart) -> Result<(), Problem> {
         while let Some(field) = timeout(PATIENCE, fields.next()).await.map_err(|_| FileError::Broken)? {
@@ -68,7 +77,9 @@ impl Form {
                     let name = field.content_disposition().and_then(|about| about.get_filename());
                     // A field in which nothing was chosen comes without a name. Words must not depend on the file store.
                     if let Some(name) = name.filter(|name| !name.is_empty()).map(str::to_owned) {
-                        self.files.push((name, state.files.receive(&mut field).await?));
+                        let received =
+                            state.files.receive(&mut field).await.map_err(|error| about(&name, error))?;
+                        self.files.push((name, received));
                     }
                     continue;
                 }
@@ -87,8 +98,8 @@ impl Form {
         // All are tried before the customer is told of any. Keeping the results would keep everybody else's files waiting.
         for (place, (name, received)) in (0..).zip(&self.files) {
             state.files.check_room(Some(chat)).await?;
-            let (id, kind) =
-                (FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ place)), received.remake(None).await?.kind);
+            let kind = received.remake(None).await.map_err(|error| about(name, error))?.kind;
+            let id = FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ place));
             announced.push(Attachment { name: Some(name.clone()), ..Attachment::new(id, kind) });
         }
         let answer = Answer {
