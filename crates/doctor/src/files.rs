@@ -14,32 +14,34 @@ use crate::{Check, Doctor};
 
 const FILES: &str = "Files";
 const SET_PLACE: &str = "Set DESKBELL__FILES__STORE to a folder that all services share, or to a bucket.";
+const TEXT_ONLY: &str = "there is no place for photos, so chats are text only";
 const PROBE: &[u8] = b"The doctor was here.";
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Doctor {
-    /// `None` where there is no place for files, and none is missed.
-    pub fn room_for_files(&self, used: FileUsage) -> Option<Check> {
+    pub fn room_for_files(&self, used: FileUsage) -> Check {
         if self.file_place.is_none() {
-            let check = Check::warning(FILES, "chats have photos, but their place is not known");
-            return (used.files > 0).then(|| check.with_remedy(SET_PLACE));
+            let check = match used.files {
+                0 => Check::ok(FILES, TEXT_ONLY),
+                _ => Check::warning(FILES, "chats have photos, but their place is not known"),
+            };
+            return check.with_remedy(SET_PLACE);
         }
         let [used_mb, max_mb] = [used.bytes, self.file_bytes_max].map(|bytes| bytes / 1_000_000);
         let title = format!("photos and files take {used_mb} of {max_mb} MB");
         let remedy = "Delete old chats, or have DESKBELL__FILES__MAX_TOTAL_MB raised.";
-        Some(match used.bytes * 100 / self.file_bytes_max {
+        match used.bytes * 100 / self.file_bytes_max {
             ..80 => Check::ok(FILES, title),
             80..100 => Check::warning(FILES, title).with_remedy(remedy),
             _ => Check::warning(FILES, format!("{title}, so new ones are refused")).with_remedy(remedy),
-        })
+        }
     }
 
     /// Writes, reads and deletes a small file, and looks for the latest one that a chat has.
     pub async fn files(&self, store: &Store) -> Check {
         let room = self.room_for_files(store.file_usage(None).await.unwrap_or_default());
-        let (Some(place), Some(room)) = (self.file_place.clone(), room) else {
-            return Check::warning(FILES, "there is no place for photos, so chats are text only")
-                .with_remedy(SET_PLACE);
+        let Some(place) = self.file_place.clone() else {
+            return Check::warning(FILES, TEXT_ONLY).with_remedy(SET_PLACE);
         };
         let storage = match Storage::open(place) {
             Ok(storage) => storage,
@@ -57,8 +59,9 @@ impl Doctor {
         if let Err(error) =
             tokio::time::timeout(TIMEOUT, probe(&storage)).await.unwrap_or_else(|late| Err(late.into()))
         {
-            return Check::failed(FILES, format!("{storage} takes no files: {error}"))
-                .with_remedy("See that it has room and that Deskbell may write there, or correct its settings (docs/files.md).");
+            return Check::failed(FILES, "new photos and files cannot be kept").with_remedy(format!(
+                "{storage} takes none: {error}. See that it has room and that Deskbell may write there, or correct its settings (docs/files.md)."
+            ));
         }
         match newest {
             Some(key) if is_lost(&storage, store, key).await => lost(&storage),

@@ -163,9 +163,10 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
         words.as_array().unwrap().iter().map(|word| word["part"].as_str().unwrap()).collect();
     assert_eq!(
         parts[7..],
-        ["backup", "files"][..2 * usize::from(app.store.file().is_some())],
-        "by default only with SQLite"
+        ["backup", "files"][usize::from(app.store.file().is_none())..],
+        "only SQLite is backed up"
     );
+    assert_eq!(words.to_string().contains("chats are text only"), app.store.file().is_none());
     assert_eq!(parts[..7], ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);
     let status: Vec<&str> =
         words.as_array().unwrap().iter().map(|word| word["status"].as_str().unwrap()).collect();

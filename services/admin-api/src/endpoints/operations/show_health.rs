@@ -85,7 +85,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing || is_misset;
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
     let used = state.store.file_usage(None).await.map_err(store_problem)?;
-    let files = state.file_trouble.borrow().clone().or_else(|| state.site.doctor.room_for_files(used));
+    let files = state.file_trouble.borrow().clone().unwrap_or_else(|| state.site.doctor.room_for_files(used));
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -118,7 +118,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .chain(mails.as_ref().map(HealthItem::of_mail))
         .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
         .chain(state.site.doctor.backup(&state.store, now).as_ref().map(HealthItem::of_backup))
-        .chain(files.as_ref().map(HealthItem::of_files))
+        .chain([HealthItem::of_files(&files)])
         .collect(),
     }))
 }
