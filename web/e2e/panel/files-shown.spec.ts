@@ -11,7 +11,7 @@ test("a photo is on its way, comes and is removed, and nothing moves", async ({ 
   desk.files.visitorSends(id, "", [{ kind: "document" }], 61);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log).toContainText("The PDF did not arrive.");
+  await expect(log).toContainText("The PDF did not arrive. Ask for it again.");
   const [file = ""] = desk.files.visitorSends(id, "", [{ kind: "photo" }]);
   await expect(log).toContainText("A photo is on its way.");
   await expect(page.locator("[aria-live=polite] p")).toHaveText("Maria: (photo)");
@@ -27,6 +27,7 @@ test("a photo is on its way, comes and is removed, and nothing moves", async ({ 
   await expect(page.getByRole("dialog")).toContainText("within a minute, and from the backups after 7 days.");
   await page.getByRole("button", { name: "Remove for good" }).click();
   await expect(log).toContainText("Photo removed");
+  await expect(log).toBeFocused();
   await expect(log).toContainText("Dana Whitfield removed a photo");
   expect(filesIn(desk, id)).toEqual(["document coming", "photo removed"]);
   expect((await frame.boundingBox())?.height).toBe(height);
@@ -72,7 +73,9 @@ test("photos open over the panel, PDFs are saved and recordings play, hours late
 
   desk.files.hour += 1;
   const slider = page.getByRole("slider", { name: "Played" });
-  await slider.fill("12");
+  await slider.fill("10");
+  await slider.press("ArrowRight");
+  await expect(slider).toHaveValue("12");
   await page.getByRole("button", { name: "1.5× speed" }).click();
   await page.getByRole("button", { name: "Play voice message, 18 seconds" }).click();
   await expect.poll(async () => Number(await slider.inputValue()), { timeout: 10_000 }).toBeGreaterThan(12);

@@ -40,7 +40,7 @@ export function Files({ files, ours, ...origin }: Origin & { files: readonly Cha
               {file.state === "here" || upload ? (
                 <Present file={file} {...origin} />
               ) : (
-                <Absent file={file} {...origin} />
+                <Absent file={file} ours={ours} {...origin} />
               )}
             </div>
             {isAdmin && file.state === "here" && (
@@ -106,14 +106,19 @@ function Present({ file, from, stored }: Origin & { file: ChatFile }) {
   );
 }
 
-function Absent({ file: { id, kind, state, refused }, stored }: Origin & { file: ChatFile }) {
+function Absent({
+  file: { id, kind, state, refused },
+  stored,
+  ours,
+}: Origin & { file: ChatFile; ours: boolean }) {
   const isGivenUp = useKeptFiles().places.get(id)?.stage === "given_up";
   const isLate = useNow((now) => Number(stored !== undefined && !isAwaited(stored.at, now))) > 0;
   if (state === "removed") return <p className={styles.absent}>{titleOf(kind)} removed</p>;
   const noun = FILE_NOUNS[kind];
+  if (!(isLate || isGivenUp || refused)) return <p className={styles.absent}>A {noun} is on its way.</p>;
   return (
     <p className={styles.absent}>
-      {isLate || isGivenUp || refused ? `The ${noun} did not arrive.` : `A ${noun} is on its way.`}
+      The {noun} did not arrive. {ours ? "Send" : "Ask for"} it again.
     </p>
   );
 }

@@ -1,5 +1,6 @@
 /** Asks before a file is removed from a chat: a bank card, something indecent. */
 import { useQueryClient } from "@tanstack/react-query";
+import { useEffect, useRef } from "react";
 import { api } from "../../../api/client.ts";
 import type { ChatFile } from "../../../api/types.ts";
 import { useEngine } from "../../../live/provider.tsx";
@@ -14,13 +15,19 @@ interface Props {
   onClose: () => void;
 }
 
+const focusMessages = () => document.querySelector<HTMLElement>("[role=log]")?.focus();
+
 export default function RemoveDialog({ chat, file, onClose }: Props) {
   const engine = useEngine();
   const queries = useQueryClient();
   const storage = useFileStorage();
+  // What had the focus goes with the file.
+  const isRemoved = useRef(false);
+  useEffect(() => () => void (isRemoved.current && setTimeout(focusMessages)), []);
   const remove = async () => {
     const params = { path: { id: chat, file_id: file.id } };
     await api.DELETE("/api/v1/conversations/{id}/files/{file_id}", { params });
+    isRemoved.current = true;
     engine.dispatch({ type: "reread", conversationId: chat });
     void queries.invalidateQueries({ queryKey: ["timeline", chat] });
   };

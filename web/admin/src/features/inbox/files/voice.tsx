@@ -1,5 +1,5 @@
 /** Plays a voice message. Its length comes with it: a browser's own recording does not know it. */
-import { type CSSProperties, useEffect, useRef, useState } from "react";
+import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { minutes } from "../../../../../files/record.js";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
@@ -18,6 +18,9 @@ const TROUBLES = {
   network: "It could not be loaded. Check the connection, and press play again.",
 };
 
+/** By itself Chromium moves a hundredth of the length. */
+const SKIPS: Partial<Record<string, number>> = { ArrowLeft: -2, ArrowDown: -2, ArrowRight: 2, ArrowUp: 2 };
+
 /** One speaks at a time. */
 let speaking: HTMLAudioElement | undefined;
 
@@ -28,6 +31,12 @@ export function Voice({ address, durationMs = 0, renew }: Props) {
   const changeSpeed = () => {
     audio.defaultPlaybackRate = audio.playbackRate = isFast ? 1 : 1.5;
     setFast(!isFast);
+  };
+  const skip = (event: KeyboardEvent) => {
+    const seconds = SKIPS[event.key];
+    if (!seconds) return;
+    event.preventDefault();
+    seek(Math.min(length, Math.max(0, at + seconds)));
   };
   return (
     <div className={styles.voice}>
@@ -48,6 +57,7 @@ export function Voice({ address, durationMs = 0, renew }: Props) {
         value={at}
         style={{ "--played": `${length && (at / length) * 100}%` } as CSSProperties}
         onChange={({ target }) => seek(target.valueAsNumber)}
+        onKeyDown={skip}
       />
       <small>{minutes(at > 0 ? at * 1000 : durationMs)}</small>
       <button
