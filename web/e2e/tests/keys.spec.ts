@@ -52,6 +52,7 @@ for (const [how, capture] of [
 test("Enter sends the first message too, or leads to what is missing", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.open();
+  await expect(page.locator("#name")).toBeVisible();
   for (const key of ["a", "Shift+Enter", "b", "Enter"]) await page.keyboard.press(key);
   await expect(page.locator("#name")).toBeFocused();
   await page.locator("#name").fill("Maria");

@@ -78,6 +78,7 @@ test("removing a listener", async ({ page, visit, visitor }) => {
   await page.evaluate('deskbell.on("closed", () => console.log("closed"))');
   for (let i = 0; i < 2; i += 1) {
     await visitor.open();
+    await expect.poll(() => logged).toContain("Opened for the first time");
     await page.keyboard.press("Escape");
   }
   await expect.poll(() => logged).toEqual(["Opened for the first time", "closed", "closed"]);
