@@ -39,7 +39,6 @@ impl Doctor {
 
     /// Writes, reads and deletes a small file, and looks for the latest one that a chat has.
     pub async fn files(&self, store: &Store) -> Check {
-        let room = self.room_for_files(store.file_usage(None).await.unwrap_or_default());
         let Some(place) = self.file_place.clone() else {
             return Check::warning(FILES, TEXT_ONLY).with_remedy(SET_PLACE);
         };
@@ -47,8 +46,11 @@ impl Doctor {
             Ok(storage) => storage,
             Err(error) => return Check::failed(FILES, format!("{error:#}")).with_remedy(SET_PLACE),
         };
+        let (room, newest) = match tokio::try_join!(store.file_usage(None), store.newest_file()) {
+            Ok((used, newest)) => (self.room_for_files(used), newest),
+            Err(error) => return Check::warning(FILES, format!("not known ({error})")),
+        };
         // Made here, it might belong to root.
-        let newest = store.newest_file().await.unwrap_or_default();
         if storage.folder().is_some_and(|folder| !folder.exists()) {
             if newest.is_some() {
                 return lost(&storage);
