@@ -99,6 +99,10 @@ ids! {
     PasskeyId
     /// A challenge that a passkey is to answer.
     ChallengeId
+    /// A browser or installed app that gets alerts.
+    DeviceId
+    /// A time in which a recipient is away.
+    AbsenceId
 }
 
 #[cfg(test)]

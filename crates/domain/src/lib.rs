@@ -22,7 +22,8 @@ pub mod text;
 pub mod time;
 
 pub use ids::{
-    AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId, DeliveryId,
-    EventId, FileId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId, RecipientId, UserId,
+    AbsenceId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId,
+    DeliveryId, DeviceId, EventId, FileId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId,
+    RecipientId, UserId,
 };
 pub use time::{Clock, ManualClock, SystemClock, Timestamp};

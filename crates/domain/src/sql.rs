@@ -81,8 +81,8 @@ macro_rules! ids {
 }
 
 ids! {
-    AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId EventId
-    FileId InvitationId MessageId NoteId PasskeyId RecipientId UserId
+    AbsenceId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
+    DeviceId EventId FileId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }
 
 /// Enums are read by their stable names, and written with `as_str`.

@@ -11,6 +11,7 @@ pub mod monitoring;
 mod network_limit;
 mod open_connections;
 mod origins;
+pub mod outbound;
 mod probes;
 mod problem;
 mod proxy_warnings;

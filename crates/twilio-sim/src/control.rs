@@ -1,14 +1,15 @@
 //! `/control/…`: the part of the handle that the page, the demo and browser tests need over HTTP.
 
+use base64::Engine as _;
 use bytes::Bytes;
 use hyper::{Request, StatusCode};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::inbound;
 use crate::message::AcceptedMessage;
 use crate::server::{Reply, has_content_type, json_reply, reply};
 use crate::sim::Sim;
+use crate::{inbound, push};
 
 type Refusal = (StatusCode, String);
 
@@ -19,6 +20,7 @@ pub(crate) async fn answer(sim: &Sim, path: &str, request: &Request<Bytes>) -> R
 
 async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply, Refusal> {
     let segments: Vec<&str> = path.split('/').collect();
+    let unknown = || (StatusCode::NOT_FOUND, "there is no such path or method".to_owned());
     let content: Value = match (request.method().as_str(), &segments[..]) {
         ("GET", ["messages"]) => {
             let messages: Vec<_> = sim.state().messages.iter().map(AcceptedMessage::from).collect();
@@ -32,7 +34,19 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
             sim.state().rules.insert(number.replace("%2B", "+"), parse(request)?);
             return Ok(reply(StatusCode::NO_CONTENT, "text/plain", ""));
         }
-        _ => return Err((StatusCode::NOT_FOUND, "there is no such path or method".to_owned())),
+        ("POST", ["devices", server_key]) => {
+            let key = push::BASE64.decode(server_key).map_err(|_| unknown())?;
+            push::subscribe(sim, &key).1
+        }
+        (method @ ("GET" | "PUT"), ["push", number]) => {
+            let mut state = sim.state();
+            let device = push::find(&mut state, number).ok_or_else(unknown)?;
+            if method == "PUT" {
+                device.status = parse(request)?;
+            }
+            json!({ "pushes": device.pushes })
+        }
+        _ => return Err(unknown()),
     };
     Ok(json_reply(StatusCode::OK, &content))
 }

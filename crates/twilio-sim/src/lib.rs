@@ -2,7 +2,7 @@
 //!
 //! It serves the part of the Messages API that `deskbell-twilio` uses, posts signed webhooks, fails in scripted ways
 //! and shows the phones on a web page. It texts nobody, and stays on loopback unless told otherwise. Everything is
-//! kept in memory until it stops.
+//! kept in memory until it stops. It also stands in for the push service of a browser.
 
 mod api;
 mod control;
@@ -11,6 +11,7 @@ mod inbound;
 mod media;
 mod message;
 mod page;
+mod push;
 mod server;
 mod settings;
 mod sim;
@@ -20,5 +21,6 @@ pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
 pub use media::NewMedia;
 pub use message::AcceptedMessage;
+pub use push::Push;
 pub use settings::{Behaviour, CallbackMode, Outcome, RecipientRule, SimSettings};
 pub use sim::{CallbackRecord, Counts, RequestRecord, SimHandle, TwilioSim};

@@ -17,7 +17,7 @@ use serde_json::Value;
 use tokio::net::{TcpListener, TcpStream};
 
 use crate::sim::Sim;
-use crate::{api, control, media, page};
+use crate::{api, control, media, page, push};
 
 /// An MMS of 5 MB, in Base64.
 const BODY_BYTES_MAX: usize = 7_000_000;
@@ -68,6 +68,8 @@ async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> Answer {
         whole(control::answer(&sim, path, &request).await)
     } else if let Some(sid) = path.strip_prefix(media::CDN) {
         whole(media::download(&sim.state(), sid, &request))
+    } else if let Some(device) = path.strip_prefix(push::ROOT) {
+        whole(push::answer(&sim, device, &request).await)
     } else {
         whole(page::answer(&sim, path))
     }

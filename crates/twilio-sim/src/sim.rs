@@ -15,11 +15,13 @@ use tokio_util::sync::CancellationToken;
 use crate::faults::{FaultSpec, Faults};
 use crate::inbound::{self, InboundReceipt, NewInbound};
 use crate::message::{AcceptedMessage, Direction, Message};
+use crate::push::{self, Device, Push};
 use crate::server;
 use crate::settings::{Behaviour, RecipientRule, SimSettings};
 use crate::webhooks::Webhooks;
 
 pub(crate) struct Sim {
+    pub url: String,
     pub account_sid: Option<String>,
     pub auth_token: SecretString,
     pub webhooks: Webhooks,
@@ -47,6 +49,7 @@ pub(crate) struct State {
     pub messages: Vec<Message>,
     pub requests: Vec<RequestRecord>,
     pub callbacks: Vec<CallbackRecord>,
+    pub devices: Vec<Device>,
     sids: StdRng,
 }
 
@@ -60,6 +63,7 @@ impl State {
             messages: Vec::new(),
             requests: Vec::new(),
             callbacks: Vec::new(),
+            devices: Vec::new(),
             // Ids have no order, like Twilio's, but are the same in every run.
             sids: StdRng::seed_from_u64(1),
         }
@@ -112,6 +116,7 @@ impl TwilioSim {
         let listener = TcpListener::bind(bind).await.with_context(|| format!("cannot listen on {bind}"))?;
         let url = format!("http://{}", listener.local_addr()?);
         let sim = Arc::new(Sim {
+            url: url.clone(),
             webhooks: Webhooks::new(&settings)?,
             account_sid: settings.account_sid,
             auth_token: settings.auth_token,
@@ -174,6 +179,20 @@ impl SimHandle {
 
     pub fn set_rule(&self, number: &str, rule: Option<RecipientRule>) {
         self.sim.state().rules.insert(number.to_owned(), rule.unwrap_or_default());
+    }
+
+    /// Adds a device for the server with this public key. Returns its number, and what its browser would hand in.
+    pub fn subscribe(&self, server_key: &[u8]) -> (usize, serde_json::Value) {
+        push::subscribe(&self.sim, server_key)
+    }
+
+    pub fn pushes(&self, device: usize) -> Vec<Push> {
+        self.sim.state().devices[device].pushes.clone()
+    }
+
+    /// Sets the status with which pushes to a device are answered; `None` never answers. Only with 201 do they arrive.
+    pub fn answer_pushes(&self, device: usize, status: Option<u16>) {
+        self.sim.state().devices[device].status = status;
     }
 
     /// Returns once the webhook has answered or failed.

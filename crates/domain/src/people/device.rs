@@ -1,0 +1,78 @@
+//! A browser or installed app that gets alerts. It belongs to one login, and ends with it.
+
+use std::fmt;
+use std::time::Duration;
+
+use crate::ids::DeviceId;
+use crate::time::Timestamp;
+
+pub const DEVICES_PER_USER_MAX: usize = 10;
+/// A device whose alerts have been refused for this long is removed.
+pub const FAILING_MAX: Duration = Duration::from_secs(7 * 86_400);
+
+const PHONES: [&str; 3] = ["iPhone", "iPad", "Android"];
+const COMPUTERS: [&str; 3] = ["Mac", "Windows", "Linux"];
+
+/// The store reads its columns in the order of these fields.
+#[derive(Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
+pub struct Device {
+    pub id: DeviceId,
+    /// The hash of its login's token.
+    pub session: Vec<u8>,
+    /// Its address at the browser's push service.
+    pub endpoint: String,
+    /// Its public key and its secret, for encryption (RFC 8291).
+    pub p256dh: Vec<u8>,
+    pub auth: Vec<u8>,
+    pub name: String,
+    pub created_at: Timestamp,
+    /// When it last showed an alert.
+    pub shown_at: Option<Timestamp>,
+    /// Since when its push service has refused every alert.
+    pub failing_since: Option<Timestamp>,
+}
+
+impl Device {
+    pub fn name_from(user_agent: &str) -> &'static str {
+        PHONES.into_iter().chain(COMPUTERS).find(|name| user_agent.contains(name)).unwrap_or("Browser")
+    }
+
+    /// Whether its owner carries it around, and does not sit in front of it.
+    pub fn is_phone(&self) -> bool {
+        PHONES.contains(&&*self.name)
+    }
+}
+
+/// Leaves out the address and the keys.
+impl fmt::Debug for Device {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Device").field("id", &self.id).field("name", &self.name).finish_non_exhaustive()
+    }
+}
+
+/// What an alert has shown about a device.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DeviceFate {
+    Reached,
+    Refused,
+    /// The app was deleted, or its permission withdrawn.
+    Gone,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn phones_are_not_taken_for_the_computers_that_their_browsers_mention() {
+        for (user_agent, name) in [
+            ("Mozilla/5.0 (iPhone; CPU iPhone OS 18_4 like Mac OS X)", "iPhone"),
+            ("Mozilla/5.0 (Linux; Android 10; K)", "Android"),
+            ("Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7)", "Mac"),
+            ("curl/8", "Browser"),
+        ] {
+            assert_eq!(Device::name_from(user_agent), name);
+        }
+    }
+}

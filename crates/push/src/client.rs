@@ -1,0 +1,113 @@
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::body::preview;
+use deskbell_domain::people::device::Device;
+use deskbell_http::outbound;
+use p256::SecretKey;
+use reqwest::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER};
+use reqwest::{RequestBuilder, Response};
+
+use crate::encrypt::encrypt;
+use crate::vapid::{authorization, random_key};
+use crate::{Services, service_name};
+
+/// All alerts have this length on the wire, so it tells nothing of them.
+const PADDED_TO: usize = 2_048;
+/// How much of a refusal is kept for the log, in characters.
+const REFUSAL_MAX: usize = 200;
+
+#[derive(Clone, Copy, Debug)]
+pub struct Message<'a> {
+    pub content: &'a [u8],
+    /// How long the service keeps it for a device that is offline.
+    pub time_to_live: Duration,
+    /// It replaces a kept message of the same topic: at most 32 characters of URL-safe Base64.
+    pub topic: &'a str,
+}
+
+/// Texts are for the delivery log, and have no endpoint in them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    Accepted,
+    /// The subscription has ended.
+    Gone,
+    /// Trying again will not help.
+    Refused(String),
+    /// With the time to wait, if the service names one.
+    Busy(Option<Duration>),
+    /// It may have been taken. Sending it again does no harm, since a device replaces an alert by its tag.
+    Unavailable(String),
+}
+
+#[derive(Debug)]
+pub struct Client {
+    http: reqwest::Client,
+    services: Services,
+    contact: String,
+}
+
+impl Client {
+    pub fn new(services: Services, contact: String, timeout: Duration) -> reqwest::Result<Self> {
+        Ok(Self { http: outbound::client(timeout)?, services, contact })
+    }
+
+    /// `key` is the private one of [`crate::generate_key`].
+    pub async fn push(&self, key: &[u8], device: &Device, message: &Message<'_>, now: Timestamp) -> Answer {
+        let Some(request) = self.request(key, device, message, now) else {
+            return Answer::Refused(
+                "this device's push service is not allowed, or a key is damaged".to_owned(),
+            );
+        };
+        let service = service_name(&device.endpoint);
+        match request.send().await {
+            Ok(response) => meaning(response, service).await,
+            Err(error) if error.is_timeout() => Answer::Unavailable(format!("{service} did not answer")),
+            Err(_) => Answer::Unavailable(format!("{service} could not be reached")),
+        }
+    }
+
+    fn request(
+        &self,
+        key: &[u8],
+        device: &Device,
+        message: &Message<'_>,
+        now: Timestamp,
+    ) -> Option<RequestBuilder> {
+        let url = self.services.admit(&device.endpoint)?;
+        let key = SecretKey::from_slice(key).ok()?;
+        let token = authorization(&key, &url.origin().ascii_serialization(), &self.contact, now);
+        let body = encrypt(
+            message.content,
+            PADDED_TO,
+            (&device.p256dh, &device.auth),
+            (&random_key(), rand::random()),
+        )?;
+        let request = self
+            .http
+            .post(url)
+            .header(AUTHORIZATION, token)
+            .header(CONTENT_ENCODING, "aes128gcm")
+            .header(CONTENT_TYPE, "application/octet-stream")
+            .header("TTL", message.time_to_live.as_secs())
+            .header("Urgency", "high")
+            .header("Topic", message.topic);
+        Some(request.body(body))
+    }
+}
+
+async fn meaning(response: Response, service: &str) -> Answer {
+    let status = response.status().as_u16();
+    let seconds = response.headers().get(RETRY_AFTER).and_then(|after| after.to_str().ok()?.parse().ok());
+    match status {
+        200..=299 => Answer::Accepted,
+        404 | 410 => Answer::Gone,
+        // Microsoft throttles with 406.
+        406 | 429 => Answer::Busy(seconds.map(Duration::from_secs)),
+        408 | 500.. => Answer::Unavailable(format!("{service} answered {status}")),
+        _ => {
+            let words = preview(&outbound::beginning(response).await, REFUSAL_MAX);
+            Answer::Refused(format!("{service} answered {status} {words}").trim_end().to_owned())
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! Encryption for one device: RFC 8291, in one record of RFC 8188.
+
+use aes_gcm::aead::Aead as _;
+use aes_gcm::{Aes128Gcm, KeyInit as _};
+use base64::Engine as _;
+use hkdf::Hkdf;
+use p256::elliptic_curve::sec1::ToSec1Point as _;
+use p256::{PublicKey, SecretKey};
+use sha2::Sha256;
+
+use crate::BASE64;
+
+const RECORD_SIZE: u32 = 4_096;
+/// Follows the content of the last record; zeros may follow it.
+const LAST_RECORD: u8 = 2;
+
+/// Reads `p256dh` and `auth` as a browser gives them; `None` if nothing could be encrypted with them.
+pub fn device_keys(p256dh: &str, auth: &str) -> Option<(Vec<u8>, Vec<u8>)> {
+    let decode = |text: &str| BASE64.decode(text.trim_end_matches('=')).ok();
+    let key = PublicKey::from_sec1_bytes(&decode(p256dh)?).ok()?;
+    Some((uncompressed(&key), decode(auth).filter(|auth| auth.len() == 16)?))
+}
+
+pub(crate) fn uncompressed(key: &PublicKey) -> Vec<u8> {
+    key.to_sec1_point(false).as_bytes().to_vec()
+}
+
+/// `own` and `salt` must be new for each message. `None` if `p256dh` is no key.
+pub(crate) fn encrypt(
+    content: &[u8],
+    padded_to: usize,
+    (p256dh, auth): (&[u8], &[u8]),
+    (own, salt): (&SecretKey, [u8; 16]),
+) -> Option<Vec<u8>> {
+    let shared = own.diffie_hellman(&PublicKey::from_sec1_bytes(p256dh).ok()?);
+    let own = uncompressed(&own.public_key());
+    let secret: [u8; 32] =
+        derive(auth, shared.raw_secret_bytes(), &[b"WebPush: info\0", p256dh, &own].concat());
+    Some(record(content, padded_to, &secret, salt, &own))
+}
+
+fn record(content: &[u8], padded_to: usize, secret: &[u8], salt: [u8; 16], key_id: &[u8]) -> Vec<u8> {
+    let key: [u8; 16] = derive(&salt, secret, b"Content-Encoding: aes128gcm\0");
+    let nonce: [u8; 12] = derive(&salt, secret, b"Content-Encoding: nonce\0");
+    let mut plain = [content, &[LAST_RECORD]].concat();
+    plain.resize(plain.len().max(padded_to), 0);
+    let sealed = Aes128Gcm::new(&key.into()).encrypt(&nonce.into(), &*plain).expect("an alert is short");
+    let key_id_length = u8::try_from(key_id.len()).expect("a key has 65 bytes");
+    [&salt[..], &RECORD_SIZE.to_be_bytes(), &[key_id_length], key_id, &sealed].concat()
+}
+
+fn derive<const BYTES: usize>(salt: &[u8], secret: &[u8], purpose: &[u8]) -> [u8; BYTES] {
+    let mut derived = [0; BYTES];
+    Hkdf::<Sha256>::new(Some(salt), secret).expand(purpose, &mut derived).expect("one block is enough");
+    derived
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn bytes(text: &str) -> Vec<u8> {
+        BASE64.decode(text).unwrap()
+    }
+
+    #[test]
+    fn rfc_8188_section_3_1() {
+        let salt = bytes("I1BsxtFttlv3u_Oo94xnmw").try_into().unwrap();
+        assert_eq!(
+            BASE64.encode(record(b"I am the walrus", 0, &bytes("yqdlZ-tYemfogSmv7Ws5PQ"), salt, &[])),
+            "I1BsxtFttlv3u_Oo94xnmwAAEAAA-NAVub2qFgBEuQKRapoZu-IxkIva3MEB1PD-ly8Thjg"
+        );
+    }
+
+    #[test]
+    fn rfc_8291_appendix_a() {
+        let device =
+            "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
+        let (p256dh, auth) = device_keys(device, "BTBZMqHH6r4Tts7J_aSIgg==").unwrap();
+        let own = SecretKey::from_slice(&bytes("yfWPiYE-n46HLnH0KqZOF1fJJU3MYrct3AELtAQ-oRw")).unwrap();
+        let salt = bytes("DGv6ra1nlYgDCS1FRnbzlw").try_into().unwrap();
+        let content = b"When I grow up, I want to be a watermelon";
+        assert_eq!(
+            BASE64.encode(encrypt(content, 0, (&p256dh, &auth), (&own, salt)).unwrap()),
+            "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl\
+             7A_yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN"
+        );
+        assert_eq!(
+            device_keys(&device.replace("BCVx", "BCVy"), "BTBZMqHH6r4Tts7J_aSIgg"),
+            None,
+            "off the curve"
+        );
+        assert_eq!(device_keys(device, "BTBZ"), None);
+    }
+}

@@ -1,0 +1,74 @@
+//! The push services that may be called.
+
+use deskbell_http::outbound::Guard;
+use url::Url;
+
+/// Who runs it, its host or the end of that, and the beginning of its paths.
+const KNOWN: [(&str, &str, &str); 5] = [
+    ("Google", "fcm.googleapis.com", "/"),
+    ("Google", ".google.com", "/fcm/send/"),
+    ("Apple", ".push.apple.com", "/"),
+    ("Mozilla", ".push.services.mozilla.com", "/"),
+    ("Microsoft", ".notify.windows.com", "/"),
+];
+
+fn known(host: &str, path: &str) -> Option<&'static str> {
+    let is_at = |at: &str| if at.starts_with('.') { host.ends_with(at) } else { host == at };
+    KNOWN.into_iter().find(|(_, at, below)| is_at(at) && path.starts_with(below)).map(|(name, ..)| name)
+}
+
+/// For a sentence's beginning.
+pub fn service_name(endpoint: &str) -> &'static str {
+    let name = Url::parse(endpoint).ok().and_then(|url| known(url.host_str()?, url.path()));
+    name.unwrap_or("The push service")
+}
+
+#[derive(Clone, Debug)]
+pub struct Services(Guard);
+
+impl Services {
+    /// Those of the browsers' makers, and `others`.
+    pub fn new(others: &[Url]) -> Self {
+        Self(Guard::new(others))
+    }
+
+    pub fn admit(&self, endpoint: &str) -> Option<Url> {
+        self.0.admit(endpoint, |host, path| known(host, path).is_some())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_push_services_are_admitted() {
+        let services = Services::new(&["http://127.0.0.1:8090".parse().unwrap()]);
+        for endpoint in [
+            "https://fcm.googleapis.com/fcm/send/a",
+            "https://jmt17.google.com/fcm/send/a",
+            "https://web.push.apple.com:443/a",
+            "https://updates.push.services.mozilla.com/wpush/v2/a",
+            "https://wns2-par02p.notify.windows.com/w/?token=a",
+            "http://127.0.0.1:8090/push/1",
+        ] {
+            assert!(services.admit(endpoint).is_some(), "{endpoint}");
+        }
+        for endpoint in [
+            "http://fcm.googleapis.com/a",
+            "https://fcm.googleapis.com:8443/a",
+            "https://sam@fcm.googleapis.com/a",
+            "https://fcm.googleapis.com@example.com/a",
+            "https://notfcm.googleapis.com/a",
+            "https://script.google.com/macros/a",
+            "https://script.google.com/fcm/send/../../macros/a",
+            "https://web.push.apple.com.example.com/a",
+            "https://127.0.0.1/a",
+            "http://127.0.0.1:8091/push/1",
+            &format!("https://web.push.apple.com/{}", "a".repeat(1_000)),
+            "",
+        ] {
+            assert_eq!(services.admit(endpoint), None, "{endpoint}");
+        }
+    }
+}
