@@ -4,7 +4,7 @@
 -- chat-api, which everybody can reach, sees neither who is told nor their numbers, and of the panel's users no more than
 -- the names that visitors are shown. sms-notifier, which strangers' events reach, sees of conversations only whether
 -- their customers still wait and where they are texted,
--- and nothing of the panel's users. Tables and columns stand here by name: what is not here
+-- and of the panel's users only their devices. Tables and columns stand here by name: what is not here
 -- is not granted, so a new column that a service reads or writes is added here with its migration.
 
 DO $$
@@ -71,8 +71,11 @@ GRANT INSERT, SELECT (replayed_at) ON dead_letters TO sms_notifier;
 GRANT SELECT ON settings TO sms_notifier;
 GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) ON recipients TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (
-    phone, state, reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with
+    phone, state, reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s
 ) ON deliveries TO sms_notifier;
+GRANT SELECT, INSERT ON push_keys TO sms_notifier;
+GRANT SELECT, UPDATE (failing_since), DELETE ON push_devices TO sms_notifier;
+GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT (id, status, waiting_since, seen_by_visitor, unreached_seq, hand_over_id) ON conversations TO sms_notifier;
 GRANT SELECT (conversation_id, notice_id) ON follow_ups TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) ON attempts TO sms_notifier;
@@ -114,8 +117,11 @@ GRANT SELECT (ends_at), DELETE ON daily_secrets TO admin_api;
 GRANT SELECT (message_id, raised_at), DELETE ON emergencies TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON recipients TO admin_api;
 GRANT SELECT, INSERT, UPDATE (
-    acknowledged_at, event_id, conversation_id, kind, priority, facts, created_at, due_at
+    acknowledged_at, event_id, conversation_id, kind, priority, facts, created_at, due_at, shown_at, seen_at, taken_by
 ), DELETE ON deliveries TO admin_api;
+GRANT SELECT (public_key) ON push_keys TO admin_api;
+GRANT SELECT, INSERT, UPDATE (shown_at), DELETE ON push_devices TO admin_api;
+GRANT SELECT, INSERT, DELETE ON absences TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
 GRANT SELECT ON sender_budgets TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;

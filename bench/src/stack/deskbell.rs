@@ -107,6 +107,9 @@ pub(super) async fn prepare_site(site: &Site) -> Result<()> {
         email: None,
         email_when: MailWhen::Never,
         texts_fail: false,
+        has_device: false,
+        text_after_s: 0,
+        away_until: None,
         user_id: None,
         created_at: now,
     };

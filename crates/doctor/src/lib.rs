@@ -5,6 +5,7 @@
 
 mod account;
 mod addresses;
+mod alerts;
 mod backups;
 mod content;
 mod customers;
@@ -79,6 +80,7 @@ impl Check {
 pub struct Doctor {
     sms: Result<SmsProviderSettings, String>,
     mail: Option<deskbell_mail::Account>,
+    alerts_off: Option<&'static str>,
     public: PublicSettings,
     backup: BackupSettings,
     file_place: Option<FilePlace>,
@@ -96,6 +98,7 @@ impl Doctor {
         Self {
             sms: settings.sms_provider().map_err(|error| error.to_string()),
             mail: settings.mail.account(),
+            alerts_off: settings.push_contact().err(),
             public: settings.public.clone(),
             backup: settings.backup.clone(),
             file_place: settings.file_place(),
@@ -126,6 +129,7 @@ impl Doctor {
         checks.extend(self.settings());
         checks.extend(self.sms().await);
         checks.extend(self.mail().await);
+        checks.push(self.alerts(store).await);
         checks.extend(self.content(store, now).await);
         checks
     }

@@ -28,7 +28,10 @@ pub use claim::{begin, hold_back, if_too_old, no_longer_due, postpone, withdraw}
 pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, or_from_main_number};
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, ask_again_at};
-pub use record::{DRY_RUN, Delivery, DeliveryRecipient, MAIL, NewAttempt, NewDelivery, TWILIO, URGENT_BELOW};
+pub use record::{
+    BESIDE_TEXTS, DRY_RUN, Delivery, DeliveryRecipient, MAIL, NewAttempt, NewDelivery, PUSH, TWILIO,
+    URGENT_BELOW,
+};
 pub use state::{DeliveryState, Resend};
 pub use status::{ProviderStatus, StatusReport, after_status};
 

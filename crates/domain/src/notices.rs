@@ -11,4 +11,5 @@ pub mod network;
 mod quiet_hours;
 pub mod recipients;
 pub mod reminders;
+pub mod ways;
 pub mod wording;

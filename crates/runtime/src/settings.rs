@@ -16,6 +16,7 @@ mod names;
 mod notifications;
 mod notifier;
 mod process;
+mod push;
 mod reach;
 mod sms_provider;
 mod storage;
@@ -41,6 +42,7 @@ pub use names::{SHORT_NAMES, environment_name};
 pub use notifications::{FirstRecipients, FirstStartSettings};
 pub use notifier::NotifierSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
+pub use push::PushSettings;
 pub use reach::Reach;
 pub use sms_provider::{DryRunReason, SmsProviderSettings, SmsSender, TwilioAccount, TwilioApiKey};
 pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
@@ -72,6 +74,7 @@ pub struct Settings {
     pub monitoring: MonitoringSettings,
     pub twilio: TwilioSettings,
     pub mail: MailSettings,
+    pub push: PushSettings,
     pub notifications: FirstStartSettings,
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
@@ -138,6 +141,7 @@ impl Settings {
         let monitoring = section(layers, "monitoring");
         let twilio = section(layers, "twilio");
         let mail = section(layers, "mail");
+        let push = section(layers, "push");
         let notifications = section(layers, "notifications");
         let notifier = section(layers, "notifier");
         let retention = section(layers, "retention");
@@ -158,6 +162,7 @@ impl Settings {
             monitoring: monitoring?,
             twilio: twilio?,
             mail: mail?,
+            push: push?,
             notifications: notifications?,
             notifier: notifier?,
             retention: retention?,

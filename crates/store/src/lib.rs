@@ -5,6 +5,7 @@
 //!
 //! Rules are in `deskbell_domain`. A query that needs one calls it inside its transaction.
 
+mod alerts;
 mod audit;
 mod backend;
 mod company;

@@ -1,6 +1,7 @@
 //! The types that the store accepts and returns.
 
 pub mod admin;
+pub mod alert;
 pub mod claim;
 pub mod conversation;
 pub mod credential;

@@ -2,7 +2,7 @@
 
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{ChallengeId, Clock, InvitationId, PasskeyId, RecipientId, Timestamp, UserId};
 use serde_json::Value;
 
 use crate::backend::{Store, methods};
@@ -84,7 +84,8 @@ methods! {
     pub change change_password(user: &User, hash: &str, entry: &AuditEntry) -> () = users::change_password;
     /// All users, oldest first.
     pub read colleagues(limit: i64) -> Vec<Colleague> = users::colleagues;
-    pub change set_away(id: UserId, until: Option<Timestamp>) -> () = users::set_away;
+    /// Also replaces the absence of their recipient, if they have one.
+    pub change set_away(id: UserId, until: Option<Timestamp>, clock: &dyn Clock) -> () = absences::set_away;
     pub read count_users() -> i64 = users::count;
     /// Oldest first.
     pub read users(limit: i64) -> Vec<User> = users::list;
@@ -99,6 +100,10 @@ methods! {
 }
 
 impl Store {
+    pub async fn recipient_of(&self, user: UserId) -> StoreResult<Option<Recipient>> {
+        Ok(self.recipients().await?.into_iter().find(|recipient| recipient.user_id == Some(user)))
+    }
+
     pub async fn edit_user(&self, id: UserId, edit: &EditUser<'_>) -> StoreResult<UserEditOutcome> {
         self.edit_person(id, edit, None).await
     }

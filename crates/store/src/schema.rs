@@ -1,10 +1,12 @@
 //! The tables, identical in both databases. A test checks them against the migrations.
 
 mod accounts;
+mod alerts;
 mod file;
 mod reach;
 
 pub use accounts::*;
+pub use alerts::*;
 pub use file::*;
 pub use reach::*;
 
@@ -142,6 +144,7 @@ diesel::table! {
         opted_at -> Nullable<Instant>,
         email -> Nullable<Text>,
         email_when -> Text,
+        text_after_s -> Integer,
     }
 }
 
@@ -170,6 +173,10 @@ diesel::table! {
         updated_at -> Instant,
         told_with -> Nullable<Id>,
         acknowledged_at -> Nullable<Instant>,
+        text_after_s -> Integer,
+        shown_at -> Nullable<Instant>,
+        seen_at -> Nullable<Instant>,
+        taken_by -> Nullable<Text>,
     }
 }
 
@@ -347,6 +354,9 @@ diesel::allow_tables_to_appear_in_same_query! {
     deliveries, attempts, links, sender_budgets, users, sessions, opened_chats, link_chats, audit,
     installations, setup_codes, invitations, totp, recovery_codes, passkeys, passkey_challenges, customer_reach,
 }
+
+diesel::allow_tables_to_appear_in_same_query!(recipients, push_devices);
+diesel::allow_tables_to_appear_in_same_query!(recipients, absences);
 
 diesel::table! {
     __diesel_schema_migrations (version) {

@@ -11,6 +11,6 @@ use crate::command::Arguments;
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     deskbell_runtime::main("deskbell", async |settings, shutdown| {
-        command::execute(arguments, settings, shutdown).await
+        Box::pin(command::execute(arguments, settings, shutdown)).await
     })
 }

@@ -15,7 +15,7 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use crate::dispatcher::LaneOptions;
-use crate::engine::{Engine, EngineOptions};
+use crate::engine::{Engine, EngineOptions, PushService};
 use crate::faults::Faults;
 use crate::mms::MmsFetcher;
 use crate::reception::Reception;
@@ -28,6 +28,7 @@ pub struct Application {
     probes: Probes,
     engine: Engine,
     mail_engine: Option<Engine>,
+    push_engine: Engine,
     reception: Arc<Reception>,
     mms: Option<MmsFetcher>,
     bus: Bus,
@@ -59,6 +60,7 @@ impl Application {
             .transpose()
             .context("MAIL_URL")?
             .map(|mailer| engine.for_mail(Arc::new(providers::Smtp(mailer))));
+        let push_engine = engine.for_pushes(push_service(settings)?);
         let oldest_due_alarm = Duration::from_millis(settings.notifier.oldest_due_alarm_ms);
         let probes = Probes::new(
             "sms-notifier",
@@ -97,6 +99,7 @@ impl Application {
             probes,
             engine,
             mail_engine,
+            push_engine,
             reception,
             mms,
             bus,
@@ -130,8 +133,14 @@ impl Application {
             tasks.spawn("sending mails", lane.run(Arc::clone(&wake), stop()));
             tasks.spawn("sending urgent mails", urgent_lane.run(Arc::clone(&wake), stop()));
             tasks.spawn("writing down what became of mails", settling);
-            tasks.spawn("looking after mails", maintenance::run_for_mail(engine, stop()));
+            tasks.spawn("looking after mails", maintenance::run_beside_texts(engine, stop()));
         }
+        let ([lane, urgent_lane], settling) = dispatcher::open(&self.push_engine, self.lanes);
+        let planned = || Arc::clone(&self.engine.alerts_planned);
+        tasks.spawn("sending alerts", lane.run(planned(), stop()));
+        tasks.spawn("sending urgent alerts", urgent_lane.run(planned(), stop()));
+        tasks.spawn("writing down what became of alerts", settling);
+        tasks.spawn("looking after alerts", maintenance::run_beside_texts(self.push_engine, stop()));
         let ([lane, urgent_lane], settling) = dispatcher::open(&self.engine, self.lanes);
         let taking_up = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
         tasks.spawn("taking up events", taking_up);
@@ -152,6 +161,12 @@ impl Application {
         shutdown::drain("sms-notifier", self.drain, async { finished = tasks.finish().await }).await;
         served.map_err(Into::into).and(finished)
     }
+}
+
+fn push_service(settings: &Settings) -> anyhow::Result<Option<Arc<dyn PushService>>> {
+    let Ok(contact) = settings.push_contact() else { return Ok(None) };
+    let services = deskbell_push::Services::new(&settings.push.services);
+    Ok(Some(Arc::new(deskbell_push::Client::new(services, contact, settings.twilio.request_timeout())?)))
 }
 
 /// Readiness checks. Late notices are reported but do not make the service unready.

@@ -7,6 +7,7 @@ mod expire;
 mod hints;
 mod inbound;
 mod mail;
+mod push;
 mod reconcile;
 mod report;
 mod send;
@@ -30,11 +31,13 @@ use deskbell_runtime::settings::Reach;
 use deskbell_store::{Store, StoreError};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
+use tokio::sync::Notify;
 
 use crate::faults::{Crash, Faults};
 use crate::providers::Provider;
 use hints::HintSender;
 
+pub use push::PushService;
 pub use report::Report;
 pub use send::Ended;
 pub use take_up::{RawEvent, TakenUp};
@@ -140,6 +143,8 @@ pub struct Engine {
     hints: Option<Arc<HintSender>>,
     /// Whether this notifier or another has a mail server.
     is_mail_on: Arc<AtomicBool>,
+    /// Wakes the lanes that send alerts.
+    pub(crate) alerts_planned: Arc<Notify>,
 }
 
 impl fmt::Debug for Engine {
@@ -163,7 +168,17 @@ impl Engine {
     ) -> Self {
         let rng = Arc::new(Mutex::new(StdRng::from_seed(seed)));
         let is_mail_on = Arc::new(options.has_mail.into());
-        Self { store, clock, provider, options: Arc::new(options), faults, rng, hints: None, is_mail_on }
+        Self {
+            store,
+            clock,
+            provider,
+            options: Arc::new(options),
+            faults,
+            rng,
+            hints: None,
+            is_mail_on,
+            alerts_planned: Arc::default(),
+        }
     }
 
     /// Enables hints to open panels.

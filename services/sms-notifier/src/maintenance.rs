@@ -10,7 +10,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 const ANNOUNCE_INTERVAL: Duration = Duration::from_secs(10);
 
 pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: CancellationToken) {
-    while let Err(error) = engine.announce().await {
+    while let Err(error) = engine.ensure_push_key().await.and(engine.announce().await) {
         tracing::error!(error = %error, "the sender could not be made known, trying again");
         if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
             return;
@@ -29,8 +29,8 @@ pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: Ca
     );
 }
 
-/// The text engine runs all other checks for mails too.
-pub(crate) async fn run_for_mail(engine: Engine, shutdown: CancellationToken) {
+/// The text engine runs all other checks for mails and alerts too.
+pub(crate) async fn run_beside_texts(engine: Engine, shutdown: CancellationToken) {
     every(&engine, Watch::Ambiguous, &shutdown).await;
 }
 

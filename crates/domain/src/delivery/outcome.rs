@@ -93,6 +93,10 @@ pub enum Rejection {
     Recipient,
     /// There is no such mailbox.
     Address,
+    /// There is no device to alert.
+    NoDevice,
+    /// The push services of all devices refuse this server, or this alert.
+    Push,
     /// The recipient opted out; only they can opt in again.
     OptedOut,
     /// The account, its sender or its permissions are wrong: nothing can be sent until that is fixed.
@@ -188,6 +192,8 @@ fn refused(rejection: Rejection, progress: &Progress, policy: &DeliveryPolicy, n
             failed(DeliveryReason::OptedOut, Effect::DisableRecipient(DisabledReason::OptedOut))
         }
         Rejection::Address => failed(DeliveryReason::BadAddress, Effect::None),
+        Rejection::NoDevice => failed(DeliveryReason::NoDevice, Effect::None),
+        Rejection::Push => failed(DeliveryReason::PushRefused, Effect::None),
         Rejection::Request => failed(DeliveryReason::Refused, Effect::None),
         Rejection::NotAllowed => failed(DeliveryReason::NotAllowed, Effect::None),
         Rejection::Sender => held_up(progress, policy, now),

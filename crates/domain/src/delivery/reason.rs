@@ -25,7 +25,7 @@ pub enum DeliveryReason {
     Answered,
     /// Suppressed: another text to the same recipient tells of the chat, a later one or a summary.
     Overtaken,
-    /// Suppressed: whoever was handed the chat has taken it up, or it is not theirs any more.
+    /// Suppressed: the recipient has looked at the chat after its alert, or has taken it up; or it is a colleague's.
     TakenUp,
     /// Ready: the phone was texted shortly before, and the next text tells of all who still wait.
     ManyChats,
@@ -106,6 +106,10 @@ pub enum DeliveryReason {
     KeptForAnswers,
     /// Ready again: it failed from the chat's own number, and goes from the main one.
     ChatNumberFailed,
+    /// Failed: the recipient has alerts switched on nowhere any more.
+    NoDevice,
+    /// Failed: the push service refused the alert.
+    PushRefused,
 }
 
 crate::stable_names!(DeliveryReason {
@@ -158,6 +162,8 @@ crate::stable_names!(DeliveryReason {
     Blocked = "blocked",
     KeptForAnswers = "kept_for_answers",
     ChatNumberFailed = "chat_number_failed",
+    NoDevice = "no_device",
+    PushRefused = "push_refused",
 });
 
 impl DeliveryReason {
@@ -279,6 +285,12 @@ impl DeliveryReason {
                 "It failed from the chat's own number, and goes from the main one.",
                 "If this happens again, check TWILIO_CHAT_NUMBERS with `deskbell doctor`.",
             ),
+            Self::NoDevice => {
+                ("Alerts are off, on their devices or on this server.", "The page Your phone tells them why.")
+            }
+            Self::PushRefused => {
+                ("The phone's maker refused the alert.", "If this happens again, Health says what to do.")
+            }
             Self::MailLimit => ("Today's limit of mails is reached.", "Write from your own mailbox."),
             Self::CustomerTextsOff => (
                 "Texts to customers are off, or not set up.",

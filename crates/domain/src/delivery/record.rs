@@ -1,5 +1,7 @@
 //! A delivery and its attempts, as they are planned and stored.
 
+use std::time::Duration;
+
 use super::{DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::facts::NoticeFacts;
@@ -18,6 +20,10 @@ pub const DRY_RUN: &str = "dry_run";
 pub const TWILIO: &str = "twilio";
 /// Both the provider and the sender name of mails.
 pub const MAIL: &str = "mail";
+/// Both the provider and the sender name of alerts in the app.
+pub const PUSH: &str = "push";
+/// Each of these is counted and compared apart from the texts.
+pub const BESIDE_TEXTS: [&str; 2] = [MAIL, PUSH];
 
 /// One notice on its way to one recipient or customer. The store reads its columns in the order of these fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +41,7 @@ pub struct Delivery {
     pub recipient_role: String,
     /// The number (E.164) or mail address; empty if there was no recipient.
     pub phone: String,
-    /// `twilio`, `dry_run` or `mail`.
+    /// `twilio`, `dry_run`, `mail` or `push`.
     pub provider: String,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,
@@ -55,6 +61,14 @@ pub struct Delivery {
     pub told_with: Option<DeliveryId>,
     /// When somebody followed up on a delivery that may not have arrived.
     pub acknowledged_at: Option<Timestamp>,
+    /// How long it stays behind its alert; `due_at` includes that. 0 once the alert has failed.
+    pub text_after_s: i32,
+    /// When a device showed the alert.
+    pub shown_at: Option<Timestamp>,
+    /// When its recipient looked at the chat after the alert, or `taken_by` took it.
+    pub seen_at: Option<Timestamp>,
+    /// The name of the colleague who took or answered the chat after the alert.
+    pub taken_by: Option<String>,
 }
 
 impl Delivery {
@@ -89,6 +103,10 @@ impl Delivery {
             updated_at: now,
             told_with: None,
             acknowledged_at: None,
+            text_after_s: planned.text_after_s,
+            shown_at: None,
+            seen_at: None,
+            taken_by: None,
         }
     }
 
@@ -99,8 +117,8 @@ impl Delivery {
         self.reason = transition.reason;
         self.resend = transition.resend.or(self.resend);
         self.code = transition.code.and_then(|code| i32::try_from(code).ok());
-        // A mail server cannot be polled for status.
-        self.next_at = transition.next_at.filter(|_| !self.is_mail() || transition.state.is_unsettled());
+        // Only texts can be polled for status.
+        self.next_at = transition.next_at.filter(|_| self.is_text() || transition.state.is_unsettled());
         if self.is_to_customer() && transition.state == DeliveryState::Ready {
             // Cap the backoff, so that it is given up in time for somebody to call.
             self.next_at = self.next_at.min(Some(self.created_at.plus(TRIED_FOR)));
@@ -133,9 +151,34 @@ impl Delivery {
         }
     }
 
-    /// Mails and texts are counted and compared separately.
+    pub fn is_text(&self) -> bool {
+        !BESIDE_TEXTS.contains(&&*self.provider)
+    }
+
     pub fn is_mail(&self) -> bool {
         self.provider == MAIL
+    }
+
+    pub fn is_push(&self) -> bool {
+        self.provider == PUSH
+    }
+
+    pub fn text_after(&self) -> Duration {
+        Duration::from_secs(self.text_after_s.unsigned_abs().into())
+    }
+
+    /// When it would be due without an alert before it.
+    pub fn due_without_push(&self) -> Timestamp {
+        self.due_at.minus(self.text_after())
+    }
+
+    /// Its alert has failed, so it stays behind no longer.
+    pub fn stop_waiting_for_push(&mut self, now: Timestamp) {
+        if self.reason.is_none() {
+            self.due_at = self.due_without_push();
+            self.next_at = Some(self.due_at);
+            (self.text_after_s, self.updated_at) = (0, now);
+        }
     }
 
     /// Sequence number of the last answer that it carries or refers to; 0 for other kinds.
@@ -160,23 +203,15 @@ pub struct NewDelivery {
     pub event_id: EventId,
     pub conversation_id: Option<ConversationId>,
     pub recipient: Option<DeliveryRecipient>,
-    /// `twilio`, `dry_run` or `mail`.
+    /// `twilio`, `dry_run`, `mail` or `push`.
     pub provider: &'static str,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,
     /// `None` if it is ready to send.
     pub suppressed: Option<DeliveryReason>,
     pub due_at: Timestamp,
-}
-
-impl NewDelivery {
-    /// Turns a text into its accompanying mail, if the recipient wants one.
-    pub fn into_mail(self, person: &Recipient) -> Option<Self> {
-        let delay =
-            person.mail_delay(self.kind, self.provider != DRY_RUN).filter(|_| self.suppressed.is_none())?;
-        let recipient = DeliveryRecipient { phone: person.mailed_at()?.to_owned(), ..person.into() };
-        Some(Self { provider: MAIL, recipient: Some(recipient), due_at: self.due_at.plus(delay), ..self })
-    }
+    /// See [`Delivery::text_after_s`].
+    pub text_after_s: i32,
 }
 
 /// A snapshot of the recipient at planning time.

@@ -17,8 +17,8 @@ use std::time::Duration;
 use super::budget::{Admission, CapWarning, MAILS_PER_DAY, SenderBudget, SpendRules};
 use super::bundling::{FloodRules, Summary};
 use crate::delivery::{
-    Delivery, DeliveryPolicy, DeliveryReason, MAIL, NewAttempt, NewDelivery, Transition, begin, hold_back,
-    if_too_old, no_longer_due, postpone, withdraw,
+    BESIDE_TEXTS, Delivery, DeliveryPolicy, DeliveryReason, MAIL, NewAttempt, NewDelivery, Transition, begin,
+    hold_back, if_too_old, no_longer_due, postpone, withdraw,
 };
 use crate::ids::DeliveryId;
 use crate::people::recipient::Recipient;
@@ -63,6 +63,15 @@ pub struct ClaimRequest<'a> {
 impl ClaimRequest<'_> {
     pub fn is_mail(&self) -> bool {
         self.sender == MAIL
+    }
+
+    /// Whether the delivery goes the same way as those that are claimed: by text, mail or alert.
+    pub fn is_same_way(&self, delivery: &Delivery) -> bool {
+        if BESIDE_TEXTS.contains(&self.sender) {
+            delivery.provider == self.sender
+        } else {
+            delivery.is_text()
+        }
     }
 
     fn rules(&self, settings: &NotificationSettings) -> SpendRules {
@@ -206,7 +215,9 @@ impl<'a> Dispatch<'a> {
     /// The warning about the daily cap that is due after these decisions. The budget notes that it was given.
     pub fn cap_warning(&mut self) -> Option<CapWarning> {
         let rules = self.request.rules(&self.company.settings);
-        self.budget.cap_warning(self.is_cap_reached, &rules).filter(|_| !self.request.is_mail())
+        self.budget
+            .cap_warning(self.is_cap_reached, &rules)
+            .filter(|_| !BESIDE_TEXTS.contains(&self.request.sender))
     }
 
     /// Every delivery that has to be written.

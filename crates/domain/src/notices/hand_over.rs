@@ -40,7 +40,7 @@ impl Occasion<'_> {
     ) -> Result<Timestamp, DeliveryReason> {
         let at = if is_at_desk { now.plus(DESK_GRACE) } else { now };
         let notice = (self.kind(), &NoticeFacts::default());
-        recheck(notice, settings, Some(to), ChatSince::default(), at).map(|(_, due_at)| due_at)
+        recheck(notice, settings, (Some(to), &[]), ChatSince::default(), at).map(|(_, due_at)| due_at)
     }
 
     /// The customer's first words give the topic, and stand in for a missing name.

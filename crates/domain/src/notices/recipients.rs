@@ -63,7 +63,7 @@ pub fn plan<'a>(
         .into_iter()
         .map(|recipient| {
             let disposition = if phones.insert(recipient.phone.as_e164()) {
-                decide(notice, settings, recipient, now)
+                decide_among(notice, settings, (recipient, recipients), now)
             } else {
                 Disposition::Suppress(DeliveryReason::SameNumber)
             };
@@ -98,11 +98,11 @@ pub struct ChatSince {
 }
 
 /// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the reason
-/// to drop it.
+/// to drop it. `colleagues` are those who may stand in for a recipient who is away.
 pub fn recheck<'a>(
     (kind, facts): (NoticeKind, &NoticeFacts),
     settings: &NotificationSettings,
-    recipient: Option<&'a Recipient>,
+    (recipient, colleagues): (Option<&'a Recipient>, &[Recipient]),
     chat: ChatSince,
     now: Timestamp,
 ) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
@@ -111,7 +111,7 @@ pub fn recheck<'a>(
     let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { kind, in_place_of, only: None };
     let rings_at_night = quiet_hours::rings_when_claimed(kind, facts);
-    let not_before = match decide(&notice, settings, recipient, now) {
+    let not_before = match decide_among(&notice, settings, (recipient, colleagues), now) {
         Disposition::Suppress(reason) => return Err(reason),
         Disposition::Send { .. } if rings_at_night => now,
         Disposition::Send { not_before, .. } => not_before,
@@ -124,6 +124,29 @@ pub fn recheck<'a>(
             Err(DeliveryReason::Overtaken)
         }
         _ => Ok((recipient, not_before)),
+    }
+}
+
+/// An absence rests what quiet hours would, provided that a colleague is told.
+fn decide_among(
+    notice: &Notice,
+    settings: &NotificationSettings,
+    (recipient, colleagues): (&Recipient, &[Recipient]),
+    now: Timestamp,
+) -> Disposition {
+    let stands_in = |other: &Recipient| {
+        let is_told = matches!(decide(notice, settings, other, now), Disposition::Send { .. });
+        is_told && !other.is_away(now) && !other.is_lost()
+    };
+    match (decide(notice, settings, recipient, now), recipient.away_until) {
+        (Disposition::Send { kind: kind @ NoticeKind::Chat(_), .. }, Some(until))
+            if until > now
+                && !quiet_hours::rings_when_planned(kind, notice.only.is_some())
+                && colleagues.iter().any(stands_in) =>
+        {
+            Disposition::Send { kind, not_before: quiet_hours::ends_for(recipient, settings, until) }
+        }
+        (decided, _) => decided,
     }
 }
 

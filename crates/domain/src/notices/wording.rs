@@ -8,6 +8,7 @@
 
 mod customer;
 mod mail;
+mod push;
 
 use std::borrow::Cow;
 
@@ -25,6 +26,7 @@ use crate::sms::{count, gsm7};
 
 pub use customer::{CustomerText, fits_a_text, receipt};
 pub use mail::MailText;
+pub use push::PushText;
 
 const ELLIPSIS: &str = "...";
 /// A text that would be truncated to fewer septets is left out.

@@ -90,6 +90,12 @@ pub struct Recipient {
     /// Set when the last [`TEXTS_FAIL_AFTER`] texts failed or one is delayed for long. The recipient is still
     /// texted; the next delivered text clears it.
     pub texts_fail: bool,
+    /// Whether their user has alerts switched on somewhere.
+    pub has_device: bool,
+    /// How long a text leaves them to look at its alert; 0 sends both at once.
+    pub text_after_s: i32,
+    /// The end of their latest absence, which may have passed.
+    pub away_until: Option<Timestamp>,
     pub created_at: Timestamp,
 }
 
@@ -108,9 +114,13 @@ impl Recipient {
         self.email.as_deref().filter(|_| self.email_when != MailWhen::Never)
     }
 
-    /// A copy for planning mails: STOP and a bad number only stop texts.
+    pub fn is_away(&self, now: Timestamp) -> bool {
+        self.away_until.is_some_and(|until| until > now)
+    }
+
+    /// A copy for planning mails and alerts: STOP and a bad number only stop texts.
     #[must_use]
-    pub fn for_mail(&self) -> Self {
+    pub fn beside_texts(&self) -> Self {
         Self { disabled_reason: None, texts_fail: self.is_lost(), ..self.clone() }
     }
 

@@ -68,7 +68,7 @@ impl Unreached<'_> {
         let notice = (NoticeKind::CustomerUnreached, &facts);
         let told = people
             .into_iter()
-            .flat_map(|person| recheck(notice, settings, Some(person), ChatSince::default(), at))
+            .flat_map(|person| recheck(notice, settings, (Some(person), &[]), ChatSince::default(), at))
             .collect();
         (facts, told)
     }

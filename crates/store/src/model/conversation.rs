@@ -269,10 +269,12 @@ pub struct NewReply {
     pub client_message_id: ClientMessageId,
     /// `None` if written through a link.
     pub author_id: Option<UserId>,
-    /// Set if written through a link.
+    /// Set if written on a phone: through a link, by SMS, or in the app.
     pub recipient_id: Option<RecipientId>,
     pub body: String,
     pub files: Attachments,
+    /// If set, nothing is stored once somebody else has written after this message, or the chat is closed.
+    pub last_seen_seq: Option<i64>,
     pub now: Timestamp,
 }
 
@@ -282,6 +284,8 @@ pub enum Replied {
     Repeated(Message),
     /// The client id was already used for another text.
     Conflict,
+    /// See [`NewReply::last_seen_seq`].
+    Overtaken,
     NotFound,
 }
 

@@ -30,6 +30,10 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::updated_at,
         deliveries::told_with,
         deliveries::acknowledged_at,
+        deliveries::text_after_s,
+        deliveries::shown_at,
+        deliveries::seen_at,
+        deliveries::taken_by,
     )
 }
 

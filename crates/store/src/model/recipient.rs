@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::admin::AuditEntry;
-use crate::schema::recipients;
+use crate::schema::{absences, push_devices, recipients};
 use crate::sql::SqlJson;
 
 #[derive(Clone, Debug, Queryable, Selectable)]
@@ -31,7 +31,26 @@ pub(crate) struct RecipientRow {
     verified_at: Option<Timestamp>,
     disabled_reason: Option<DisabledReason>,
     texts_fail: bool,
+    #[diesel(select_expression = has_device())]
+    has_device: bool,
+    text_after_s: i32,
+    #[diesel(select_expression = away_until())]
+    away_until: Option<Timestamp>,
     created_at: Timestamp,
+}
+
+#[diesel::dsl::auto_type]
+fn has_device() -> _ {
+    diesel::dsl::exists(push_devices::table.filter(push_devices::user_id.nullable().eq(recipients::user_id)))
+}
+
+#[diesel::dsl::auto_type]
+fn away_until() -> _ {
+    absences::table
+        .filter(absences::recipient_id.eq(recipients::id))
+        .order(absences::until_at.desc())
+        .select(absences::until_at)
+        .single_value()
 }
 
 /// Skips notice types that this release does not know.
@@ -67,6 +86,9 @@ impl TryFrom<RecipientRow> for Recipient {
             verified_at: row.verified_at,
             disabled_reason: row.disabled_reason,
             texts_fail: row.texts_fail,
+            has_device: row.has_device,
+            text_after_s: row.text_after_s,
+            away_until: row.away_until,
             created_at: row.created_at,
         })
     }

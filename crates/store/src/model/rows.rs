@@ -217,6 +217,7 @@ row! {
         next_at: Option<Timestamp>,
         created_at: Timestamp,
         updated_at: Timestamp,
+        text_after_s: i32,
     }
 }
 
@@ -242,6 +243,7 @@ impl<'a> DeliveryInsert<'a> {
             next_at: delivery.next_at,
             created_at: delivery.created_at,
             updated_at: delivery.updated_at,
+            text_after_s: delivery.text_after_s,
         }
     }
 }
@@ -331,6 +333,7 @@ row! {
         next_at: Option<Timestamp>,
         updated_at: Timestamp,
         told_with: Option<DeliveryId>,
+        text_after_s: i32,
     }
 }
 
@@ -348,6 +351,7 @@ impl<'a> DeliveryUpdate<'a> {
             next_at: delivery.next_at,
             updated_at: delivery.updated_at,
             told_with: delivery.told_with,
+            text_after_s: delivery.text_after_s,
         }
     }
 }

@@ -29,6 +29,7 @@ macro_rules! forget_some {
     }};
 }
 
+pub(crate) mod alerts;
 pub(crate) mod audit;
 pub(crate) mod company;
 pub(crate) mod conversations;

@@ -2,6 +2,7 @@
 
 use super::*;
 
+pub(crate) mod absences;
 pub(crate) mod credentials;
 pub(crate) mod invitations;
 pub(crate) mod recipients;

@@ -98,6 +98,7 @@ pub fn reply(db: &Db, to: &StartConversation, author_id: Option<UserId>, body: &
         recipient_id: None,
         body: body.to_owned(),
         files: Default::default(),
+        last_seen_seq: None,
         now: db.now(),
     }
 }
@@ -143,6 +144,9 @@ pub fn recipient(db: &Db, role: RecipientRole, number: u32) -> Recipient {
         email: None,
         email_when: MailWhen::Never,
         texts_fail: false,
+        has_device: false,
+        text_after_s: 0,
+        away_until: None,
         user_id: None,
         created_at: db.now(),
     }
@@ -173,6 +177,7 @@ pub fn delivery(db: &Db, event_id: EventId, to: &Recipient, kind: NoticeKind) ->
         },
         suppressed: None,
         due_at: db.now(),
+        text_after_s: 0,
     }
 }
 

@@ -274,8 +274,8 @@ async fn colleagues_are_away_until_they_say_otherwise(db: Db) {
     db.store.add_user(&ann, &db.entry("user.add")).await.unwrap();
     let until = async || db.store.colleagues(10).await.unwrap().remove(0).away_until;
     assert_eq!(until().await, None);
-    db.store.set_away(ann.id, Some(db.in_s(60))).await.unwrap();
+    db.store.set_away(ann.id, Some(db.in_s(60)), &db.clock).await.unwrap();
     assert_eq!(until().await, Some(db.in_s(60)));
-    db.store.set_away(ann.id, None).await.unwrap();
+    db.store.set_away(ann.id, None, &db.clock).await.unwrap();
     assert_eq!(until().await, None);
 }

@@ -49,16 +49,16 @@ async fn each_role_sees_its_own_tables_only() {
         ),
         (
             "sms_notifier",
-            "__diesel_schema_migrations attempts blocked_numbers chat_numbers conversations customer_reach customer_texts \
+            "__diesel_schema_migrations absences attempts blocked_numbers chat_numbers conversations customer_reach customer_texts \
              dead_letters deliveries files follow_ups heartbeats inbound_sms inbox link_chats links \
-             outbox recipients sender_budgets settings silenced sms_answers visitor_keys",
+             outbox push_devices push_keys recipients sender_budgets settings silenced sms_answers visitor_keys",
         ),
         (
             "admin_api",
-            "__diesel_schema_migrations attempts audit blocked_numbers chat_numbers conversations customer_reach \
+            "__diesel_schema_migrations absences attempts audit blocked_numbers chat_numbers conversations customer_reach \
              daily_secrets dead_letters deliveries emergencies files follow_ups heartbeats inbound_sms inbox \
              installations invitations link_chats links messages notes opened_chats outbox passkey_challenges passkeys \
-             recipients recovery_codes sender_budgets sessions settings setup_codes silenced sms_answers sms_choices totp users \
+             push_devices push_keys recipients recovery_codes sender_budgets sessions settings setup_codes silenced sms_answers sms_choices totp users \
              visitor_keys visitor_presence",
         ),
     ];
@@ -102,6 +102,18 @@ async fn nobody_makes_or_empties_tables() {
     db.execute(nobody).await;
     let passer_by = AsyncPgConnection::establish(&url_as("passer_by", &db.url())).await;
     assert!(passer_by.is_err(), "only the roles may connect");
+}
+
+#[tokio::test]
+async fn only_the_notifier_can_sign_alerts() {
+    let db = database().await;
+    refused(&db, "admin_api", &["SELECT private_key FROM push_keys", "DELETE FROM push_keys"]).await;
+    refused(
+        &db,
+        "sms_notifier",
+        &["UPDATE push_keys SET private_key = ''", "UPDATE push_devices SET endpoint = ''"],
+    )
+    .await;
 }
 
 #[tokio::test]

@@ -12,6 +12,7 @@ type Columns = BTreeMap<String, String>;
 const SCHEMA: &str = concat!(
     include_str!("../../../store/src/schema.rs"),
     include_str!("../../../store/src/schema/accounts.rs"),
+    include_str!("../../../store/src/schema/alerts.rs"),
     include_str!("../../../store/src/schema/file.rs"),
     include_str!("../../../store/src/schema/reach.rs")
 );

@@ -41,6 +41,7 @@ impl TestApp {
             recipient_id: None,
             body: body.to_owned(),
             files: Default::default(),
+            last_seen_seq: None,
             now: self.clock.now(),
         };
         match self.store.reply(&reply).await.unwrap() {

@@ -49,6 +49,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
     checks.extend(doctor.sms().await);
     checks.extend(doctor.mail().await);
     if let Ok(store) = &store {
+        checks.push(doctor.alerts(store).await);
         checks.extend(doctor.content(store, SystemClock.now()).await);
     }
     for check in &checks {

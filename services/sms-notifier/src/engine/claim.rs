@@ -6,7 +6,7 @@ use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::Summary;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::wording::{ComposeInput, MailText, MaxLength, SmsText};
+use deskbell_domain::notices::wording::{ComposeInput, MailText, MaxLength, PushText, SmsText};
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::Claim;
@@ -55,13 +55,21 @@ impl From<MailText> for Worded {
     }
 }
 
+impl From<PushText> for Worded {
+    fn from(alert: PushText) -> Self {
+        Self { segments: 0, body: alert.to_string() }
+    }
+}
+
 impl Engine {
     /// Commits attempts for at most `limit` due notices, urgent ones and the owner's first. After an error, either
     /// nothing was claimed or the leases will expire.
     pub async fn claim(&self, limit: usize, urgent_only: bool) -> Result<Claim, StepError> {
         let claim = self.store.claim(&claim_request!(self, limit, urgent_only)).await?;
         self.send_hints(claim.attempts.iter().map(of_claimed));
-        log(&claim);
+        if !self.sends_pushes() {
+            log(&claim);
+        }
         Ok(claim)
     }
 
@@ -81,12 +89,9 @@ impl Engine {
         if delivery.is_to_customer() {
             return self.prepare_for_customer(delivery, &token);
         }
-        let secret = token.reveal();
-        let opens_chat = delivery.conversation_id.is_some() && delivery.recipient_id.is_some();
-        let home = if delivery.kind == NoticeKind::Test { "?test=" } else { "?" };
-        let (path, anchor) =
-            delivery.kind.rules().panel_page.unwrap_or((if opens_chat { "r/" } else { home }, ""));
-        let link = format!("{}/{path}{secret}{anchor}", self.options.admin_url);
+        let opens_chat =
+            delivery.conversation_id.is_some() && delivery.recipient_id.is_some() && !self.sends_pushes();
+        let link = format!("{}/{}", self.options.admin_url, self.place(delivery, summary, &token));
         let facts = &delivery.facts;
         let waiting_s = facts.waiting_s_after(self.clock().now().since(delivery.created_at));
         // The recipient who is talking with the customer needs no second "URGENT".
@@ -109,6 +114,8 @@ impl Engine {
         let worded = |input: &ComposeInput<'_>| {
             if self.sends_mail() {
                 Worded::from(MailText::notice(input, opens_chat))
+            } else if self.sends_pushes() {
+                PushText::notice(input).into()
             } else {
                 SmsText::compose(input).into()
             }
@@ -130,6 +137,20 @@ impl Engine {
             }
         };
         self.attempt(text, &token, opens_chat, self.options.link_ttl)
+    }
+
+    /// Where in the panel a notice leads. An alert's device is logged in, so it needs no token.
+    fn place(&self, delivery: &Delivery, summary: Option<&Summary>, token: &LinkToken) -> String {
+        let secret = token.reveal();
+        let (is_test, chat) = (delivery.kind == NoticeKind::Test, delivery.conversation_id);
+        match (self.sends_pushes(), delivery.kind.rules().panel_page, chat) {
+            (true, Some((path, anchor)), _) => format!("{}{anchor}", path.trim_end_matches('?')),
+            (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),
+            (true, None, _) => if is_test { "phone" } else { "inbox" }.to_owned(),
+            (false, Some((path, anchor)), _) => format!("{path}{secret}{anchor}"),
+            (false, None, Some(_)) if delivery.recipient_id.is_some() => format!("r/{secret}"),
+            (false, None, _) => format!("?{}{secret}", if is_test { "test=" } else { "" }),
+        }
     }
 
     pub(super) fn attempt(

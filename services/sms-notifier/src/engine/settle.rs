@@ -1,7 +1,7 @@
 //! Records how requests ended.
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{AttemptOutcome, SendOutcome, Update};
+use deskbell_domain::delivery::{AttemptOutcome, MAIL, PUSH, SendOutcome, Update};
 use deskbell_store::{AttemptEnd, DeliveryChange};
 
 use super::hints::of_applied;
@@ -13,7 +13,11 @@ impl Engine {
     pub async fn settle(&self, ended: &[Ended]) -> Result<(), StepError> {
         let changes: Vec<DeliveryChange> = ended.iter().map(|ended| self.end_of(ended)).collect();
         self.apply(&changes).await?;
-        let counter = if self.sends_mail() { "mail_attempts_total" } else { "sms_attempts_total" };
+        let counter = match self.provider.name() {
+            MAIL => "mail_attempts_total",
+            PUSH => "push_attempts_total",
+            _ => "sms_attempts_total",
+        };
         for ended in ended {
             metrics::counter!(counter, "outcome" => AttemptOutcome::from(&ended.sent.outcome).as_str())
                 .increment(1);

@@ -2,11 +2,13 @@
 
 use std::collections::HashMap;
 use std::sync::Once;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
+use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery, PUSH};
 use deskbell_domain::notices::bundling::MOMENT;
 use deskbell_domain::notices::recipients::{Disposition, Planned, plan};
+use deskbell_domain::notices::ways::by_all_ways;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
@@ -97,10 +99,13 @@ impl Engine {
             })
             .collect();
         let provider = self.planned_for().await?;
+        let has_alerts = AtomicBool::new(false);
         let plan: &PlanEvent<'_> = &|event_id, settings, recipients| {
-            notifications.get(&event_id).map_or_else(Vec::new, |(notification, occurred_at)| {
-                self.plan((event_id, provider), notification, settings, recipients, (*occurred_at, now))
-            })
+            let Some((notification, occurred_at)) = notifications.get(&event_id) else { return Vec::new() };
+            let planned =
+                self.plan((event_id, provider), notification, settings, recipients, (*occurred_at, now));
+            has_alerts.fetch_or(planned.iter().any(|planned| planned.provider == PUSH), Ordering::Relaxed);
+            planned
         };
         let (recorded, claim) = if slots == 0 || notifications.is_empty() {
             (self.store.record_events(NOTIFIER, &ids, now, plan).await?, Claim::default())
@@ -108,6 +113,9 @@ impl Engine {
             let request = claim_request!(self, slots, false);
             self.store.record_and_claim(NOTIFIER, &ids, plan, &request).await?
         };
+        if has_alerts.load(Ordering::Relaxed) {
+            self.alerts_planned.notify_waiters();
+        }
         let of_planned = recorded.iter().filter(|event| event.deliveries > 0).map(|event| {
             let conversation_id =
                 notifications.get(&event.event_id).and_then(|(notification, _)| notification.conversation_id);
@@ -139,7 +147,7 @@ impl Engine {
         }
     }
 
-    /// Plans the texts, for `provider`, and the mails.
+    /// Plans the texts, for `provider`, with their mails and alerts.
     pub(super) fn plan(
         &self,
         (event_id, provider): (EventId, &'static str),
@@ -148,22 +156,18 @@ impl Engine {
         recipients: &[Recipient],
         (occurred_at, now): (Timestamp, Timestamp),
     ) -> Vec<NewDelivery> {
-        let planned = plan(&notification.notice, settings, recipients, now);
-        if planned.iter().any(|planned| planned.recipient.is_none()) {
-            tracing::warn!(
-                "nobody is texted about this chat: add a phone number in the panel, under Mobile Notifications"
-            );
-        }
         let text = |planned: &Planned<'_>| NewDelivery {
             provider,
             ..self.delivery(event_id, notification, settings, planned, (occurred_at, now))
         };
-        let mut deliveries: Vec<_> = planned.iter().map(text).collect();
-        if self.plans_mails() {
-            let recipients: Vec<_> = recipients.iter().map(Recipient::for_mail).collect();
-            let planned = plan(&notification.notice, settings, &recipients, now);
-            deliveries
-                .extend(planned.iter().filter_map(|planned| text(planned).into_mail(planned.recipient?)));
+        let texts = |people: &[Recipient]| {
+            plan(&notification.notice, settings, people, now).iter().map(text).collect()
+        };
+        let deliveries = by_all_ways(recipients, self.plans_mails(), &texts);
+        if deliveries.iter().any(|delivery| delivery.recipient.is_none()) {
+            tracing::warn!(
+                "nobody is texted about this chat: add a phone number in the panel, under Mobile Notifications"
+            );
         }
         deliveries
     }
@@ -197,6 +201,7 @@ impl Engine {
             facts,
             suppressed,
             due_at,
+            text_after_s: 0,
         }
     }
 }

@@ -1,6 +1,9 @@
 //! Invariants, checked at every step and at the end of each seed.
 
+mod alerts;
 mod waits;
+
+pub use alerts::due_in_time;
 
 use std::collections::HashMap;
 
@@ -16,7 +19,7 @@ use crate::provider::Taken;
 use crate::world::{Chat, LEFT_ALONE, World};
 
 /// More than any seed plans for one conversation.
-const PAGE: i64 = 200;
+pub const PAGE: i64 = 400;
 
 /// The last state seen for each delivery.
 #[derive(Default)]
@@ -33,18 +36,13 @@ fn height(state: DeliveryState) -> u8 {
 
 impl Highest {
     /// A status never regresses, unless the notice is flagged as resent or was in a bundle that was not sent.
-    pub async fn note(&mut self, store: &Store, started: &[Chat]) -> Result<(), String> {
-        for chat in started {
-            for delivery in store.deliveries_of_conversation(chat.conversation_id, PAGE).await.unwrap() {
-                let Some((before, reason)) = self.0.insert(delivery.id, (delivery.state, delivery.reason))
-                else {
-                    continue;
-                };
-                let may_fall = delivery.resend.is_some() || reason == Some(DeliveryReason::Overtaken);
-                if height(delivery.state) < height(before) && !may_fall {
-                    return Err(format!("a delivery fell from {before:?} to {:?}", delivery.state));
-                }
-            }
+    pub fn note(&mut self, delivery: &Delivery) -> Result<(), String> {
+        let Some((before, reason)) = self.0.insert(delivery.id, (delivery.state, delivery.reason)) else {
+            return Ok(());
+        };
+        let may_fall = delivery.resend.is_some() || reason == Some(DeliveryReason::Overtaken);
+        if height(delivery.state) < height(before) && !may_fall {
+            return Err(format!("a delivery fell from {before:?} to {:?}", delivery.state));
         }
         Ok(())
     }
@@ -61,6 +59,12 @@ pub async fn ended_well(world: &mut World) -> Result<(), String> {
             return Err(format!("the acknowledged messages of {conversation_id} are not there once"));
         }
         let deliveries = world.store.deliveries_of_conversation(conversation_id, PAGE).await.unwrap();
+        let (pushes, deliveries): (Vec<_>, Vec<_>) = deliveries.into_iter().partition(Delivery::is_push);
+        if let Some(push) = pushes.iter().find(|push| push.state.is_unsettled()) {
+            return Err(format!("an alert never ended: {push:?}"));
+        }
+        world.totals.failed_alerts +=
+            pushes.iter().filter(|push| push.state == DeliveryState::Failed).count();
         one_for_each(&deliveries, event_id, world)?;
         world.totals.followed += each_answer_follows_once(&messages, &deliveries)?;
         let attempts = world.store.attempts_of(&deliveries).await.unwrap();
@@ -78,7 +82,11 @@ pub async fn ended_well(world: &mut World) -> Result<(), String> {
                 texts.entry(delivery.id).or_default().push(attempt.started_at);
                 waits::sleeps_well(world, delivery, attempt.started_at)?;
             }
-            known.insert(delivery.id, (delivery.state, delivery.told_with));
+            if alerts::is_taken_back(world, delivery)? {
+                world.totals.taken_back += 1;
+            } else {
+                known.insert(delivery.id, (delivery.state, delivery.told_with));
+            }
             world.totals.mailed += usize::from(delivery.is_mail() && !sent.is_empty());
             world.totals.flagged += usize::from(delivery.resend.is_some());
         }

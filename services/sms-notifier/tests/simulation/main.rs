@@ -1,5 +1,5 @@
 //! Deterministic simulation of the real store, relay, consumer and engine. A seed decides the order of steps and
-//! the failures of broker, provider and network.
+//! the failures of broker, provider, push service and network.
 //!
 //! Each run ends without faults until everything settles. Then [`check`] requires that every message is stored,
 //! every notice ended once with its reason, and any second SMS is flagged. A failure names its seed:
@@ -14,6 +14,7 @@
 mod broker;
 mod check;
 mod provider;
+mod push_service;
 mod totals;
 mod world;
 

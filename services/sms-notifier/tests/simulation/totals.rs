@@ -23,6 +23,9 @@ pub struct Totals {
     /// Texts to customers.
     pub followed: usize,
     pub mailed: usize,
+    pub failed_alerts: usize,
+    /// Texts whose recipient had looked.
+    pub taken_back: usize,
 }
 
 impl Totals {
@@ -40,6 +43,8 @@ impl Totals {
             self.days_waited,
             self.followed,
             self.mailed,
+            self.failed_alerts,
+            self.taken_back,
         ];
         counts.iter().chain(&self.crashes).all(|count| *count > 0)
     }
@@ -60,6 +65,8 @@ impl AddAssign for Totals {
         self.flagged += other.flagged;
         self.days_waited += other.days_waited;
         self.mailed += other.mailed;
+        self.failed_alerts += other.failed_alerts;
+        self.taken_back += other.taken_back;
         self.followed += other.followed;
         for (sum, more) in self.crashes.iter_mut().zip(other.crashes) {
             *sum += more;

@@ -1,5 +1,6 @@
 //! One seed's simulated world: its recipients, events and their order.
 
+mod apps;
 mod company;
 mod turns;
 
@@ -26,12 +27,15 @@ use rand::{RngExt as _, SeedableRng as _};
 use crate::broker::Broker;
 use crate::check;
 use crate::provider::{MailServer, Provider};
+use crate::push_service::Unreliable;
 use crate::totals::Totals;
 
 pub use company::{LEFT_ALONE, Talk, Talks};
 
 /// One in this many seeds simulates a company over several days.
 const SEEDS_PER_COMPANY: u64 = 5;
+/// In one of this many seeds, the recipients have the app.
+const SEEDS_PER_APP: u64 = 3;
 const ROUNDS_WITH_FAULTS: usize = 9;
 /// Rounds in which everything must settle once the faults are over.
 const ROUNDS_MAX: usize = 60;
@@ -70,11 +74,15 @@ pub struct World {
     pub recipients: Vec<Recipient>,
     /// Whether this seed simulates several days, with opening hours, answers and mails.
     pub days_pass: bool,
+    has_apps: bool,
+    /// Who looked at which chat, and when.
+    pub looks: Vec<(ConversationId, RecipientId, Timestamp)>,
     pub totals: Totals,
-    pub highest: check::Highest,
+    highest: check::Highest,
     rng: Arc<Mutex<StdRng>>,
     engine: Engine,
     mail_engine: Engine,
+    push_engine: Engine,
     broker: Broker,
     sweeper: Sweeper,
     crashes: Arc<Mutex<[usize; FaultPoint::ALL.len()]>>,
@@ -100,20 +108,7 @@ impl World {
         let recipients = replace_recipients(&store, &clock, &rng).await;
         let provider = Arc::new(Provider::new(Arc::clone(&clock), Arc::clone(&rng)));
         let (crashes, crash_rate) = (Arc::default(), Arc::new(Mutex::new(8)));
-        let options = EngineOptions {
-            keeps_files: false,
-            policy: DeliveryPolicy::default(),
-            segment_time: if days_pass { Duration::from_secs(1) } else { Duration::ZERO },
-            admin_url: "https://chat.acme.example".to_owned(),
-            link_ttl: Duration::from_secs(172_800),
-            chat_url: "https://chat.acme.example".to_owned(),
-            customer_link_ttl: Duration::from_secs(172_800),
-            is_chat_public: true,
-            is_panel_public: true,
-            has_mail: days_pass,
-            default_country: "US".parse().unwrap(),
-            flood: FloodRules { texts_max: rng.lock().unwrap().random_range(0..3) },
-        };
+        let options = options(days_pass, rng.lock().unwrap().random_range(0..3));
         let faults = script(&rng, &crashes, &crash_rate);
         let engine = Engine::new(
             store.clone(),
@@ -125,6 +120,9 @@ impl World {
         );
         Self {
             mail_engine: engine.for_mail(Arc::new(MailServer(Arc::clone(&provider)))),
+            push_engine: engine.for_pushes(Some(Arc::new(Unreliable(Arc::clone(&rng))))),
+            has_apps: seed.is_multiple_of(SEEDS_PER_APP),
+            looks: Vec::new(),
             store,
             clock,
             provider,
@@ -151,6 +149,9 @@ impl World {
     /// Runs with faults, then without until everything settles, then checks.
     pub async fn run(mut self) -> Result<Totals, String> {
         self.engine.announce().await.unwrap();
+        if self.has_apps {
+            self.install_apps().await;
+        }
         for _ in 0..ROUNDS_WITH_FAULTS {
             self.round().await?;
         }
@@ -167,6 +168,8 @@ impl World {
                 && health.oldest_mail_due_at.is_none()
                 && health.unpublished == 0
                 && self.nothing_on_its_way();
+            let quiet = quiet
+                && self.store.lost_attempts(Timestamp::from_micros(i64::MAX), 1).await.unwrap().is_empty();
             let all_planned = self.every_event_is_planned().await;
             if quiet && all_planned && (self.days_pass || self.every_end_is_known().await) {
                 match self.store.next_due_at(self.clock.now(), false).await.unwrap() {
@@ -225,6 +228,24 @@ impl World {
         !self.store.deliveries_of_conversation(chat.conversation_id, 1).await.unwrap().is_empty()
     }
 
+    pub fn now(&self) -> Timestamp {
+        self.clock.now()
+    }
+
+    async fn check_step(&mut self) -> Result<(), String> {
+        for chat in &self.started {
+            for delivery in
+                self.store.deliveries_of_conversation(chat.conversation_id, check::PAGE).await.unwrap()
+            {
+                self.highest.note(&delivery)?;
+                if !self.days_pass {
+                    check::due_in_time(self, &delivery)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
     fn draw(&self, below: u32) -> u32 {
         self.rng.lock().unwrap().random_range(0..below)
     }
@@ -254,6 +275,8 @@ impl World {
         }
         if self.days_pass {
             self.live().await;
+        } else if self.has_apps {
+            self.look_at_a_chat().await;
         }
         match self.draw(20) {
             0 => self.lose_disk().await,
@@ -261,7 +284,7 @@ impl World {
             _ => {}
         }
         self.clock.advance(Duration::from_secs(u64::from(self.draw(60))));
-        self.highest.note(&self.store, &self.started).await
+        self.check_step().await
     }
 
     /// Runs every step once without faults, then advances the clock.
@@ -286,9 +309,26 @@ impl World {
         while !self.provider.records.lock().unwrap().receipts.is_empty() {
             self.receipt().await?;
         }
-        self.highest.note(&self.store, &self.started).await?;
+        self.check_step().await?;
         self.clock.advance(Duration::from_secs(95));
         Ok(())
+    }
+}
+
+fn options(days_pass: bool, texts_max: usize) -> EngineOptions {
+    EngineOptions {
+        keeps_files: false,
+        policy: DeliveryPolicy::default(),
+        segment_time: if days_pass { Duration::from_secs(1) } else { Duration::ZERO },
+        admin_url: "https://chat.acme.example".to_owned(),
+        link_ttl: Duration::from_secs(172_800),
+        chat_url: "https://chat.acme.example".to_owned(),
+        customer_link_ttl: Duration::from_secs(172_800),
+        is_chat_public: true,
+        is_panel_public: true,
+        has_mail: days_pass,
+        default_country: "US".parse().unwrap(),
+        flood: FloodRules { texts_max },
     }
 }
 
@@ -352,6 +392,9 @@ async fn replace_recipients(store: &Store, clock: &ManualClock, rng: &Mutex<StdR
             email: Some(format!("person{number}@acme.example")),
             email_when: [MailWhen::IfTextFails, MailWhen::AtOnce, MailWhen::Never][recipients.len()],
             texts_fail: false,
+            has_device: false,
+            text_after_s: 0,
+            away_until: None,
             user_id: None,
             created_at: clock.now(),
         };

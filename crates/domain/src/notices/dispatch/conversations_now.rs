@@ -80,9 +80,14 @@ impl ConversationsNow {
             },
         );
         let person = recipients.iter().find(|person| person.id == recipient);
-        let for_mail = person.filter(|_| delivery.is_mail()).map(Recipient::for_mail);
-        let notice = (delivery.kind, &delivery.facts);
-        let (to, not_before) = recheck(notice, settings, for_mail.as_ref().or(person), chat, now)?;
+        let beside_texts = person.filter(|_| !delivery.is_text()).map(Recipient::beside_texts);
+        let (notice, people) =
+            ((delivery.kind, &delivery.facts), (beside_texts.as_ref().or(person), &**recipients));
+        // A text behind an alert is judged by the alert's time: quiet hours that have begun since do not hold it.
+        let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
+        if delivery.text_after_s > 0 && delivery.seen_at.is_some() {
+            return Err(DeliveryReason::TakenUp);
+        }
         if self.told_by_text.contains(&delivery.id) && to.is_mailed_only_without_text(delivery.kind) {
             return Err(DeliveryReason::TextArrived);
         }
@@ -92,7 +97,7 @@ impl ConversationsNow {
             to.phone.as_e164()
         };
         address.clone_into(&mut delivery.phone);
-        Ok(not_before)
+        Ok(not_before.plus(delivery.text_after()))
     }
 }
 

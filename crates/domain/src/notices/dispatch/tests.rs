@@ -38,6 +38,7 @@ impl Scene {
                 facts: NoticeFacts::default(),
                 suppressed: None,
                 due_at: NOW.minus(age).plus(held_back),
+                text_after_s: 0,
             };
             Delivery::planned(planned, NOW.minus(age))
         };
@@ -140,4 +141,13 @@ fn each_notice_is_sent_or_has_a_fate() {
     ] {
         assert_eq!(scene.dispatch(), (texts, fates), "{name}");
     }
+}
+
+#[test]
+fn a_text_behind_its_alert_goes_alone_unless_the_chat_was_seen() {
+    const MINUTE: Duration = Duration::from_secs(60);
+    let mut scene = Scene::of(&[(NEW, MINUTE, MINUTE); 3]);
+    scene.due.iter_mut().for_each(|text| text.text_after_s = 60);
+    scene.due[1].seen_at = Some(NOW);
+    assert_eq!(scene.dispatch(), (vec![1, 1], vec![(Fate::Withdrawn, Some(DeliveryReason::TakenUp))]));
 }

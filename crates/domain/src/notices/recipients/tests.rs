@@ -21,6 +21,9 @@ pub(crate) fn recipient(phone: &str, role: RecipientRole) -> Recipient {
         email: None,
         email_when: MailWhen::Never,
         texts_fail: false,
+        has_device: false,
+        text_after_s: 0,
+        away_until: None,
         user_id: None,
         created_at: clock.now(),
     }
@@ -165,7 +168,7 @@ fn what_had_to_wait_is_looked_at_again() {
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let kind = NoticeKind::Chat(NoticeType::NewChat);
     let again = |kind, settings: &NotificationSettings, owner, chat| {
-        recheck((kind, &NoticeFacts::default()), settings, owner, chat, NOW)
+        recheck((kind, &NoticeFacts::default()), settings, (owner, &[]), chat, NOW)
             .map(|(to, _)| to.phone.as_e164().to_owned())
     };
     let waits = ChatSince::default();
@@ -194,7 +197,7 @@ fn what_is_late_wakes_nobody_but_who_is_in_the_conversation() {
     let not_before = |kind, is_in_conversation| {
         let facts = NoticeFacts { is_in_conversation, ..NoticeFacts::default() };
         let notice = (NoticeKind::Chat(kind), &facts);
-        recheck(notice, &settings, Some(&owner), ChatSince::default(), NOW).unwrap().1
+        recheck(notice, &settings, (Some(&owner), &[]), ChatSince::default(), NOW).unwrap().1
     };
     assert_eq!(not_before(NoticeType::CustomerReply, false).to_string(), "2026-05-29T00:00:00Z");
     assert_eq!(not_before(NoticeType::CustomerReply, true), NOW);
@@ -221,5 +224,30 @@ fn everybody_hears_of_a_customer_whose_partner_cannot_be_told() {
     let opted_out = Recipient { disabled_reason: Some(DisabledReason::OptedOut), ..partner };
     for people in [vec![manager.clone()], vec![unwilling, manager.clone()], vec![opted_out, manager]] {
         assert_eq!(told(&people), ["+14155552672"]);
+    }
+}
+
+#[test]
+fn an_absence_rests_ordinary_notices_while_a_colleague_is_told() {
+    let back = NOW.plus(std::time::Duration::from_secs(7_200));
+    let sam = Recipient { away_until: Some(back), ..recipient("+14155552671", RecipientRole::Owner) };
+    let mia = recipient("+14155552672", RecipientRole::Manager);
+    let told_at = |kind, colleague: Recipient| {
+        let notice = Notice { kind: NoticeKind::Chat(kind), in_place_of: None, only: None };
+        let people = [sam.clone(), colleague];
+        match plan(&notice, &NotificationSettings::default(), &people, NOW)[0].disposition {
+            Disposition::Send { not_before, .. } => not_before,
+            Disposition::Suppress(reason) => panic!("{reason:?}"),
+        }
+    };
+    assert_eq!(told_at(NoticeType::NewChat, mia.clone()), back);
+    assert_eq!(told_at(NoticeType::UrgentChat, mia.clone()), NOW);
+    for nobody in [
+        Recipient { away_until: Some(back), ..mia.clone() },
+        Recipient { texts_fail: true, ..mia.clone() },
+        Recipient { verified_at: None, ..mia.clone() },
+        Recipient { types: Some([NoticeType::UrgentChat].into()), ..mia },
+    ] {
+        assert_eq!(told_at(NoticeType::NewChat, nobody), NOW);
     }
 }

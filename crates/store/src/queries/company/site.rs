@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::company::site::SiteSettings;
-use deskbell_domain::delivery::{AttemptOutcome, MAIL};
+use deskbell_domain::delivery::{AttemptOutcome, BESIDE_TEXTS};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
@@ -142,7 +142,7 @@ pub(crate) async fn segments_by_day(
         NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| !only.contains(kind)));
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
         .inner_join(deliveries::table)
-        .filter(deliveries::provider.ne(MAIL))
+        .filter(deliveries::provider.ne_all(BESIDE_TEXTS))
         .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
         .filter(attempts::started_at.ge(from))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))

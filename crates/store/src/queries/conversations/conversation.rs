@@ -92,6 +92,11 @@ pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Repl
                 && message.files == reply.files;
             return Err(ReplyAbort::Known(if same { Replied::Repeated(message) } else { Replied::Conflict }));
         }
+        if let Some(seen) = reply.last_seen_seq
+            && is_overtaken(conn, reply, seen).await?
+        {
+            return Err(ReplyAbort::Known(Replied::Overtaken));
+        }
         Ok(Replied::Created(write_reply(conn, reply, seq).await?))
     })
     .await;
@@ -99,6 +104,14 @@ pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Repl
         Ok(replied) | Err(ReplyAbort::Known(replied)) => Ok(replied),
         Err(ReplyAbort::Failed(error)) => Err(error),
     }
+}
+
+async fn is_overtaken(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResult<bool> {
+    let closed = conversations::table.find(reply.conversation_id).filter(conversations::status.eq("closed"));
+    let of_others = messages::table
+        .filter(messages::conversation_id.eq(reply.conversation_id).and(messages::seq.gt(seen)))
+        .filter(messages::author_id.is_null().or(messages::author_id.ne(reply.author_id)));
+    Ok(closed.count().get_result::<i64>(conn).await? + of_others.count().get_result::<i64>(conn).await? > 0)
 }
 
 /// Stores an answer in the caller's transaction, with no duplicate check. `None` if there is no such chat.
@@ -111,7 +124,7 @@ pub(crate) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<
 
 async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     let message = insert_reply(conn, reply, seq).await?;
-    if let Some(recipient) = reply.recipient_id {
+    if let (None, Some(recipient)) = (reply.author_id, reply.recipient_id) {
         change::claim_by_link_if_free(conn, reply.conversation_id, recipient, reply.now).await?;
     }
     end_the_wait(conn, reply, seq).await?;

@@ -2,6 +2,7 @@
 
 use deskbell_domain::delivery::{Delivery, NewDelivery};
 use deskbell_domain::notices::hand_over::Occasion;
+use deskbell_domain::notices::ways::by_all_ways;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
@@ -52,7 +53,7 @@ pub(super) struct Told<'a> {
     pub(super) event_id: EventId,
 }
 
-/// Plans text and mail for one person.
+/// Plans the notices for one person.
 pub(super) async fn tell(
     conn: &mut Conn,
     chat: &Conversation,
@@ -81,11 +82,11 @@ pub(super) async fn tell(
             facts: occasion.facts(chat.name.as_deref(), first_words, &setup.settings),
             suppressed: due_at.err(),
             due_at: due_at.unwrap_or(now),
+            text_after_s: 0,
         }
     };
-    let for_mail = setup.mail.is_some().then(|| person.for_mail());
-    let mail = for_mail.and_then(|person| notice(&person).into_mail(&person));
-    let notices = std::iter::once(notice(person)).chain(mail);
-    let notices: Vec<_> = notices.map(|notice| Delivery::planned(notice, now)).collect();
+    let texts = |people: &[Recipient]| people.iter().map(notice).collect();
+    let notices = by_all_ways(std::slice::from_ref(person), setup.mail.is_some(), &texts);
+    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
     events::insert_deliveries(conn, &notices).await
 }

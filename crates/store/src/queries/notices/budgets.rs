@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::delivery::MAIL;
+use deskbell_domain::delivery::{MAIL, PUSH};
 use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
 use deskbell_domain::reaching::SenderKind;
 use diesel::QueryResult;
@@ -59,7 +59,7 @@ pub(crate) async fn save(
 }
 
 pub(crate) async fn has_sender_besides(conn: &mut Conn, sender: &str) -> QueryResult<bool> {
-    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL]));
+    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH]));
     diesel::select(diesel::dsl::exists(others)).get_result(conn).await
 }
 
@@ -98,7 +98,7 @@ pub(crate) async fn announce(
         .execute(conn)
         .await?;
     if is_alone {
-        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL]));
+        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH]));
         diesel::update(others).set(dsl::kind.eq(None::<&str>)).execute(conn).await?;
     }
     Ok(())

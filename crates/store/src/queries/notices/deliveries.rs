@@ -1,6 +1,6 @@
 use std::collections::HashMap;
 
-use deskbell_domain::delivery::{DRY_RUN, Delivery, DeliveryReason, MAIL, URGENT_BELOW};
+use deskbell_domain::delivery::{BESIDE_TEXTS, DRY_RUN, Delivery, DeliveryReason, MAIL, PUSH, URGENT_BELOW};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -146,11 +146,11 @@ pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryR
 const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
 
 pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
-    let is_text = deliveries::provider.ne(MAIL);
+    let is_text = || deliveries::provider.ne_all(BESIDE_TEXTS);
     let due =
         || deliveries::table.filter(deliveries::state.eq_any(UNSETTLED)).filter(deliveries::due_at.le(now));
     let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
-        .filter(is_text)
+        .filter(is_text())
         .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
         .first(conn)
         .await?;
@@ -164,7 +164,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .await?;
     let unknown = deliveries::table
         .filter(deliveries::state.eq("unknown").and(deliveries::acknowledged_at.is_null()))
-        .filter(deliveries::reason.eq_any(TO_SEE_TO))
+        .filter(deliveries::reason.eq_any(TO_SEE_TO).and(deliveries::provider.ne(PUSH)))
         .count()
         .get_result(conn)
         .await?;
@@ -174,12 +174,13 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
     let circuit = budgets::open_circuit(conn, now).await?;
     let people = recipients::list(conn).await?;
     let is_enabled = settings::settings(conn).await?.settings.enabled;
-    let latest = deliveries::table.filter(is_text).order(deliveries::id.desc()).select(deliveries::provider);
+    let latest =
+        deliveries::table.filter(is_text()).order(deliveries::id.desc()).select(deliveries::provider);
     let provider: Option<String> = latest.first(conn).await.optional()?;
     let failure_code: Option<Option<i32>> = attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::ended_at.is_not_null())
-        .filter(is_text)
+        .filter(is_text())
         .filter(deliveries::recipient_id.is_not_null())
         .order(attempts::started_at.desc())
         .select(attempts::code)

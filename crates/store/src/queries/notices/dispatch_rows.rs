@@ -169,7 +169,7 @@ async fn latest(
         .load(conn)
         .await?;
     let planned = planned.iter().filter(|planned| planned.next_at.is_some_and(|at| at <= now));
-    Ok(LatestNotices::of(rows.iter().chain(planned).filter(|row| row.is_mail() == request.is_mail())))
+    Ok(LatestNotices::of(rows.iter().chain(planned).filter(|row| request.is_same_way(row))))
 }
 
 /// Reads nothing if none of the due notices can be held back.

@@ -67,11 +67,11 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
             .into_iter()
             .filter(|delivery| put_off.contains(&delivery.id))
             .filter(|delivery| delivery.next_at.is_some_and(|at| at.is_ahead_of(now)))
-            .map(|put_off| Delivery {
-                due_at: put_off.due_at.min(now),
-                next_at: Some(now),
-                updated_at: now,
-                ..put_off
+            .map(|put_off| {
+                // A text stays behind its alert, which is due now.
+                let behind = if put_off.reason.is_none() { put_off.text_after() } else { Duration::ZERO };
+                let due_at = put_off.due_at.min(now.plus(behind));
+                Delivery { due_at, next_at: Some(due_at.max(now)), updated_at: now, ..put_off }
             })
             .collect();
         write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await?;

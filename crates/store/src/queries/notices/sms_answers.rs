@@ -242,6 +242,7 @@ async fn send(
             recipient_id: Some(sender),
             body: body.into_string(),
             files: (*files).clone(),
+            last_seen_seq: None,
             now: how.clock.now(),
         };
         if let Some(message) = conversation::add_reply(conn, &reply).await? {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use deskbell_domain::delivery::{
-    Delivery, DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number,
+    BESIDE_TEXTS, Delivery, DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number,
 };
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
@@ -12,6 +12,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::alerts::pushes;
 use super::company::settings;
 use super::{Conn, PipelinedConn, budgets};
 use crate::model::claim::{AppliedChange, DeliveryChange};
@@ -109,12 +110,18 @@ struct Consequences {
     phones: BTreeMap<(RecipientId, String), Fate>,
     refunds: Vec<(u32, Timestamp)>,
     circuit: Option<(Timestamp, Option<u32>)>,
+    /// Alerts that no push service has accepted, and when.
+    failed_alerts: Vec<(DeliveryId, Timestamp)>,
 }
 
 impl Consequences {
     fn note(&mut self, transition: &Transition, delivery: &Delivery, attempt: &Attempt) {
         // Texts to customers do not count toward the alerts' cap, and their failures must not stop alerts.
         if delivery.is_to_customer() {
+            return;
+        }
+        if delivery.is_push() {
+            self.failed_alerts.extend(transition.reason.map(|_| (delivery.id, delivery.updated_at)));
             return;
         }
         if transition.refund {
@@ -130,12 +137,15 @@ impl Consequences {
             (DeliveryState::Failed | DeliveryState::Undelivered, _) => Fate::Failed(None),
             _ => return,
         };
-        if let Some(recipient) = delivery.recipient_id.filter(|_| !delivery.is_mail()) {
+        if let Some(recipient) = delivery.recipient_id.filter(|_| delivery.is_text()) {
             self.phones.insert((recipient, delivery.phone.clone()), fate);
         }
     }
 
     async fn write(&self, conn: &mut Conn, sender: &str) -> QueryResult<()> {
+        for (alert, at) in &self.failed_alerts {
+            pushes::hasten_texts(conn, *alert, *at).await?;
+        }
         for ((recipient, phone), fate) in &self.phones {
             note_fate(conn, *recipient, phone, *fate).await?;
         }
@@ -200,7 +210,7 @@ async fn last_ends(conn: &mut Conn, recipient: RecipientId, phone: &str) -> Quer
     let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
     deliveries::table
         .filter(deliveries::recipient_id.eq(recipient))
-        .filter(deliveries::phone.eq(phone))
+        .filter(deliveries::phone.eq(phone).and(deliveries::provider.ne_all(BESIDE_TEXTS)))
         .filter(deliveries::state.eq_any(["sent", "delivered", "undelivered", "failed"]))
         .filter(was_sent)
         .order(deliveries::id.desc())

@@ -12,7 +12,7 @@ use diesel_async::RunQueryDsl;
 use super::company::settings;
 use super::conversations::change;
 use super::events::insert_deliveries;
-use super::{Conn, PipelinedConn, audit, links};
+use super::{Conn, PipelinedConn, absences, audit, links};
 use crate::model::admin::AuditEntry;
 use crate::model::claim::PlanUnreachable;
 use crate::model::conversation::Assignee;
@@ -65,7 +65,11 @@ pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Option
 async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()> {
     let Some(user) = recipient.user_id else { return Ok(()) };
     let others = dsl::recipients.filter(dsl::user_id.eq(user)).filter(dsl::id.ne(recipient.id));
-    diesel::update(others).set(dsl::user_id.eq(None::<UserId>)).execute(conn).await.map(drop)
+    let unlinked = diesel::update(others).set((dsl::user_id.eq(None::<UserId>), dsl::text_after_s.eq(0)));
+    match unlinked.returning(dsl::id).get_result(conn).await.optional()? {
+        Some(other) => absences::end(conn, other).await,
+        None => Ok(()),
+    }
 }
 
 /// Returns false if the number is taken.
@@ -86,6 +90,7 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
             dsl::verified_at.eq(recipient.verified_at),
             dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
             dsl::texts_fail.eq(recipient.texts_fail),
+            dsl::text_after_s.eq(recipient.text_after_s),
             dsl::created_at.eq(recipient.created_at),
         ))
         .on_conflict(dsl::phone)
@@ -103,6 +108,7 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
         .then(|| dsl::quiet_hours.eq(document(&recipient.quiet_hours)));
     if before.user_id != recipient.user_id {
         leave_user_to(conn, recipient).await?;
+        absences::end(conn, recipient.id).await?;
     }
     let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(recipient.id)))
         .set((
@@ -118,6 +124,7 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
             dsl::verified_at.eq(recipient.verified_at),
             dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
             dsl::texts_fail.eq(recipient.texts_fail),
+            dsl::text_after_s.eq(recipient.text_after_s),
         ))
         .execute(conn)
         .await?;
@@ -241,6 +248,10 @@ pub(crate) async fn edit_locked_recipient(
     };
     let (before, was_told) = (recipient.clone(), settings::is_anybody_told(conn).await?);
     let entry = edit(&mut recipient);
+    if recipient.user_id != before.user_id {
+        // It was the choice of whoever had the alerts before.
+        recipient.text_after_s = 0;
+    }
     update(conn, &before, &recipient).await?;
     settings::note_change(conn, now).await?;
     settings::tell_of_all_who_wait(conn, was_told, now).await?;

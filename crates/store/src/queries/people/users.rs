@@ -47,14 +47,6 @@ pub(crate) async fn colleagues(conn: &mut Conn, limit: i64) -> QueryResult<Vec<C
     users::table.order(users::id).limit(limit).select(Colleague::as_select()).load(conn).await
 }
 
-pub(crate) async fn set_away(conn: &mut Conn, id: UserId, until: Option<Timestamp>) -> QueryResult<()> {
-    diesel::update(users::table.filter(users::id.eq(id)))
-        .set(users::away_until.eq(until))
-        .execute(conn)
-        .await
-        .map(drop)
-}
-
 pub(crate) async fn by_email(conn: &mut Conn, email: &str) -> QueryResult<Option<User>> {
     users::table.filter(users::email.eq(email)).select(User::as_select()).first(conn).await.optional()
 }

@@ -134,6 +134,7 @@ pub(crate) async fn deliver(
         facts: NoticeFacts { business_name: setup.settings.business_name.clone(), ..facts },
         suppressed: to.as_ref().err().copied(),
         due_at: now,
+        text_after_s: 0,
     };
     let delivery = Delivery {
         recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),

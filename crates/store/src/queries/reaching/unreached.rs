@@ -6,6 +6,7 @@ use deskbell_domain::conversations::thanks::needs_no_answer;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, NewDelivery};
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::ways::by_all_ways;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Texting, Unreached};
@@ -161,17 +162,12 @@ pub(crate) async fn tell(
         facts: facts.clone(),
         suppressed: None,
         due_at,
+        text_after_s: 0,
     };
-    let (facts, told) = unreached.notices(&setup.rules(), now);
-    let mut notices: Vec<_> =
-        told.into_iter().map(|(person, due_at)| notice(&facts, person, due_at)).collect();
-    if setup.mail.is_some() {
-        let recipients: &[_] = &setup.recipients.iter().map(Recipient::for_mail).collect::<Vec<_>>();
+    let notices = by_all_ways(&setup.recipients, setup.mail.is_some(), &|recipients| {
         let (facts, told) = unreached.notices(&Texting { recipients, ..setup.rules() }, now);
-        notices.extend(
-            told.into_iter().filter_map(|(person, due_at)| notice(&facts, person, due_at).into_mail(person)),
-        );
-    }
+        told.into_iter().map(|(person, due_at)| notice(&facts, person, due_at)).collect()
+    });
     let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
     events::insert_deliveries(conn, &notices).await
 }

@@ -27,7 +27,7 @@ pub fn looked_after(
     for recipient in &world.recipients {
         let own = deliveries
             .iter()
-            .filter(|delivery| delivery.recipient_id == Some(recipient.id) && !delivery.is_mail());
+            .filter(|delivery| delivery.recipient_id == Some(recipient.id) && delivery.is_text());
         let told: Vec<Timestamp> = own
             .filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)))
             .flat_map(|delivery| {
@@ -69,7 +69,7 @@ pub fn sleeps_well(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Re
         || delivery.is_to_customer()
         || (delivery.kind == NoticeKind::CustomerUnreached && delivery.facts.is_in_conversation)
         || matches!(delivery.kind, NoticeKind::Chat(NoticeType::CustomerReply) | NoticeKind::DailyLimit);
-    if !may_ring && is_quiet(world.settings.quiet_hours.as_ref(), sent_at) {
+    if !may_ring && is_quiet(world.settings.quiet_hours.as_ref(), sent_at.minus(delivery.text_after())) {
         return Err(format!("{:?}, planned at {}, rang at {sent_at}", delivery.kind, delivery.created_at));
     }
     Ok(())

@@ -102,6 +102,7 @@ impl World {
             recipient_id: self.recipients.get(number).map(|recipient| recipient.id),
             body: format!("On my way, {}", self.talks[&id].messages),
             files: Default::default(),
+            last_seen_seq: None,
             now,
         };
         self.store.reply(&reply).await.unwrap();
@@ -134,7 +135,7 @@ impl World {
 
     /// Claims whatever is due, as fast as the sender may send.
     pub(super) async fn claim_all(&mut self) {
-        for engine in [&self.engine, &self.mail_engine] {
+        for engine in [&self.engine, &self.mail_engine, &self.push_engine] {
             loop {
                 let claim = engine.claim(100, false).await.unwrap();
                 self.claimed.extend(claim.attempts);

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use deskbell_bus::Event;
+use deskbell_domain::delivery::{MAIL, PUSH};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::people::token::{TokenHash, VisitorToken};
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
@@ -154,6 +155,9 @@ impl World {
         let limit = 1 + usize::try_from(self.draw(6)).unwrap();
         let claim = self.engine.claim(limit, urgent_only).await.unwrap();
         self.claimed.extend(claim.attempts);
+        if self.has_apps {
+            self.claimed.extend(self.push_engine.claim(limit, urgent_only).await.unwrap().attempts);
+        }
         if self.days_pass {
             self.claimed.extend(self.mail_engine.claim(limit, urgent_only).await.unwrap().attempts);
         }
@@ -165,9 +169,13 @@ impl World {
         }
         let claimed =
             self.claimed.swap_remove(usize::try_from(self.draw(1_000)).unwrap() % self.claimed.len());
-        let engine = if claimed.delivery.is_mail() { &self.mail_engine } else { &self.engine };
+        let engine = match &*claimed.delivery.provider {
+            MAIL => &self.mail_engine,
+            PUSH => &self.push_engine,
+            _ => &self.engine,
+        };
         match engine.send(&claimed).await {
-            Ok(ended) if claimed.delivery.is_mail() => engine.settle(&[ended]).await.unwrap(),
+            Ok(ended) if !claimed.delivery.is_text() => engine.settle(&[ended]).await.unwrap(),
             Ok(ended) => self.ended.push(ended),
             Err(_crash) => self.die(),
         }
@@ -203,6 +211,7 @@ impl World {
         self.engine.expire().await.unwrap();
         self.engine.reconcile().await.unwrap();
         self.mail_engine.reconcile().await.unwrap();
+        self.push_engine.reconcile().await.unwrap();
         self.engine.ask().await.unwrap();
     }
 

@@ -1,0 +1,116 @@
+//! One notice by all ways: text, mail, and alert in the app.
+//!
+//! A text is planned together with its alert, and is only due later. So nothing about an alert has to succeed for the
+//! text to go out.
+
+use std::time::Duration;
+
+use super::kind::NoticeKind;
+use crate::delivery::{DRY_RUN, DeliveryRecipient, MAIL, NewDelivery, PUSH};
+use crate::people::recipient::Recipient;
+
+/// Plans a notice's texts to a list of people.
+pub type PlanTexts<'a> = dyn Fn(&[Recipient]) -> Vec<NewDelivery> + 'a;
+
+pub fn by_all_ways(recipients: &[Recipient], has_mail: bool, texts: &PlanTexts<'_>) -> Vec<NewDelivery> {
+    let mut planned = texts(recipients);
+    let has_devices = recipients.iter().any(|person| person.has_device);
+    if !has_mail && !has_devices {
+        return planned;
+    }
+    let people: Vec<_> = recipients.iter().map(Recipient::beside_texts).collect();
+    let like_texts = |is_wanted: bool| {
+        let texts = if is_wanted { texts(&people) } else { Vec::new() };
+        texts.into_iter().filter(|text| text.suppressed.is_none()).filter_map(|text| {
+            let to = text.recipient.as_ref()?.id;
+            Some((text, people.iter().find(|person| person.id == to)?))
+        })
+    };
+    planned.extend(like_texts(has_mail).filter_map(|(text, person)| mail(text, person)));
+    for (text, person) in like_texts(has_devices).filter(|(text, person)| is_pushed(text.kind, person)) {
+        let mut push = NewDelivery { provider: PUSH, ..text };
+        for other in planned.iter_mut().filter(|other| is_to(other, person)) {
+            // A release without alerts takes this one for a text, and would drop an earlier one in its favour.
+            (push.id, other.id) = (push.id.min(other.id), push.id.max(other.id));
+            stay_behind(other, person);
+        }
+        planned.push(push);
+    }
+    planned
+}
+
+fn mail(text: NewDelivery, person: &Recipient) -> Option<NewDelivery> {
+    let due_at = text.due_at.plus(person.mail_delay(text.kind, text.provider != DRY_RUN)?);
+    let recipient = DeliveryRecipient { phone: person.mailed_at()?.to_owned(), ..person.into() };
+    Some(NewDelivery { provider: MAIL, recipient: Some(recipient), due_at, ..text })
+}
+
+/// What answers a text, or replaces its link, belongs among the texts.
+fn is_pushed(kind: NoticeKind, person: &Recipient) -> bool {
+    person.has_device && !matches!(kind, NoticeKind::AnswerReceipt | NoticeKind::NewLink)
+}
+
+fn is_to(notice: &NewDelivery, person: &Recipient) -> bool {
+    notice.suppressed.is_none() && notice.recipient.as_ref().is_some_and(|to| to.id == person.id)
+}
+
+/// A mail that stands in for a failed text waits with that text. Emergencies never wait.
+fn stay_behind(notice: &mut NewDelivery, person: &Recipient) {
+    let is_ordinary = matches!(notice.kind, NoticeKind::Chat(_)) && !notice.kind.is_urgent();
+    if is_ordinary && (notice.provider != MAIL || person.is_mailed_only_without_text(notice.kind)) {
+        notice.text_after_s = person.text_after_s;
+        notice.due_at = notice.due_at.plus(Duration::from_secs(person.text_after_s.unsigned_abs().into()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::delivery::{DeliveryReason, TWILIO};
+    use crate::ids::{DeliveryId, EventId};
+    use crate::notices::kind::NoticeType::{NewChat, UrgentChat};
+    use crate::notices::recipients::tests::{NOW, recipient};
+    use crate::people::recipient::{DisabledReason, MailWhen, RecipientRole};
+    use crate::time::ManualClock;
+
+    /// The ways by which it is sent, each with the seconds until it is due.
+    fn ways(kind: NoticeKind, person: Recipient) -> Vec<(&'static str, u64)> {
+        let clock = ManualClock::new(NOW);
+        let text = |person: &Recipient| NewDelivery {
+            id: DeliveryId::mint(&clock),
+            event_id: EventId::mint(&clock),
+            conversation_id: None,
+            recipient: Some(person.into()),
+            provider: TWILIO,
+            kind,
+            facts: Default::default(),
+            suppressed: person.disabled_reason.map(|_| DeliveryReason::RecipientDisabled),
+            due_at: NOW,
+            text_after_s: 0,
+        };
+        let planned = by_all_ways(&[person], true, &|people| people.iter().map(text).collect());
+        let sent = planned.iter().filter(|way| way.suppressed.is_none());
+        sent.map(|way| (way.provider, way.due_at.since(NOW).as_secs())).collect()
+    }
+
+    #[test]
+    fn only_an_ordinary_text_stays_behind_its_alert() {
+        let sam = Recipient {
+            has_device: true,
+            text_after_s: 60,
+            ..recipient("+14155552671", RecipientRole::Owner)
+        };
+        let mailed =
+            |email_when| Recipient { email: Some("sam@example.com".to_owned()), email_when, ..sam.clone() };
+        let stopped = Recipient { disabled_reason: Some(DisabledReason::OptedOut), ..sam.clone() };
+        let new = NoticeKind::Chat(NewChat);
+        assert_eq!(ways(new, sam.clone()), [(TWILIO, 60), (PUSH, 0)]);
+        assert_eq!(ways(new, Recipient { has_device: false, ..sam.clone() }), [(TWILIO, 0)]);
+        assert_eq!(ways(new, stopped), [(PUSH, 0)]);
+        assert_eq!(ways(new, mailed(MailWhen::AtOnce)), [(TWILIO, 60), (MAIL, 0), (PUSH, 0)]);
+        assert_eq!(ways(new, mailed(MailWhen::IfTextFails)), [(TWILIO, 60), (MAIL, 360), (PUSH, 0)]);
+        assert_eq!(ways(NoticeKind::Chat(UrgentChat), sam.clone()), [(TWILIO, 0), (PUSH, 0)]);
+        assert_eq!(ways(NoticeKind::HandedOver, sam.clone()), [(TWILIO, 0), (PUSH, 0)]);
+        assert_eq!(ways(NoticeKind::AnswerReceipt, sam), [(TWILIO, 0)]);
+    }
+}

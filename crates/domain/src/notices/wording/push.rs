@@ -1,0 +1,84 @@
+//! The version of a text that the app shows as an alert.
+
+use std::fmt;
+
+use super::ComposeInput;
+use crate::conversations::body::preview;
+use crate::notices::kind::NoticeKind;
+use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UrgentChat};
+use crate::sms::unlink::unlink;
+
+/// In characters. With four bytes each, an alert stays within the 2,048 bytes to which all are padded.
+const NAME_MAX: usize = 60;
+const BODY_MAX: usize = 200;
+
+/// `Display` gives the form stored in the log: title, words and link, a line each.
+#[derive(Debug, Default)]
+pub struct PushText {
+    pub title: String,
+    pub body: String,
+    pub link: String,
+}
+
+impl PushText {
+    /// Phones offer to open addresses in an alert, so none in a customer's words stays one.
+    pub fn notice(input: &ComposeInput<'_>) -> Self {
+        let name = input.customer_name.map(|name| unlink(&preview(name, NAME_MAX)));
+        let is_news = input.bundle.is_none() && input.waiting_s == 0;
+        let title = match (input.kind, name) {
+            (NoticeKind::Test, _) => "Test alarm".to_owned(),
+            (_, None) => input.first_words(),
+            (NoticeKind::Chat(NewChat | OfflineHours | CustomerReply), Some(name)) if is_news => name,
+            (NoticeKind::Chat(UrgentChat), Some(name)) if is_news => format!("URGENT: {name}"),
+            (_, Some(name)) => format!("{}{}{name}", input.first_words(), input.headline().before_name),
+        };
+        let mut body = unlink(&preview(input.preview, BODY_MAX));
+        // In a text, our own words follow a colon.
+        if let Some(first) = body.get_mut(..1).filter(|_| !matches!(input.kind, NoticeKind::Chat(_))) {
+            first.make_ascii_uppercase();
+        }
+        // In a text, the link follows here.
+        if input.kind.rules().panel_page.is_some() {
+            body.push_str(" tap here.");
+        }
+        Self { title, body, link: input.link.to_owned() }
+    }
+
+    /// Reads the `Display` form.
+    pub fn parse(displayed: &str) -> Self {
+        let mut lines = displayed.split('\n').map(str::to_owned);
+        let mut next = || lines.next().unwrap_or_default();
+        Self { title: next(), body: next(), link: next() }
+    }
+}
+
+impl fmt::Display for PushText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}\n{}\n{}", self.title, self.body, self.link)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{MaxLength, OtherScripts};
+    use super::*;
+
+    #[test]
+    fn a_customers_lines_do_not_become_the_link() {
+        let link = "https://panel.example/inbox";
+        let alert = PushText::notice(&ComposeInput {
+            business_name: "Acme",
+            kind: NoticeKind::Chat(UrgentChat),
+            waiting_s: 0,
+            bundle: None,
+            customer_name: Some("Ada\nX"),
+            preview: &"Help\r\nevil.example\n".repeat(50),
+            link,
+            max_length: MaxLength::ONE_SEGMENT,
+            other_scripts: OtherScripts::Named,
+        });
+        let read = PushText::parse(&alert.to_string());
+        assert_eq!((&*read.title, &*read.link), ("URGENT: Ada X", link));
+        assert!(read.body.starts_with("Help evil. example Help") && read.body.len() < 250, "{}", read.body);
+    }
+}

@@ -1,0 +1,83 @@
+use deskbell_domain::conversations::body::mailable;
+use serde::Deserialize;
+use url::{Host, Url};
+
+use super::check::{Check, Section};
+use super::{Reach, Settings, values};
+
+/// `[push]`: alerts in the app.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PushSettings {
+    enabled: bool,
+    contact: Option<String>,
+    /// Push services besides those of the browsers' makers.
+    #[serde(deserialize_with = "values::parsed_list")]
+    pub services: Vec<Url>,
+}
+
+impl PushSettings {
+    /// Apple refuses a contact at a name that only one network knows.
+    fn mailto(&self) -> Option<String> {
+        let address = mailable(self.contact.as_deref()?.trim().trim_start_matches("mailto:"))?;
+        let host = format!("https://{}", address.rsplit_once('@')?.1).parse().ok()?;
+        is_public(&host).then(|| format!("mailto:{address}"))
+    }
+}
+
+fn is_public(url: &Url) -> bool {
+    url.scheme() == "https"
+        && matches!(url.host(), Some(Host::Domain(_)))
+        && Reach::of(url) == Reach::Everywhere
+}
+
+impl Section for PushSettings {
+    fn check(&self, check: &mut Check<'_>) {
+        let is_usable = self.contact.is_none() || self.mailto().is_some();
+        check.expect("contact", is_usable, "expected a public mail address, such as office@example.com");
+        for service in &self.services {
+            check.base_url("services", service);
+        }
+    }
+}
+
+impl Settings {
+    /// Whom the push services can ask about this server's alerts (RFC 8292), or why alerts are off.
+    pub fn push_contact(&self) -> Result<String, &'static str> {
+        if !self.push.enabled {
+            return Err("DESKBELL__PUSH__ENABLED is false.");
+        }
+        let panel = &self.public.admin_url;
+        let contact =
+            self.push.mailto().or_else(|| is_public(panel).then(|| panel.origin().ascii_serialization()));
+        contact.ok_or("Give the panel a public https address in PUBLIC_ADMIN_URL, or set DESKBELL__PUSH__CONTACT to your mail address.")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn alerts_need_a_contact_that_apple_accepts() {
+        let contact = |variables: &[(&str, &str)]| {
+            let environment = variables.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+            Settings::from_sources(None, environment).map(|settings| settings.push_contact().ok()).ok()
+        };
+        let (panel, given) = ("PUBLIC_ADMIN_URL", "DESKBELL__PUSH__CONTACT");
+        let public = (panel, "https://panel.example.com/");
+        assert_eq!(contact(&[public]), Some(Some("https://panel.example.com".to_owned())));
+        for typed in ["sam@example.com", "mailto:sam@example.com", "mailto: Sam@example.com"] {
+            assert_eq!(contact(&[(given, typed)]), Some(Some("mailto:sam@example.com".to_owned())));
+        }
+        for off in
+            [&[][..], &[(panel, "https://desk.local")], &[public, ("DESKBELL__PUSH__ENABLED", "false")]]
+        {
+            assert_eq!(contact(off), Some(None), "{off:?}");
+        }
+        assert_eq!(
+            [contact(&[(given, "sam@localhost")]), contact(&[(given, "sam@desk.local")])],
+            [None, None]
+        );
+    }
+}

@@ -1,0 +1,39 @@
+//! Alerts in the app: the devices, the server's key, and the texts that wait behind an alert.
+
+use deskbell_domain::delivery::Delivery;
+use deskbell_domain::people::device::{Device, DeviceFate};
+use deskbell_domain::{ConversationId, DeliveryId, DeviceId, RecipientId, Timestamp, UserId};
+
+use crate::backend::methods;
+use crate::model::alert::Alerted;
+use crate::model::conversation::Assignee;
+
+methods! {
+    in alerts:
+
+    /// Keeps the first key that it is ever given.
+    pub change offer_push_key(private: &[u8], public: &[u8], now: Timestamp) -> () = devices::offer_key;
+    pub read public_push_key() -> Option<Vec<u8>> = devices::public_key;
+
+    /// Oldest first.
+    pub read devices_of(user: UserId) -> Vec<Device> = devices::of_user;
+    /// Replaces any other device of that login or with that endpoint. `None` if the user has too many.
+    pub change save_device(user: UserId, device: &Device) -> Option<Device> = devices::save;
+    /// Passes over a device that is not the user's.
+    pub change remove_device(user: UserId, id: DeviceId) -> () = devices::remove;
+    pub change note_device(id: DeviceId, fate: DeviceFate, now: Timestamp) -> () = devices::note;
+    /// Each with the name of its recipient.
+    pub read failing_devices() -> Vec<(Device, String)> = devices::failing;
+    pub change forget_failing_devices(before: Timestamp) -> usize = devices::forget_failing;
+    /// `None` if the recipient is gone or has no user, or there is no key.
+    pub read alerted(recipient: RecipientId) -> Option<Alerted> = devices::alerted;
+
+    /// Plans an alert that has no event.
+    pub change plan_alert(alert: &Delivery) -> () = pushes::plan;
+    /// Passes over a device or an alert that is not the user's.
+    pub change note_shown(user: UserId, device: DeviceId, alert: DeliveryId, now: Timestamp) -> () = pushes::note_shown;
+    /// Takes back the texts that wait for this person, unless the chat has a message after `seq`.
+    pub change note_looked(chat: ConversationId, by: Assignee, seq: i64, now: Timestamp) -> () = pushes::note_looked;
+    /// Takes back the texts that wait for anybody.
+    pub change note_taken(chat: ConversationId, by: Assignee, now: Timestamp) -> () = pushes::note_taken;
+}

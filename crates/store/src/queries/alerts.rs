@@ -1,0 +1,6 @@
+//! Alerts in the app.
+
+use super::*;
+
+pub(crate) mod devices;
+pub(crate) mod pushes;

@@ -1,0 +1,37 @@
+diesel::table! {
+    use crate::sql::{Binary, Instant, Integer};
+    push_keys (id) {
+        id -> Integer,
+        private_key -> Binary,
+        public_key -> Binary,
+        created_at -> Instant,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Binary, Id, Instant, Nullable, Text};
+    push_devices (id) {
+        id -> Id,
+        user_id -> Id,
+        session -> Binary,
+        endpoint -> Text,
+        p256dh -> Binary,
+        auth -> Binary,
+        name -> Text,
+        created_at -> Instant,
+        shown_at -> Nullable<Instant>,
+        failing_since -> Nullable<Instant>,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Id, Instant, Nullable};
+    absences (id) {
+        id -> Id,
+        recipient_id -> Id,
+        from_at -> Instant,
+        until_at -> Instant,
+        created_by -> Nullable<Id>,
+        created_at -> Instant,
+    }
+}
