@@ -96,6 +96,7 @@ pub(crate) fn about(recipient: &Recipient) -> Value {
         "role": recipient.role,
         "types": recipient.types,
         "quiet_hours": recipient.quiet_hours,
+        "text_after_s": recipient.text_after_s,
         "position": recipient.position,
         "verified": recipient.verified_at.is_some(),
         "disabled_reason": recipient.disabled_reason,

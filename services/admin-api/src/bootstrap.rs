@@ -202,6 +202,9 @@ fn without_repeats(numbers: FirstRecipients, clock: &dyn Clock) -> Vec<Recipient
             email: None,
             email_when: MailWhen::Never,
             texts_fail: false,
+            has_device: false,
+            text_after_s: 0,
+            away_until: None,
             created_at: clock.now(),
         });
     }

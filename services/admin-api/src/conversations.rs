@@ -4,4 +4,5 @@ pub(crate) mod answer;
 pub(crate) mod change;
 mod follow_up;
 pub(crate) mod same_customer;
+pub(crate) mod take_back_texts;
 pub(crate) mod tell_others;

@@ -1,5 +1,6 @@
 //! The JSON API, one file per endpoint.
 
+pub(crate) mod alerts;
 pub(crate) mod blocked_numbers;
 pub(crate) mod conversations;
 pub(crate) mod follow;

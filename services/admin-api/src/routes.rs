@@ -8,8 +8,8 @@ use deskbell_http::{DocumentedRoute, get_or_head};
 
 use crate::access::{Access, gate};
 use crate::endpoints::{
-    blocked_numbers, conversations, follow, follow_ups, invitations, me, notifications, operations, people,
-    quick_replies, session, setup, site,
+    alerts, blocked_numbers, conversations, follow, follow_ups, invitations, me, notifications, operations,
+    people, quick_replies, session, setup, site,
 };
 use crate::{link_pages, panel};
 
@@ -71,6 +71,12 @@ api! {
     User:   me::add_passkey,
     User:   me::begin_passkey,
     User:   me::remove_passkey,
+    User:   alerts::show,
+    User:   alerts::edit,
+    User:   alerts::save_device,
+    User:   alerts::remove_device,
+    User:   alerts::test,
+    User:   alerts::note_shown,
     User:   people::list_users,
     Admin:  people::add_user,
     Admin:  people::edit_user,

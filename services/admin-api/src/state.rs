@@ -7,6 +7,7 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, RecipientId, Timestamp, UserId};
 use deskbell_files::Files;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
+use deskbell_push::Services;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
@@ -26,6 +27,8 @@ const CONFIRMATIONS_PER_HOUR: u32 = 60;
 /// Pending challenges are stored and capped, so one network must not be able to fill the cap.
 const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 
+/// They cost nothing, and finding the right switch on a phone takes several.
+const TEST_ALERTS_PER_HOUR: u32 = 30;
 const NEW_LINKS_PER_HOUR: u32 = 3;
 /// Shared by all users, because each run queries the provider.
 const DOCTORS_PER_MINUTE: u32 = 10;
@@ -77,6 +80,7 @@ pub(crate) struct Limits {
     pub(crate) confirmations: RateLimiter<UserId>,
     pub(crate) challenges_by_network: NetworkLimiter,
     pub(crate) tests: RateLimiter<()>,
+    pub(crate) test_alerts: RateLimiter<UserId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
 }
@@ -92,6 +96,7 @@ impl Limits {
             confirmations: RateLimiter::per_hour(CONFIRMATIONS_PER_HOUR),
             challenges_by_network: NetworkLimiter::per_minute(CHALLENGES_PER_IP_PER_MINUTE),
             tests: RateLimiter::per_hour(settings.admin.test_notifications_per_hour),
+            test_alerts: RateLimiter::per_hour(TEST_ALERTS_PER_HOUR),
             new_links: RateLimiter::per_hour(NEW_LINKS_PER_HOUR),
             doctor: RateLimiter::per_minute(DOCTORS_PER_MINUTE),
         }
@@ -123,6 +128,9 @@ pub(crate) struct Site {
     /// For how many days backups keep what was deleted; 0 where Deskbell makes none.
     pub(crate) backup_days: u16,
     pub(crate) doctor: Doctor,
+    /// Why no alerts are sent, if none are.
+    pub(crate) alerts_off: Option<&'static str>,
+    pub(crate) push_services: Services,
 }
 
 impl Site {
@@ -140,6 +148,8 @@ impl Site {
             chat_url: settings.public.chat_url.clone(),
             backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
             doctor: Doctor::new(settings).of_one_service(),
+            alerts_off: settings.push_contact().err(),
+            push_services: Services::new(&settings.push.services),
         }
     }
 

@@ -1,5 +1,6 @@
 //! API response types. They are built from rows and decide what each role may see.
 
+pub(crate) mod alerts;
 pub(crate) mod conversation;
 pub(crate) mod cost;
 pub(crate) mod customers;

@@ -6,6 +6,7 @@ use std::time::Duration;
 use actix_web::dev::Payload;
 use actix_web::http::StatusCode;
 use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
+use deskbell_domain::people::device::Device;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
@@ -55,6 +56,11 @@ impl CurrentUser {
         Err(problem.with_detail(
             "log in again, or confirm with your password or a passkey: POST /api/v1/session/confirm",
         ))
+    }
+
+    /// Whether the device belongs to this login.
+    pub(crate) fn is_at(&self, device: &Device) -> bool {
+        device.session == self.session.as_bytes()
     }
 
     pub(crate) fn is_admin(&self) -> bool {

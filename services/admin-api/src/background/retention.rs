@@ -4,6 +4,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use deskbell_domain::people::device::FAILING_MAX;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_runtime::settings::RetentionSettings;
@@ -57,6 +58,7 @@ impl RetentionSweeper {
     async fn sweep(&self) -> StoreResult<usize> {
         let now = self.clock.now();
         self.store.forget_sessions(now).await?;
+        self.store.forget_failing_devices(now.minus(FAILING_MAX)).await?;
         self.store.forget_links(now.minus(LINKS_KEPT)).await?;
         self.store.forget_invitations(now.minus(LINKS_KEPT)).await?;
         self.store.forget_challenges(now).await?;

@@ -9,26 +9,24 @@ use deskbell_store::StoreResult;
 use deskbell_store::model::conversation::{Assignee, Message, NewReply, Replied};
 use serde_json::json;
 
-use super::follow_up;
 use super::tell_others::tell_others;
+use super::{follow_up, take_back_texts};
 use crate::audit::{self, Actor};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Stores an answer and announces it. Idempotent on `client_message_id`.
-pub(crate) async fn answer(
+pub(crate) fn new_reply(
     state: &AppState,
     id: ConversationId,
     by: Assignee,
     client_message_id: ClientMessageId,
-    body: MessageBody,
-    files: Attachments,
-) -> Result<Replied, Problem> {
+    (body, files): (MessageBody, Attachments),
+) -> NewReply {
     let (author_id, recipient_id) = match by {
         Assignee::User(user) => (Some(user), None),
         Assignee::Recipient(recipient) => (None, Some(recipient)),
     };
-    let reply = NewReply {
+    NewReply {
         conversation_id: id,
         id: MessageId::mint(&*state.clock),
         client_message_id,
@@ -36,11 +34,16 @@ pub(crate) async fn answer(
         recipient_id,
         body: body.into_string(),
         files,
+        last_seen_seq: None,
         now: state.now(),
-    };
-    let replied = state.store.reply(&reply).await.map_err(store_problem)?;
+    }
+}
+
+/// Stores an answer and announces it. Idempotent on its `client_message_id`.
+pub(crate) async fn answer(state: &AppState, by: Assignee, reply: &NewReply) -> Result<Replied, Problem> {
+    let replied = state.store.reply(reply).await.map_err(store_problem)?;
     if let Replied::Created(message) = &replied {
-        announce(state, id, std::slice::from_ref(message), by).await;
+        announce(state, reply.conversation_id, std::slice::from_ref(message), by).await;
     }
     Ok(replied)
 }
@@ -51,6 +54,7 @@ pub(crate) async fn announce(state: &AppState, id: ConversationId, answers: &[Me
         state.live.rooms.publish(message);
         hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
     }
+    take_back_texts::after_taking(state, id, by).await;
     tell_others(state, id, by).await;
     follow_up::settle(state, id, by).await;
 }

@@ -6,8 +6,8 @@ use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
 use serde_json::Value;
 
-use super::follow_up;
 use super::tell_others::tell_others;
+use super::{follow_up, take_back_texts};
 use crate::audit::{self, Actor};
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -35,6 +35,9 @@ pub(crate) async fn announce(state: &AppState, id: ConversationId, change: Conve
         ConversationChange::Release | ConversationChange::Reopen => {}
         ConversationChange::Assign(to) => tell_others(state, id, to).await,
         _ => tell_others(state, id, by).await,
+    }
+    if matches!(change, ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_)) {
+        take_back_texts::after_taking(state, id, by).await;
     }
     if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {
         follow_up::settle(state, id, by).await;

@@ -13,7 +13,7 @@ use deskbell_files::Files;
 use deskbell_http::Problem;
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::conversation::{Conversation, Message};
+use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use maud::{Markup, html};
 
 use super::icons::{BACK, MORE, PHONE, SEND, icon};
@@ -22,6 +22,7 @@ use super::status_line::{customer, is_waiting, status_line, who_was_texted};
 use super::tappable::tappable;
 use super::{LIST, address, company_clock, files};
 use crate::access::LinkHolder;
+use crate::conversations::take_back_texts::after_look;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::Presence;
@@ -55,6 +56,7 @@ pub(super) async fn show(
         store.conversation(id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
     if is_watched {
         mark_seen(state, &conversation).await?;
+        after_look(state, id, Assignee::Recipient(holder.recipient_id), conversation.last_seq).await;
     }
     let earlier = (conversation.last_seq - i64::from(SHOWN_MAX)).max(0);
     let messages = store.messages(id, earlier, SHOWN_MAX).await.map_err(store_problem)?.messages;

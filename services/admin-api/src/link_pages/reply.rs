@@ -57,9 +57,10 @@ pub(super) async fn submit(
         }
     };
     let (id, by) = (holder.conversation_id, Assignee::Recipient(holder.recipient_id));
-    match answer::answer(state, id, by, answer.client_message_id, message, files).await? {
+    let reply = answer::new_reply(state, id, by, answer.client_message_id, (message, files));
+    match answer::answer(state, by, &reply).await? {
         Replied::Created(_) | Replied::Repeated(_) => Ok(see_other(&format!("{}#body", address(id)))),
-        Replied::Conflict => {
+        Replied::Conflict | Replied::Overtaken => {
             let wrong =
                 "This form has sent another text already. If this is to be sent as well, send it now.";
             show(state, holder, StatusCode::CONFLICT, Draft { text: &text, wrong: Some(wrong) }, true).await

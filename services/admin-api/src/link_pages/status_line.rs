@@ -53,7 +53,7 @@ pub(super) fn status_line(
 pub(super) fn who_was_texted(deliveries: &[Delivery], reader: RecipientId) -> Option<String> {
     let has_left =
         |text: &&Delivery| matches!(step(text.state), Step::Sending | Step::Sent | Step::Delivered);
-    let alerts = deliveries.iter().filter(|text| matches!(text.kind, NoticeKind::Chat(_)) && !text.is_mail());
+    let alerts = deliveries.iter().filter(|text| matches!(text.kind, NoticeKind::Chat(_)) && text.is_text());
     let mut names = Vec::new();
     for text in alerts.filter(has_left) {
         let name = if text.recipient_id == Some(reader) { "you" } else { &text.recipient_name };

@@ -233,7 +233,10 @@ impl MessageView {
             seq: message.seq,
             author: message.author,
             agent: message.author_id.map(|id| names.person(id)),
-            by_link: message.recipient_id.map(|id| names.recipient(id).to_owned()),
+            by_link: message
+                .recipient_id
+                .filter(|_| message.author_id.is_none())
+                .map(|id| names.recipient(id).to_owned()),
             via: message.via(),
             client_message_id: message.client_message_id,
             body: message.body.clone(),

@@ -5,7 +5,9 @@ mod step;
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::body::masked_address;
-use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, DeliveryState, MAIL, Resend};
+use deskbell_domain::delivery::{
+    AttemptOutcome, BESIDE_TEXTS, Delivery, DeliveryReason, DeliveryState, Resend,
+};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -45,7 +47,7 @@ pub(crate) struct DeliveryView {
     pub(crate) customer: Option<String>,
     /// Null when there was nobody to tell.
     recipient: Option<DeliveredTo>,
-    /// `twilio`, `dry_run` or `mail`.
+    /// `twilio`, `dry_run`, `mail`, or `push` for an alert in the app.
     provider: String,
     kind: NoticeKind,
     state: DeliveryState,
@@ -65,6 +67,12 @@ pub(crate) struct DeliveryView {
     updated_at: Timestamp,
     /// When somebody has seen to it, since nobody knew whether it arrived.
     acknowledged_at: Option<Timestamp>,
+    /// How long it stays behind its alert in the app; `due_at` includes that.
+    text_after_s: i32,
+    /// When a device showed the alert.
+    shown_at: Option<Timestamp>,
+    /// When its recipient looked at the chat after the alert, or a colleague took it.
+    seen_at: Option<Timestamp>,
     attempts: Vec<AttemptView>,
 }
 
@@ -91,7 +99,7 @@ enum AddresseeRole {
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct Explanation {
     /// What happened.
-    title: &'static str,
+    title: String,
     /// What can be done about it.
     remedy: &'static str,
 }
@@ -146,8 +154,12 @@ impl DeliveryView {
             customer: None,
             kind: delivery.kind,
             state: delivery.state,
-            step: step(delivery.state),
-            explanation: delivery.reason.map(|reason| explanation(reason, delivery.code)),
+            step: if delivery.shown_at.is_some() { Step::Delivered } else { step(delivery.state) },
+            explanation: behind_alert(&delivery)
+                .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
+            text_after_s: delivery.text_after_s,
+            shown_at: delivery.shown_at,
+            seen_at: delivery.seen_at,
             recipient: DeliveredTo::of(&delivery, detail),
             provider: delivery.provider,
             reason: delivery.reason,
@@ -175,7 +187,7 @@ impl DeliveryView {
 
     /// Whether no further status is expected.
     pub(crate) fn is_done(&self) -> bool {
-        self.step.is_last() || (self.provider == MAIL && self.step == Step::Sent)
+        self.step.is_last() || (BESIDE_TEXTS.contains(&&*self.provider) && self.step == Step::Sent)
     }
 }
 
@@ -187,7 +199,21 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
         Some(Some(code)) if code.class.needs_human_action() => (code.title, code.remedy),
         Some(Some(code)) => (code.title, reason.remedy()),
     };
-    Explanation { title, remedy }
+    Explanation { title: title.to_owned(), remedy }
+}
+
+/// For a text that waits behind an alert, or was taken back there.
+fn behind_alert(text: &Delivery) -> Option<Explanation> {
+    let is_waiting = text.state == DeliveryState::Ready && text.reason.is_none();
+    if text.text_after_s == 0 || !(is_waiting || text.reason == Some(DeliveryReason::TakenUp)) {
+        return None;
+    }
+    let title = match (&text.taken_by, text.seen_at) {
+        (Some(name), _) => format!("{name} has it."),
+        (None, Some(_)) => "They had looked at it in the app.".to_owned(),
+        (None, None) => "Sent if they do not look at it in the app.".to_owned(),
+    };
+    Some(Explanation { title, remedy: DeliveryReason::TakenUp.remedy() })
 }
 
 impl DeliveredTo {
@@ -238,7 +264,7 @@ mod tests {
     fn the_code_says_what_happened_and_the_reason_what_is_done_about_it() {
         let told = |reason, code| {
             let Explanation { title, remedy } = explanation(reason, code);
-            (title, remedy)
+            (&*title.leak(), remedy)
         };
         let (busy, refused) = (DeliveryReason::CarrierBusy, DeliveryReason::CarrierRefused);
         let unreachable = known(30_003).unwrap();

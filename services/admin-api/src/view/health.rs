@@ -35,6 +35,7 @@ enum Part {
     Services,
     Backup,
     Files,
+    Alerts,
 }
 
 /// How a part stands.
@@ -270,6 +271,10 @@ impl HealthFacts<'_> {
 impl HealthItem {
     pub(crate) fn of_mail(check: &Check) -> Self {
         of_check(Part::Mail, check)
+    }
+
+    pub(crate) fn of_alerts(check: &Check) -> Self {
+        of_check(Part::Alerts, check)
     }
 
     pub(crate) fn of_files(check: &Check) -> Self {

@@ -38,7 +38,11 @@ pub(crate) struct RecipientView {
     disabled_reason: Option<DisabledReason>,
     /// Whether texts to them do not arrive: three failed, or one is held up. They are texted all the same; one that arrives ends this.
     texts_fail: bool,
-    /// Until when they do not want to be asked, as they said in the panel. They are texted all the same.
+    /// Whether their user has alerts switched on somewhere.
+    has_device: bool,
+    /// How long an ordinary text waits for them to look at its alert.
+    text_after_s: i32,
+    /// Until when they do not want to be asked, as they said in the panel. Their ordinary notices rest, unless nobody else would be told.
     away_until: Option<Timestamp>,
     created_at: Timestamp,
 }
@@ -73,6 +77,8 @@ impl From<Recipient> for RecipientView {
             verified_at: recipient.verified_at,
             disabled_reason: recipient.disabled_reason,
             texts_fail: recipient.texts_fail,
+            has_device: recipient.has_device,
+            text_after_s: recipient.text_after_s,
             away_until: None,
             created_at: recipient.created_at,
         }

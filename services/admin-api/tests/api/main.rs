@@ -21,6 +21,7 @@ macro_rules! on_each_database {
 }
 
 mod access;
+mod answers_that_waited;
 mod app;
 mod authenticator;
 mod client;

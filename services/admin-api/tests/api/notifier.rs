@@ -91,6 +91,7 @@ async fn plan(
             },
             suppressed: None,
             due_at: now.plus(held_back),
+            text_after_s: 0,
         };
         people.iter().map(to).collect()
     };

@@ -4,16 +4,19 @@ use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
-use deskbell_domain::{ClientMessageId, ConversationId};
+use deskbell_domain::{ClientMessageId, ConversationId, RecipientId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::model::conversation::{Assignee, Replied};
+use deskbell_store::StoreResult;
+use deskbell_store::model::conversation::{Assignee, ConversationChange, NewReply, Replied};
 use serde::Deserialize;
+use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::conversations::answer::answer;
-use crate::problems::no_such_conversation;
+use crate::conversations::answer::{answer, new_reply};
+use crate::conversations::change::change;
+use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
@@ -30,6 +33,14 @@ pub(crate) struct Reply {
     #[serde(default)]
     #[schema(max_items = 10)]
     files: Vec<Attachment>,
+    /// For an answer that has waited: the last message that its author had seen. If the customer or a colleague has
+    /// written since, or the chat is closed, nothing is stored: 409, `answered_meanwhile`.
+    #[validate(range(min = 0))]
+    #[schema(minimum = 0)]
+    last_seen_seq: Option<i64>,
+    /// Whether the answer also claims the conversation, if nobody has it.
+    #[serde(default)]
+    claim: bool,
 }
 
 /// Answer a customer
@@ -50,7 +61,16 @@ pub(crate) async fn handle(
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
     let text = MessageBody::beside(&body.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
-    let replied = answer(&state, *id, Assignee::User(user.id), body.client_message_id, text, files).await?;
+    let by = Assignee::User(user.id);
+    let reply = NewReply {
+        recipient_id: phone_in_use(&state, &user).await.map_err(store_problem)?,
+        last_seen_seq: body.last_seen_seq,
+        ..new_reply(&state, *id, by, body.client_message_id, (text, files))
+    };
+    let replied = answer(&state, by, &reply).await?;
+    if body.claim && matches!(replied, Replied::Created(_)) {
+        change(&state, *id, ConversationChange::Claim(user.id), (by, &user.actor()), json!({})).await?;
+    }
     let names = Names::read(&state.store).await?;
     match replied {
         Replied::Created(message) => {
@@ -63,6 +83,19 @@ pub(crate) async fn handle(
             "client_message_id_conflict",
             "this client_message_id was used for something else",
         )),
+        Replied::Overtaken => Err(Problem::conflict(
+            "answered_meanwhile",
+            "somebody has written or closed the chat meanwhile: read it, and send again without last_seen_seq",
+        )),
         Replied::NotFound => Err(no_such_conversation()),
     }
+}
+
+/// An answer from the app on a phone counts as one from that phone, so that the customer's reply rings it alone.
+async fn phone_in_use(state: &AppState, user: &CurrentUser) -> StoreResult<Option<RecipientId>> {
+    let devices = state.store.devices_of(user.id).await?;
+    if !devices.iter().any(|device| user.is_at(device) && device.is_phone()) {
+        return Ok(None);
+    }
+    Ok(state.store.recipient_of(user.id).await?.map(|recipient| recipient.id))
 }

@@ -86,6 +86,9 @@ pub(crate) async fn handle(
         verified_at: body.verified.then(|| state.now()),
         disabled_reason: None,
         texts_fail: false,
+        has_device: false,
+        text_after_s: 0,
+        away_until: None,
         created_at: state.now(),
     };
     let target = format!("recipient:{}", recipient.id);

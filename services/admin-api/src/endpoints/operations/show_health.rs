@@ -86,6 +86,8 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
     let used = state.store.file_usage(None).await.map_err(store_problem)?;
     let files = state.file_trouble.borrow().clone().unwrap_or_else(|| state.site.doctor.room_for_files(used));
+    let alerts =
+        Some(state.site.doctor.alerts(&state.store).await).filter(|check| check.status != Status::Ok);
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -116,6 +118,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .in_words()
         .into_iter()
         .chain(mails.as_ref().map(HealthItem::of_mail))
+        .chain(alerts.as_ref().map(HealthItem::of_alerts))
         .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
         .chain(state.site.doctor.backup(&state.store, now).as_ref().map(HealthItem::of_backup))
         .chain([HealthItem::of_files(&files)])

@@ -22,6 +22,8 @@ pub(crate) struct SetAvailability {
 }
 
 /// Say until when one is away
+///
+/// Ordinary notices about chats rest until then, unless nobody else would be told.
 #[utoipa::path(put, path = "/api/v1/me/availability", operation_id = "set_availability", tag = "session",
     request_body = SetAvailability,
     responses((status = 200, description = "The user, as they are now.", body = Me))
@@ -32,7 +34,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<SetAvailability>,
 ) -> Result<Json<Me>, Problem> {
     let until = body.away_until.filter(|until| *until > state.now());
-    state.store.set_away(user.id, until).await.map_err(store_problem)?;
+    state.store.set_away(user.id, until, &*state.clock).await.map_err(store_problem)?;
     hint::publish_people_changed(&state.bus);
     Me::read(&state.store, user).await.map(Json)
 }

@@ -4,9 +4,11 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_live::hint::ConversationActivity;
 use deskbell_live::{CloseCode, End, Interrupted, Mail, Transcript, hint};
+use deskbell_store::model::conversation::Assignee;
 use tokio::time::Instant;
 
 use super::{Session, store_problem};
+use crate::conversations::take_back_texts::after_look;
 use crate::live::encoder::seen_frame;
 
 const FOLLOWED_MAX: usize = 20;
@@ -93,6 +95,7 @@ impl Session {
             return self.refuse_unfollowed(id);
         }
         let state = &self.visit.state;
+        after_look(state, id, Assignee::User(self.visit.user.id), seq).await;
         if !state.live.rooms.is_new_seen(id, Author::Agent, seq) {
             return;
         }

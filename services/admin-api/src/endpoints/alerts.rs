@@ -1,0 +1,20 @@
+//! The current user's alerts in the app: their devices, and how long texts wait.
+
+pub(crate) mod edit;
+pub(crate) mod note_shown;
+pub(crate) mod remove_device;
+pub(crate) mod save_device;
+pub(crate) mod show;
+pub(crate) mod test;
+
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_http::Problem;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+async fn own_recipient(state: &AppState, user: &CurrentUser) -> Result<Recipient, Problem> {
+    let own = state.store.recipient_of(user.id).await.map_err(store_problem)?;
+    own.ok_or_else(|| Problem::conflict("no_recipient", "ask an administrator to link your number to you"))
+}

@@ -1,0 +1,34 @@
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use deskbell_domain::{DeliveryId, DeviceId};
+use deskbell_http::{JsonBody, Problem};
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// As the alert names them.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AlertShown {
+    delivery: DeliveryId,
+    device: DeviceId,
+}
+
+/// Say that a device has shown an alert
+///
+/// This takes no text back: only looking at the chat does.
+#[utoipa::path(post, path = "/api/v1/me/alerts/shown", operation_id = "note_alert_shown", tag = "me",
+    request_body = AlertShown, responses((status = 204, description = "Noted."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    JsonBody(body): JsonBody<AlertShown>,
+) -> Result<HttpResponse, Problem> {
+    state.store.note_shown(user.id, body.device, body.delivery, state.now()).await.map_err(store_problem)?;
+    Ok(HttpResponse::NoContent().finish())
+}

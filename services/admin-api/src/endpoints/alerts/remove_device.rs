@@ -1,0 +1,21 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::DeviceId;
+use deskbell_http::Problem;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// End the alerts on one of one's devices
+#[utoipa::path(delete, path = "/api/v1/me/alerts/devices/{id}", operation_id = "remove_device", tag = "me",
+    params(("id" = Uuid, Path)), responses((status = 204, description = "It gets none any more."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    id: Path<DeviceId>,
+) -> Result<HttpResponse, Problem> {
+    state.store.remove_device(user.id, *id).await.map_err(store_problem)?;
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,78 @@
+use actix_web::HttpRequest;
+use actix_web::http::StatusCode;
+use actix_web::http::header::USER_AGENT;
+use actix_web::web::{Data, Json};
+use deskbell_domain::DeviceId;
+use deskbell_domain::people::device::Device;
+use deskbell_http::{JsonBody, Problem};
+use deskbell_push::device_keys;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::alerts::DeviceView;
+
+/// A push subscription, as the browser gives it.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Subscription {
+    /// At the push service of Apple, Google, Microsoft or Mozilla, or at one that the operator has allowed.
+    endpoint: String,
+    keys: SubscriptionKeys,
+}
+
+/// In URL-safe Base64.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SubscriptionKeys {
+    p256dh: String,
+    auth: String,
+}
+
+/// Get alerts on this device
+///
+/// A login has one device, which ends with it. A user may have ten.
+#[utoipa::path(put, path = "/api/v1/me/alerts/device", operation_id = "save_device", tag = "me",
+    request_body = Subscription, responses((status = 200, description = "The device.", body = DeviceView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    request: HttpRequest,
+    JsonBody(body): JsonBody<Subscription>,
+) -> Result<Json<DeviceView>, Problem> {
+    let endpoint = state.site.push_services.admit(&body.endpoint).ok_or_else(unknown_service)?;
+    let (p256dh, auth) = device_keys(&body.keys.p256dh, &body.keys.auth)
+        .ok_or_else(|| Problem::invalid_field("/keys", "are not those of a push subscription"))?;
+    if let Some(why) = state.site.alerts_off {
+        return Err(Problem::conflict("alerts_off", format!("Alerts are off on this server. {why}")));
+    }
+    let user_agent = request.headers().get(USER_AGENT).and_then(|name| name.to_str().ok());
+    let device = Device {
+        id: DeviceId::mint(&*state.clock),
+        session: user.session.as_bytes().to_vec(),
+        endpoint: endpoint.into(),
+        p256dh,
+        auth,
+        name: Device::name_from(user_agent.unwrap_or_default()).to_owned(),
+        created_at: state.now(),
+        shown_at: None,
+        failing_since: None,
+    };
+    let saved = state.store.save_device(user.id, &device).await.map_err(store_problem)?;
+    let too_many =
+        || Problem::conflict("too_many_devices", "you have ten devices already: remove one of them");
+    Ok(Json(DeviceView::new(saved.ok_or_else(too_many)?, &user)))
+}
+
+fn unknown_service() -> Problem {
+    Problem::new(
+        StatusCode::UNPROCESSABLE_ENTITY,
+        "push_service_unknown",
+        "This browser's push service is not known",
+    )
+    .with_detail("use Chrome, Safari, Firefox or Edge, or have the service added to DESKBELL__PUSH__SERVICES")
+}

@@ -1,0 +1,15 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::alerts::Alerts;
+
+/// Show how one is alerted in the app
+#[utoipa::path(get, path = "/api/v1/me/alerts", operation_id = "show_alerts", tag = "me",
+    responses((status = 200, description = "One's devices, and how long texts wait.", body = Alerts))
+)]
+pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Alerts>, Problem> {
+    Alerts::read(&state, &user).await.map(Json).map_err(store_problem)
+}

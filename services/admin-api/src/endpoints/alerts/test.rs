@@ -1,0 +1,67 @@
+use std::time::Duration;
+
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use deskbell_domain::delivery::{Delivery, NewDelivery, PUSH};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{DeliveryId, EventId, Timestamp};
+use deskbell_http::{JsonBody, Problem};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use super::own_recipient;
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// When to ring.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TestAlert {
+    /// The seconds that one needs to lock the phone.
+    #[validate(range(max = 30))]
+    #[schema(maximum = 30)]
+    in_s: u32,
+}
+
+/// A test alarm that is under way.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TestAlertPlanned {
+    event_id: EventId,
+    /// It has arrived on a device whose `shown_at` is not earlier.
+    due_at: Timestamp,
+}
+
+/// Ring one's own devices, without a text
+#[utoipa::path(post, path = "/api/v1/me/alerts/test", operation_id = "test_alert", tag = "me",
+    request_body = TestAlert, responses((status = 202, description = "Under way.", body = TestAlertPlanned))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    JsonBody(body): JsonBody<TestAlert>,
+) -> Result<HttpResponse, Problem> {
+    let own = own_recipient(&state, &user).await?;
+    if !own.has_device {
+        return Err(Problem::conflict("no_device", "switch alerts on first"));
+    }
+    state.limits.test_alerts.check(&user.id)?;
+    let (clock, now) = (&*state.clock, state.now());
+    let (event_id, due_at) = (EventId::mint(clock), now.plus(Duration::from_secs(body.in_s.into())));
+    let alert = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id,
+        conversation_id: None,
+        recipient: Some((&own).into()),
+        provider: PUSH,
+        kind: NoticeKind::Test,
+        facts: NoticeFacts { preview: "This is how a new chat rings.".to_owned(), ..NoticeFacts::default() },
+        suppressed: None,
+        due_at,
+        text_after_s: 0,
+    };
+    state.store.plan_alert(&Delivery::planned(alert, now)).await.map_err(store_problem)?;
+    Ok(HttpResponse::Accepted().json(TestAlertPlanned { event_id, due_at }))
+}

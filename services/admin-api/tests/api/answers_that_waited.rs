@@ -1,0 +1,32 @@
+use serde_json::json;
+use uuid::Uuid;
+
+use crate::app::TestApp;
+use crate::live::answered;
+
+on_each_database![an_answer_that_has_waited_is_held_if_somebody_else_has_written];
+
+async fn an_answer_that_has_waited_is_held_if_somebody_else_has_written(app: TestApp) {
+    let (ana, ben) = (app.agent("Ana").await, app.agent("Ben").await);
+    let chat = app.chat("Maria", "Hello").await;
+    let path = chat.path("/messages");
+    let after = |seq: i64| json!({ "client_message_id": Uuid::new_v4(), "body": "At five", "last_seen_seq": seq, "claim": true });
+    let keeper = async || ana.get(&chat.path("")).await.ok(200)["assignee"]["name"].clone();
+    app.visitor_writes(&chat, "On Friday, please").await;
+    ana.post(&path, after(1)).await.assert_problem(409, "answered_meanwhile");
+    assert_eq!(keeper().await, json!(null));
+    let first = after(2);
+    ana.post(&path, first.clone()).await.ok(201);
+    assert_eq!(keeper().await, "Ana");
+    assert_eq!(ana.post(&path, after(2)).await.ok(201)["seq"], 4, "her own words do not hold it");
+
+    answered(&ben, &chat, "At three").await;
+    ana.post(&path, after(4)).await.assert_problem(409, "answered_meanwhile");
+    assert_eq!(ana.post(&path, first).await.ok(200)["seq"], 3, "what is stored is known again");
+    assert_eq!(ben.post(&path, after(5)).await.ok(201)["seq"], 6, "the held one has left no gap");
+    assert_eq!(keeper().await, "Ana");
+
+    ben.post(&chat.path("/close"), json!({})).await.ok(200);
+    ana.post(&path, after(6)).await.assert_problem(409, "answered_meanwhile");
+    assert_eq!(ana.get(&chat.path("")).await.ok(200)["status"], "closed");
+}
