@@ -12,9 +12,9 @@ use crate::{Chat, EVENTUALLY, eventually};
 /// A user who is logged in to the panel.
 #[derive(Debug)]
 pub struct Admin {
-    http: Client,
-    url: String,
-    cookie: String,
+    pub(crate) http: Client,
+    pub(crate) url: String,
+    pub(crate) cookie: String,
 }
 
 impl Admin {

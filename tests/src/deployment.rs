@@ -198,6 +198,7 @@ impl Deployment {
         command
             .envs(self.addresses.settings())
             .env("TWILIO_API_BASE_URL", &self.twilio.url)
+            .env("DESKBELL__PUSH__SERVICES", &self.twilio.url)
             .env("DATABASE_URL", self.ground.database_url())
             .env("AMQP_URL", self.ground.amqp_url())
             .envs(self.setup.settings());

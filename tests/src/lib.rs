@@ -6,6 +6,7 @@
 //! `tests/days` runs the services in-process, because it has to move their clock.
 
 mod admin;
+mod app;
 pub mod checker;
 mod database;
 mod deployment;
@@ -17,6 +18,7 @@ mod visitor;
 mod wait;
 
 pub use admin::{Admin, ChatLink};
+pub use app::App;
 pub use database::{Agenda, Backlog, Database};
 pub use deployment::{Deployment, Service, is_ready};
 pub use http::Answer;

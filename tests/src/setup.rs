@@ -67,6 +67,7 @@ impl Setup {
             .with("TWILIO_PHONE_NUMBER", SENDER)
             .with("OWNER_PHONE_NUMBER", OWNER)
             .with("DESKBELL__FILES__STORE", "files")
+            .with("DESKBELL__PUSH__CONTACT", ADMIN_EMAIL)
             .with("BUSINESS_NAME", BUSINESS)
             .with("ADMIN_EMAIL", ADMIN_EMAIL)
             .with("ADMIN_PASSWORD", ADMIN_PASSWORD)

@@ -45,11 +45,17 @@ pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
         .collect()
 }
 
+/// An alert in the app goes beside its text, to any number of devices, and may be repeated.
+fn is_alert(delivery: &Delivery) -> bool {
+    delivery.provider == "push"
+}
+
 fn planned_twice(deliveries: &[Delivery]) -> Vec<Violation> {
     let mut seen = HashSet::new();
     // Two recipients may have one number; then one of them is told, and the other notice is suppressed.
     let live = deliveries.iter().filter(|delivery| delivery.state != "suppressed");
-    let doubled = live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone)));
+    let doubled =
+        live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone, is_alert(delivery))));
     doubled.map(|delivery| Violation::PlannedTwice(delivery.event_id)).collect()
 }
 
@@ -78,19 +84,20 @@ pub(super) fn texted(facts: &Facts) -> Vec<Violation> {
             None => violations.push(Violation::Unaccounted(text.sid.clone())),
         }
     }
-    let judged = facts.stored.deliveries.iter().filter_map(|delivery| {
-        let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
-        match delivery.state.as_str() {
-            _ if texts > 1 && delivery.resend.is_none() => Some(Violation::TextedTwice(id, texts)),
-            "suppressed" | "simulated" if texts > 0 => {
-                Some(Violation::TextedInSilence(id, delivery.state.clone()))
+    let judged =
+        facts.stored.deliveries.iter().filter(|delivery| !is_alert(delivery)).filter_map(|delivery| {
+            let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
+            match delivery.state.as_str() {
+                _ if texts > 1 && delivery.resend.is_none() => Some(Violation::TextedTwice(id, texts)),
+                "suppressed" | "simulated" if texts > 0 => {
+                    Some(Violation::TextedInSilence(id, delivery.state.clone()))
+                }
+                "accepted" | "sent" | "delivered" | "undelivered" if texts == 0 => {
+                    Some(Violation::NeverTexted(id, delivery.state.clone()))
+                }
+                _ => None,
             }
-            "accepted" | "sent" | "delivered" | "undelivered" if texts == 0 => {
-                Some(Violation::NeverTexted(id, delivery.state.clone()))
-            }
-            _ => None,
-        }
-    });
+        });
     violations.extend(judged);
     violations
 }

@@ -2,6 +2,7 @@
 //! on a manual clock, which jumps to the next due time once all current work is done.
 
 mod actions;
+mod apps;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +12,7 @@ use std::time::Duration;
 use deskbell::{open_own_store, run_services};
 use deskbell_domain::{Clock, ManualClock, Timestamp};
 use deskbell_e2e::{
-    BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, Mode, OWNER, Service, Setup, eventually,
+    App, BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, Mode, OWNER, Service, Setup, eventually,
     is_ready,
 };
 use deskbell_runtime::Settings;
@@ -39,6 +40,10 @@ pub struct Company {
     strangers: Vec<Uuid>,
     /// Each recipient's browser.
     browsers: BTreeMap<String, ChatLink>,
+    /// Who has the app, and how many of their alerts are already in the transcript.
+    apps: BTreeMap<String, (App, usize)>,
+    /// Whether they open each alert about one chat while the company is open.
+    pub look_at_alerts: bool,
     /// How many texts are already in the transcript.
     texts: usize,
     mails: usize,
@@ -72,6 +77,8 @@ impl Company {
             gone: BTreeMap::new(),
             strangers: Vec::new(),
             browsers: BTreeMap::new(),
+            apps: BTreeMap::new(),
+            look_at_alerts: false,
             texts: 0,
             mails: 0,
             last_text_at: Timestamp::default(),
@@ -111,7 +118,7 @@ impl Company {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
             Some((_, event))
-                if ["SMS", "text to", "mail to"].iter().any(|what| event.starts_with(what))
+                if ["SMS", "alert to", "text to", "mail to"].iter().any(|what| event.starts_with(what))
                     || event.contains(" reads: ") => {}
             Some((time, event)) => {
                 self.pass_until(self.at(time)).await;
@@ -213,6 +220,7 @@ impl Company {
             (agenda.due == 0).then_some(agenda.next)
         });
         let next = next.await.map(Timestamp::from_micros);
+        self.tell_of_alerts().await;
         let texts = self.deskbell.twilio.messages().split_off(self.texts);
         self.texts += texts.len();
         let mut read: BTreeMap<(&str, String), Vec<&str>> = BTreeMap::new();

@@ -38,6 +38,43 @@ async fn each_chat_has_a_number_while_there_are_enough() {
         .await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_text_follows_each_alert_that_nobody_has_looked_at() {
+    lived_through(include_str!("app.txt"), Setup::ordinary()).await;
+}
+
+/// What people do by SMS in the three days, and what they do instead when they have the app.
+const IN_THE_APP: [(&str, &str); 7] = [
+    ("Sam texts: Yes, how", "Sam answers Jo: Yes, how"),
+    ("Sam texts: I will", "Sam answers Jo: I will"),
+    ("12:31  Leo texts: 1", "12:31  Leo takes: Tom"),
+    ("Sam texts: We can", "Sam answers Uma: We can"),
+    ("15:03  Sam texts: 2", ""),
+    ("Mia texts: Every", "Mia answers Will: Every"),
+    ("08:34  Leo texts: 1", "08:34  Leo takes: Abe"),
+];
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_readme_says_how_many_texts_the_app_saves() {
+    let without = include_str!("three_days.txt");
+    let mut company = Company::open(FIRST_DAY, Setup::ordinary()).await;
+    company.look_at_alerts = true;
+    for person in ["Sam", "Mia", "Leo"] {
+        company.install(person, "text after 60").await;
+    }
+    let script =
+        IN_THE_APP.iter().fold(without.to_owned(), |script, (by_sms, in_app)| script.replace(by_sms, in_app));
+    for line in script.lines() {
+        company.live_through(line).await;
+    }
+    let texts = |days: &str| -> usize {
+        let people = days.lines().filter_map(|line| line.split_once("    SMS to ")?.1.split(':').next());
+        people.map(|people| people.split(',').count()).sum()
+    };
+    let claim = format!("{} texts instead of {}", texts(&company.close().await), texts(without));
+    assert!(include_str!("../../../README.md").contains(&claim), "README.md should say: {claim}");
+}
+
 async fn lived_through(expected: &str, setup: Setup) {
     let mut company = Company::open(FIRST_DAY, setup).await;
     for line in expected.lines() {

@@ -27,6 +27,13 @@ impl Company {
             ["Desk", "answers", customer] => self.answer_at_the_desk(customer, words).await,
             ["Desk", verb @ ("blocks" | "unblocks")] => self.block(words, verb == "blocks").await,
             ["Desk", "closes"] => self.close_strangers().await,
+            [person, "installs", "the", "app"] => self.install(person, words).await,
+            [person, "answers", customer] if self.apps.contains_key(person) => {
+                self.use_app(person, "answers", customer, words).await;
+            }
+            [person, verb @ ("opens" | "takes")] => self.use_app(person, verb, words, "").await,
+            [person, "is", "away"] => self.go_away(person, words).await,
+            [person, "logs", "out"] => self.log_out(person).await,
             [person, "answers", customer] => self.answer(person, customer, words).await,
             [person, "wants", "mails"] => self.want_mails(person, words).await,
             ["Twilio", "refuses", "one", "text"] => {
