@@ -135,12 +135,14 @@ test("whoever was changed is named, also when they are gone", () => {
     said(
       line("user.update", { role: { from: "agent", to: "admin" } }, { target: "user:2" }),
       line("recipient.update", { user_id: { from: null, to: "2" } }, { target: "recipient:7" }),
+      line("recipient.update", { text_after_s: { from: 0, to: 60 } }, { target: "recipient:7" }),
       line("recipient.delete", { name: "Ben", phone: "+44…90" }, { target: "recipient:8" }),
       line("notifications.test", { recipient_id: "8" }),
     ),
   ).toEqual([
     "Dana changed “Role” of Luis from Agent to Administrator",
     "Dana changed “Their account in the panel” of Lena from none to Luis",
+    "Dana changed “Text me if I have not looked” of Lena from at once to 1 minute",
     "Dana removed Ben (+44…90) from “Who gets a text”",
     "Dana sent a test to Ben",
   ]);

@@ -72,3 +72,12 @@ it("days go from midnight to midnight", () => {
   expect(instantsOf("week", now)).toEqual({ from: midnight(9, 26) });
   expect(instantsOf("2026-03-31", now)).toEqual({ from: midnight(2, 31), until: midnight(3, 1) });
 });
+
+it("an alert that failed is no miss beside its text, and one that was not shown hides none", () => {
+  const alert = (step: Delivery["step"]) => to("Sam", { provider: "push", step });
+  const capped = to("Sam", { step: "not_sent", reason: "daily_cap" });
+  expect(missedOf([alert("failed"), to("Sam")])).toEqual([]);
+  expect(missedOf([alert("sent"), capped])).toEqual([capped]);
+  expect(missedOf([alert("delivered"), capped])).toEqual([]);
+  expect(missedOf([alert("failed")])).toHaveLength(1);
+});

@@ -20,3 +20,11 @@ test("each person stands once, and nobody is said to be texted who was not", () 
   expect(line("Sam failed")).toBe("Nobody was texted · it failed");
   expect(line(" not_sent")).toBe("Nobody was texted");
 });
+
+test("an alert is no text, and one that failed is no failed text", () => {
+  expect(line("Sam delivered push", "Sam not_sent", "Ana sent push", "Ana queued")).toBe(
+    "Alerted Sam · Alert sent to Ana",
+  );
+  expect(line("Sam failed push", "Sam delivered")).toMatch(/^Texted Sam/);
+  expect(line("Sam failed push", "Sam not_sent")).toBe("Nobody was texted");
+});

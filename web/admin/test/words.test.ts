@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Delivery } from "../src/api/types.ts";
+import { outcomeOf } from "../src/features/inbox/chat/outcome.ts";
 import { coming, time, waited, when } from "../src/features/inbox/time.ts";
-import { changeOf, outcomeOf, webAddress } from "../src/features/inbox/words.ts";
+import { changeOf, webAddress } from "../src/features/inbox/words.ts";
 import { parseFrame } from "../src/live/frames.ts";
 
 test("only web addresses become links, whatever a stranger gave", () => {

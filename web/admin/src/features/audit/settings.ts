@@ -115,6 +115,7 @@ export const ofUser = (name: string): Tellers => ({
 
 export const ofRecipient = (name: string, user: Reader): Tellers => ({
   name: renamed,
+  text_after_s: value("Text me if I have not looked", duration),
   user_id: value("Their account in the panel", user, "none"),
   phone: value("Mobile number"),
   email: value("Email"),

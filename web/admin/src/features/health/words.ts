@@ -20,6 +20,7 @@ const PARTS: Readonly<Record<string, string>> = {
   database: "Saving chats",
   broker: "Passing messages on",
   sms: "Texts",
+  alerts: "Alerts in the app",
   chat_numbers: "Numbers that customers text",
   notices: "Texts on their way",
   files: "Photos and files",

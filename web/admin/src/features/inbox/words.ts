@@ -1,9 +1,6 @@
 /** What happened, in plain words. */
-import type { ChatFile, Conversation, Delivery } from "../../api/types.ts";
-import { kindNamed } from "../notifications/kinds.ts";
-import { goesOutAt } from "../notifications/waiting.ts";
-import { isForCustomer, isMail } from "../notifications/way.ts";
-import { exactTime, time } from "./time.ts";
+import type { ChatFile, Conversation } from "../../api/types.ts";
+import { time } from "./time.ts";
 
 /** Who looks after a chat: a colleague, or whoever took it by the link in a text. */
 export function keeperOf({ assignee, taker }: Conversation): string | null {
@@ -68,60 +65,6 @@ export function pageName(address: string): string {
   const words = last.replace(/\.\w+$/, "").replace(/[-_+]+/g, " ");
   const from = searchParams.get("from");
   return words.charAt(0).toUpperCase() + words.slice(1) + (from ? ` (${from})` : "");
-}
-
-/** The heading over deliveries of one kind. */
-export function kindOf(...deliveries: readonly Delivery[]): string {
-  const way = deliveries.every(isMail) ? "Mail" : deliveries.some(isMail) ? "Text and mail" : "Text";
-  return `${way}${kindNamed(deliveries[0]?.kind)?.inChat ?? ""}`;
-}
-
-export interface Outcome {
-  who: string;
-  text: string;
-  /** What to do about it. */
-  remedy: string | null;
-  tone: "good" | "plain" | "bad";
-}
-
-/** Who was told, and how it ended: "Owner: delivered 14:02:07". */
-export function outcomeOf(delivery: Delivery): Outcome {
-  const { recipient, step, updated_at, explanation, code } = delivery;
-  const byMail = isMail(delivery);
-  const who = isForCustomer(delivery)
-    ? (recipient?.phone ?? "Customer")
-    : `${recipient?.name ?? "Nobody"}${byMail ? ", by mail" : ""}`;
-  const at = exactTime(updated_at);
-  const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
-  // What to do about a phone that fails is written for recipients. Of a customer, "Not reached" says it.
-  const remedy = isForCustomer(delivery) && step === "failed" ? null : (explanation?.remedy ?? null);
-  const plain = (text: string): Outcome => ({ who, text, remedy: null, tone: "plain" });
-  switch (step) {
-    case "queued": {
-      const later = goesOutAt(delivery);
-      return {
-        who,
-        text: `${later ? `goes out ${exactTime(later)} if still needed` : "queued"}${why}`,
-        remedy,
-        tone: "plain",
-      };
-    }
-    case "sending":
-      return plain("on its way");
-    case "sent":
-      if (byMail) return { who, text: `sent ${at}`, remedy: null, tone: "good" };
-      return plain(`sent ${at}, not yet confirmed`);
-    case "delivered":
-      return { who, text: `delivered ${at}`, remedy: null, tone: "good" };
-    case "simulated":
-      return { who, text: `simulated ${at} (texts are switched off)`, remedy: null, tone: "good" };
-    case "failed":
-      return { who, text: `failed${why}`, remedy, tone: "bad" };
-    case "unknown":
-      return { who, text: `unknown whether it arrived${why}`, remedy, tone: "bad" };
-    case "not_sent":
-      return { who, text: `not sent${why}`, remedy, tone: "plain" };
-  }
 }
 
 export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {

@@ -7,6 +7,26 @@ export function isMail({ provider }: Delivery): boolean {
   return provider === "mail";
 }
 
+/** An alert in the app: "sent" once the push service has it, "delivered" once a device has shown it. */
+export function isPush({ provider }: Delivery): boolean {
+  return provider === "push";
+}
+
+export function isText(delivery: Delivery): boolean {
+  return !isMail(delivery) && !isPush(delivery);
+}
+
+export function arrivedAt(delivery: Delivery): string {
+  return (isPush(delivery) && delivery.shown_at) || delivery.updated_at;
+}
+
+/** Each person's alert stands above their text. */
+export function alertsFirst(deliveries: readonly Delivery[]): Delivery[] {
+  const place = ({ recipient }: Delivery) =>
+    deliveries.findIndex((one) => one.recipient?.id === recipient?.id);
+  return deliveries.toSorted((a, b) => place(a) - place(b) || Number(isPush(b)) - Number(isPush(a)));
+}
+
 export function isForCustomer({ kind }: Delivery): boolean {
   return kindNamed(kind)?.forCustomer === true;
 }

@@ -2,7 +2,7 @@
 import { locale } from "../../ui/locale.ts";
 import { KINDS, TYPES } from "./kinds.ts";
 import type { Attempt, Delivery, DisabledReason, Money, NoticeType, Step } from "./types.ts";
-import { isForCustomer, isMail } from "./way.ts";
+import { isForCustomer, isMail, isPush } from "./way.ts";
 
 export const NO_MAIL = "No mail is sent yet. Ask whoever runs the server to set it up.";
 
@@ -104,9 +104,10 @@ export function spent({ segments, cost }: { segments: number; cost?: Money | nul
   return `${counted(segments, "text")}${cost ? `, ${sum(cost)}` : ""}`;
 }
 
-/** One person may get a text and a mail. Customers choose their own name, which may be that of a colleague. */
+/** One person may get an alert, a text and a mail. Customers choose their own name, which may be that of a colleague. */
 export function addressee(delivery: Delivery): string {
   const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "Nobody");
+  if (isPush(delivery)) return `App · ${name}`;
   return isMail(delivery) ? `${name}, by mail` : name;
 }
 

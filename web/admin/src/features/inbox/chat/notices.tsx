@@ -1,9 +1,9 @@
 /** Who was told of the chat: one line, which unfolds. What the customer wrote matters more. */
 import type { Delivery } from "../../../api/types.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { isForCustomer } from "../../notifications/way.ts";
-import { kindOf, outcomeOf } from "../words.ts";
+import { alertsFirst, isForCustomer } from "../../notifications/way.ts";
 import styles from "./entry.module.css";
+import { kindOf, outcomeOf } from "./outcome.ts";
 import { whoWasTold } from "./told.ts";
 
 export function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
@@ -46,7 +46,7 @@ function Event({ deliveries }: { deliveries: readonly Delivery[] }) {
     <>
       {!deliveries.some(isForCustomer) && <p>{kindOf(...deliveries)}</p>}
       <ul>
-        {deliveries.map((delivery) => {
+        {alertsFirst(deliveries).map((delivery) => {
           const { who, text, remedy, tone } = outcomeOf(delivery);
           return (
             <li key={delivery.id}>

@@ -1,14 +1,16 @@
 /** Notices in a few words: "Texted Sam and Ana in 3 s · 3 not". Pure. */
 import type { Delivery } from "../../../api/types.ts";
-import { isMail } from "../../notifications/way.ts";
+import { isMail, isPush, isText } from "../../notifications/way.ts";
 
 const NAMES_MAX = 3;
 const hasLeft = ({ step }: Delivery) => step === "sending" || step === "sent" || step === "delivered";
 
 /** Each person stands once, under the first of these that is true of one of their notices. */
 const WAYS: readonly [words: string, applies: (delivery: Delivery) => boolean][] = [
-  ["Texted", (delivery) => hasLeft(delivery) && !isMail(delivery)],
-  ["Mailed", hasLeft],
+  ["Texted", (delivery) => hasLeft(delivery) && isText(delivery)],
+  ["Alerted", (delivery) => delivery.step === "delivered" && isPush(delivery)],
+  ["Mailed", (delivery) => hasLeft(delivery) && isMail(delivery)],
+  ["Alert sent to", hasLeft],
   ["Perhaps reached", ({ step }) => step === "unknown"],
   ["Not really sent to", ({ step }) => step === "simulated"],
   ["A notice waits for", ({ step }) => step === "queued"],
@@ -31,7 +33,7 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
       );
   }
   const count = new Set(rest.map(personOf)).size;
-  const hasFailed = rest.some(({ step }) => step === "failed");
+  const hasFailed = rest.some((one) => one.step === "failed" && !isPush(one));
   if (parts.length === 0)
     return { told: "Nobody was texted", others: hasFailed ? "it failed" : "", hasFailed };
   return { told: parts.join(" · "), others: count > 0 ? `${count} not` : "", hasFailed };
@@ -39,7 +41,7 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
 
 /** How soon the first text was on a phone, unless it waited for the morning or some of these people were told only later. */
 function took(deliveries: readonly Delivery[], people: number): string {
-  const texts = deliveries.filter((one) => hasLeft(one) && !isMail(one));
+  const texts = deliveries.filter((one) => hasLeft(one) && isText(one));
   const first = texts.find(({ step }) => step === "delivered");
   if (texts.filter(({ event_id }) => event_id === first?.event_id).length < people) return "";
   const seconds = first && (Date.parse(first.updated_at) - Date.parse(first.created_at)) / 1_000;

@@ -1,9 +1,9 @@
-/** All that is known of one text or mail: where it went, exactly when, and each request to the provider. */
+/** All that is known of one alert, text or mail: where it went, exactly when, and each request to the provider. */
 import { exactly } from "../../../ui/when.ts";
 import { useWritten } from "../number.ts";
 import type { Attempt, Delivery } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { isMail } from "../way.ts";
+import { isPush, isText } from "../way.ts";
 import { ATTEMPT_WORDS, addressee, counted, STEP_WORDS } from "../words.ts";
 import styles from "./details.module.css";
 import { resent } from "./when.ts";
@@ -23,14 +23,15 @@ export function Details({ delivery }: { delivery: Delivery }) {
   return (
     <div className={styles.details}>
       <p>
-        <bdi>{addressee(delivery)}</bdi> {recipient && <small dir="ltr">{written(recipient.phone)}</small>}
+        <bdi>{addressee(delivery)}</bdi>{" "}
+        {recipient && !isPush(delivery) && <small dir="ltr">{written(recipient.phone)}</small>}
       </p>
       <small>{joined(facts)}</small>
       {attempts.length > 0 && (
         <ol aria-label="Attempts">
           {attempts.map((attempt) => (
             <li key={attempt.id}>
-              <small>{attemptWords(attempt, isMail(delivery))}</small>
+              <small>{attemptWords(attempt, isText(delivery))}</small>
               {attempt.text && (
                 <p className={styles.text}>
                   <bdi>{attempt.text}</bdi>
@@ -46,12 +47,12 @@ export function Details({ delivery }: { delivery: Delivery }) {
 
 function attemptWords(
   { number, started_at, segments, status, outcome, code, sid }: Attempt,
-  byMail: boolean,
+  byText: boolean,
 ) {
   return joined([
     `Attempt ${number}`,
     exactly(started_at),
-    !byMail && `counts as ${counted(segments, "text")}`,
+    byText && `counts as ${counted(segments, "text")}`,
     status ?? (outcome ? ATTEMPT_WORDS[outcome] : "no answer yet"),
     code && `code ${code}`,
     sid,

@@ -1,8 +1,8 @@
-/** The texts and mails of one event together, and what came of them in a few words. */
+/** The alerts, texts and mails of one event together, and what came of them in a few words. */
 import { KINDS } from "../kinds.ts";
 import type { Delivery, Step } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { isForCustomer, isMail } from "../way.ts";
+import { isForCustomer, isMail, isPush } from "../way.ts";
 import { STEP_WORDS, STEPS } from "../words.ts";
 import { secondsTaken, took, when } from "./when.ts";
 
@@ -39,10 +39,20 @@ const NOT_WANTED: readonly Delivery["reason"][] = [
 
 const goesOut = ({ step }: Delivery) => !["failed", "unknown", "not_sent"].includes(step);
 
+/** An alert that no device has shown has told nobody. */
+const tells = (one: Delivery) => (isPush(one) ? one.step === "delivered" : goesOut(one));
+
+/** Where an alert did not arrive, the person's text says how it ended. */
+function decisive(event: LogEvent): Delivery[] {
+  const hasOtherWay = ({ recipient }: Delivery) =>
+    event.some((one) => !isPush(one) && one.recipient?.id === recipient?.id);
+  return event.filter((one) => !isPush(one) || tells(one) || !hasOtherWay(one));
+}
+
 /** A number that takes no texts would mark every event: it counts only where nobody else was told. */
 export function missedOf(event: LogEvent): Delivery[] {
-  const isAnybodyTold = event.some(goesOut);
-  return event.filter((one) => {
+  const isAnybodyTold = event.some(tells);
+  return decisive(event).filter((one) => {
     if (goesOut(one) || one.acknowledged_at || NOT_WANTED.includes(one.reason)) return false;
     return one.step !== "not_sent" || !isAnybodyTold;
   });
@@ -76,7 +86,7 @@ function missedWords(missed: LogEvent, event: LogEvent): string {
   const people = new Set(missed.map(({ recipient }) => recipient?.id ?? null)).size;
   const verb = missed.every(({ step }) => step === "unknown") ? "may not have reached" : "did not reach";
   if (people > 1) return `${verb} ${people} people`;
-  const hasOtherWay = event.some((one) => goesOut(one) && one.recipient?.id === first.recipient?.id);
+  const hasOtherWay = event.some((one) => tells(one) && one.recipient?.id === first.recipient?.id);
   return `${hasOtherWay ? `the ${isMail(first) ? "mail" : "text"} ` : ""}${verb} ${nameOf(first)}`;
 }
 
@@ -89,7 +99,7 @@ function namesOf([first, ...more]: LogEvent): string {
 /** For each person what got furthest, the furthest first. */
 function furthestOf(event: LogEvent): Delivery[] {
   const rank = (one: Delivery) => (goesOut(one) ? 0 : STEPS.length) + STEPS.indexOf(one.step);
-  return event
+  return decisive(event)
     .toSorted((a, b) => rank(a) - rank(b) || Date.parse(a.updated_at) - Date.parse(b.updated_at))
     .filter(
       (one, index, all) => all.findIndex((other) => other.recipient?.id === one.recipient?.id) === index,
@@ -116,5 +126,5 @@ function furthestWords(event: LogEvent, now: number): string {
 /** In the time that the slowest took. */
 function deliveredWords(some: LogEvent): string {
   const slowest = some.reduce((a, b) => (secondsTaken(b) > secondsTaken(a) ? b : a));
-  return `${isForCustomer(slowest) ? "delivered" : `${namesOf(some)},`} in ${took(slowest, "short")}`;
+  return `${isForCustomer(slowest) ? "delivered" : `${namesOf(some)},`}${some.every(isPush) ? " by app" : ""} in ${took(slowest, "short")}`;
 }

@@ -7,7 +7,7 @@ import { exactly } from "../../../ui/when.ts";
 import { useWritten } from "../number.ts";
 import type { Delivery } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { isMail } from "../way.ts";
+import { alertsFirst, arrivedAt, isMail, isPush, isText } from "../way.ts";
 import { addressee, STEP_WORDS } from "../words.ts";
 import { Details } from "./details.tsx";
 import { type LogEvent, missedOf, outcomeOf, titleOf } from "./events.ts";
@@ -38,9 +38,13 @@ export function EventRow({ event }: { event: LogEvent }) {
   );
 }
 
+const sortedAs = (one: Delivery) => (isPush(one) ? (one.recipient?.name ?? "") : addressee(one));
+
 function People({ event }: { event: LogEvent }) {
   const missed = missedOf(event);
-  const deliveries = event.toSorted((a, b) => addressee(a).localeCompare(addressee(b)));
+  const deliveries = alertsFirst(event.toSorted((a, b) => sortedAs(a).localeCompare(sortedAs(b))));
+  const isBehindAlert = (text: Delivery) =>
+    isText(text) && event.some((one) => isPush(one) && one.recipient?.id === text.recipient?.id);
   const chat = event.find(({ conversation_id }) => conversation_id)?.conversation_id;
   return (
     <div className={styles.body}>
@@ -48,6 +52,7 @@ function People({ event }: { event: LogEvent }) {
         {deliveries.map((delivery) => (
           <Fragment key={delivery.id}>
             <dt>
+              {isBehindAlert(delivery) && "Text · "}
               <bdi>{addressee(delivery)}</bdi>
             </dt>
             <dd>
@@ -91,8 +96,11 @@ function Happened({ delivery, isMissed }: { delivery: Delivery; isMissed: boolea
 function stepWords(delivery: Delivery): string {
   const { step, updated_at } = delivery;
   const later = goesOutAt(delivery);
-  if (later) return `Goes out ${when(later, Date.now())}`;
-  if (step === "not_sent") return isMail(delivery) ? "Not mailed" : "Not texted";
+  if (later)
+    return `Goes out ${when(later, Date.now())}${delivery.text_after_s ? " unless they look at the chat" : ""}`;
+  if (isPush(delivery) && step === "delivered") return `Arrived ${when(arrivedAt(delivery), Date.now())}`;
+  if (isPush(delivery) && step === "sent") return `Sent ${when(updated_at, Date.now())}, not shown yet`;
+  if (step === "not_sent" && !isPush(delivery)) return isMail(delivery) ? "Not mailed" : "Not texted";
   const { title } = STEP_WORDS[step];
   return step === "delivered" || step === "sent" ? `${title} ${when(updated_at, Date.now())}` : title;
 }

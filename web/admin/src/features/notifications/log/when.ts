@@ -1,6 +1,7 @@
 /** Times and reasons as the log says them. */
 import { locale } from "../../../ui/locale.ts";
 import type { Delivery } from "../types.ts";
+import { arrivedAt } from "../way.ts";
 import { counted } from "../words.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
@@ -18,9 +19,10 @@ export function when(at: string, now: number): string {
 }
 
 /** What quiet hours held back was under way only afterwards. */
-export function secondsTaken({ created_at, due_at, updated_at }: Delivery): number {
+export function secondsTaken(delivery: Delivery): number {
+  const { created_at, due_at } = delivery;
   const begun = Math.max(Date.parse(created_at), Date.parse(due_at));
-  return Math.max(1, Math.round((Date.parse(updated_at) - begun) / 1_000));
+  return Math.max(1, Math.round((Date.parse(arrivedAt(delivery)) - begun) / 1_000));
 }
 
 /** "3 s" or "3 seconds". */

@@ -8,7 +8,7 @@ import { findingOf } from "../../health/words.ts";
 import { latestDeliveriesQuery, sendersQuery } from "../data.ts";
 import { took, when } from "../log/when.ts";
 import type { Delivery, Recipient, Settings } from "../types.ts";
-import { isForCustomer, isMail } from "../way.ts";
+import { isForCustomer, isText } from "../way.ts";
 import { reachOf } from "./reach.ts";
 import styles from "./status.module.css";
 
@@ -50,8 +50,8 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
 function lastText(deliveries: readonly Delivery[]): Status {
   if (deliveries.length === 0) return resting("No text has been sent yet. Send a test to see one arrive.");
   // A customer's landline says nothing about whether the company is alerted.
-  const alerts = deliveries.filter((one) => !isForCustomer(one) && !isMail(one));
-  const last = alerts.find(({ step }) => step === "delivered" || step === "failed");
+  const texts = deliveries.filter((one) => !isForCustomer(one) && isText(one));
+  const last = texts.find(({ step }) => step === "delivered" || step === "failed");
   if (!last) return resting("No text is known to have arrived lately. Send a test to see one arrive.");
   const who = <bdi>{last.recipient?.name ?? "somebody who was removed"}</bdi>;
   const at = when(last.updated_at, Date.now());

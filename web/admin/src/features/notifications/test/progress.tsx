@@ -5,6 +5,7 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { useNow } from "../../../ui/time.tsx";
 import { TEST_GIVEN_UP_AFTER_MS, testQuery } from "../data.ts";
 import type { Delivery } from "../types.ts";
+import { alertsFirst } from "../way.ts";
 import { addressee, STEP_WORDS } from "../words.ts";
 import styles from "./progress.module.css";
 import { Result } from "./result.tsx";
@@ -14,8 +15,9 @@ const LONG_MS = 15_000;
 
 /** The owner first; it stays like this while they move on at different times. */
 function inOrder(deliveries: readonly Delivery[]): Delivery[] {
-  const rank = (one: Delivery) => `${one.recipient?.role === "owner" ? 0 : 1}${addressee(one)}`;
-  return [...deliveries].sort((a, b) => rank(a).localeCompare(rank(b)));
+  const rank = (one: Delivery) =>
+    `${one.recipient?.role === "owner" ? 0 : 1}${one.recipient?.name} ${addressee(one)}`;
+  return alertsFirst(deliveries.toSorted((a, b) => rank(a).localeCompare(rank(b))));
 }
 
 export function Progress({ test: { eventId, startedAt } }: { test: Test }) {

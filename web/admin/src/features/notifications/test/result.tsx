@@ -1,4 +1,4 @@
-/** How far one recipient's text or mail has come. */
+/** How far one recipient's alert, text or mail has come. */
 import { useQuery } from "@tanstack/react-query";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
@@ -7,7 +7,7 @@ import { spendQuery } from "../data.ts";
 import { Explained } from "../explained.tsx";
 import { useWritten } from "../number.ts";
 import type { Delivery } from "../types.ts";
-import { isMail } from "../way.ts";
+import { arrivedAt, isMail, isPush, isText } from "../way.ts";
 import { addressee, counted, price, STEP_WORDS, times } from "../words.ts";
 import { Arrival, Unconfirmed } from "./arrival.tsx";
 import styles from "./progress.module.css";
@@ -22,15 +22,16 @@ const ICONS: Record<Mark, IconName | null> = {
 };
 
 export function Result({ delivery, late }: { delivery: Delivery; late: boolean }) {
-  const { recipient, step, updated_at } = delivery;
+  const { recipient, step } = delivery;
+  const at = arrivedAt(delivery);
   const written = useWritten();
-  const byMail = isMail(delivery);
-  const stages = byMail ? null : stagesOf(delivery);
+  const byText = isText(delivery);
+  const stages = isMail(delivery) ? null : stagesOf(delivery);
   return (
     <section className={styles.result} aria-label={addressee(delivery)}>
       <p className={styles.who}>
         <bdi>{addressee(delivery)}</bdi>
-        {recipient && <span dir="ltr">{written(recipient.phone)}</span>}
+        {recipient && !isPush(delivery) && <span dir="ltr">{written(recipient.phone)}</span>}
       </p>
       {stages && (
         <ol className={styles.stages}>
@@ -47,13 +48,17 @@ export function Result({ delivery, late }: { delivery: Delivery; late: boolean }
       )}
       {step === "delivered" && (
         <p className={styles.small}>
-          It arrived at <time dateTime={updated_at}>{timeOfDay(updated_at)}</time>.{" "}
-          <Cost delivery={delivery} />
+          It arrived at <time dateTime={at}>{timeOfDay(at)}</time>. <Cost delivery={delivery} />
         </p>
       )}
-      {step === "delivered" && <Unconfirmed recipientId={recipient?.id} />}
-      {byMail && <Mail delivery={delivery} />}
-      {step === "sent" && late && !byMail && <Arrival recipientId={recipient?.id ?? null} />}
+      {step === "delivered" && byText && <Unconfirmed recipientId={recipient?.id} />}
+      {isMail(delivery) && <Mail delivery={delivery} />}
+      {step === "sent" && late && byText && <Arrival recipientId={recipient?.id ?? null} />}
+      {step === "sent" && late && isPush(delivery) && (
+        <p className={styles.small}>
+          No device has shown it yet. Try the test alarm under “Your phone” on that device.
+        </p>
+      )}
       {step === "simulated" && <DryRun delivery={delivery} />}
       <Explained delivery={delivery} />
     </section>

@@ -1,0 +1,65 @@
+/** What became of an alert, a text or a mail, as a chat says it. */
+import type { Delivery } from "../../../api/types.ts";
+import { kindNamed } from "../../notifications/kinds.ts";
+import { goesOutAt } from "../../notifications/waiting.ts";
+import { arrivedAt, isForCustomer, isMail, isPush, isText } from "../../notifications/way.ts";
+import { exactTime } from "../time.ts";
+
+/** The heading over deliveries of one kind. */
+export function kindOf(...deliveries: readonly Delivery[]): string {
+  const ways = [
+    deliveries.some(isPush) && "alert",
+    deliveries.some(isText) && "text",
+    deliveries.some(isMail) && "mail",
+  ];
+  const way = new Intl.ListFormat("en-GB").format(ways.filter((one) => one !== false));
+  return `${way.charAt(0).toUpperCase()}${way.slice(1)}${kindNamed(deliveries[0]?.kind)?.inChat ?? ""}`;
+}
+
+export interface Outcome {
+  who: string;
+  text: string;
+  /** What to do about it. */
+  remedy: string | null;
+  tone: "good" | "plain" | "bad";
+}
+
+/** Who was told, and how it ended: "Owner: delivered 14:02:07". */
+export function outcomeOf(delivery: Delivery): Outcome {
+  const { recipient, step, explanation, code } = delivery;
+  const byMail = isMail(delivery);
+  const who = isForCustomer(delivery)
+    ? (recipient?.phone ?? "Customer")
+    : `${isPush(delivery) ? "App · " : ""}${recipient?.name ?? "Nobody"}${byMail ? ", by mail" : ""}`;
+  const at = exactTime(arrivedAt(delivery));
+  const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
+  // What to do about a phone that fails is written for recipients. Of a customer, "Not reached" says it.
+  const remedy = isForCustomer(delivery) && step === "failed" ? null : (explanation?.remedy ?? null);
+  const plain = (text: string): Outcome => ({ who, text, remedy: null, tone: "plain" });
+  switch (step) {
+    case "queued": {
+      const later = goesOutAt(delivery);
+      return {
+        who,
+        text: `${later ? `goes out ${exactTime(later)} if still needed` : "queued"}${why}`,
+        remedy,
+        tone: "plain",
+      };
+    }
+    case "sending":
+      return plain("on its way");
+    case "sent":
+      if (byMail) return { who, text: `sent ${at}`, remedy: null, tone: "good" };
+      return plain(`sent ${at}, not yet confirmed`);
+    case "delivered":
+      return { who, text: `${isPush(delivery) ? "arrived" : "delivered"} ${at}`, remedy: null, tone: "good" };
+    case "simulated":
+      return { who, text: `simulated ${at} (texts are switched off)`, remedy: null, tone: "good" };
+    case "failed":
+      return { who, text: `failed${why}`, remedy, tone: isPush(delivery) ? "plain" : "bad" };
+    case "unknown":
+      return { who, text: `unknown whether it arrived${why}`, remedy, tone: "bad" };
+    case "not_sent":
+      return { who, text: `not sent${why}`, remedy, tone: "plain" };
+  }
+}
