@@ -81,10 +81,10 @@ export class Engine {
     this.dispatch({ type: "opened", conversation });
   }
 
-  /** One has seen the chat up to here; the server passes it on. */
+  /** One has seen the chat up to here. Said even if it was seen before: it takes back the text that waits for this person. */
   seen(conversationId: string, seq: number): void {
     const thread = this.#state.threads[conversationId];
-    if (this.#state.link !== "live" || !thread || thread.seenByAgent >= seq) return;
+    if (this.#state.link !== "live" || thread?.phase !== "ready") return;
     this.#socket?.send(JSON.stringify({ type: "seen", conversation_id: conversationId, seq }));
     this.dispatch({
       type: "frame",

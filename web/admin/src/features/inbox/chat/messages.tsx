@@ -152,15 +152,17 @@ function estimate(item: Item | undefined): number {
   }
 }
 
-/** What is at the end of the screen has been seen, while somebody looks. */
+/** What is at the end of the screen has been seen, while somebody looks. Whoever comes back has looked, wherever it stands. */
 function useSeen(id: string, upTo: number, atEnd: boolean): void {
   const engine = useEngine();
   const link = useLive((state) => state.link);
+  const linkBefore = useRef(link);
   useEffect(() => {
     const look = () => {
-      if (link === "live" && atEnd && isWatched()) engine.seen(id, upTo);
+      if (link === "live" && isWatched()) engine.seen(id, upTo);
     };
-    look();
+    if (atEnd || link !== linkBefore.current) look();
+    linkBefore.current = link;
     return onReturn(look);
   }, [engine, id, upTo, atEnd, link]);
 }
