@@ -1,5 +1,7 @@
-/** The service worker: keeps the panel's own files, so that it opens at once and without a network. It keeps nothing
- * that the server knows about anybody, and sees neither the API nor the links in texts. */
+/** The service worker: keeps the panel's own files, so that it opens at once and without a network, and shows alerts.
+ * It keeps nothing that the server knows about anybody, and answers neither for the API nor for the links in texts. */
+import { clicked } from "./clicked.ts";
+import { pushed, resubscribe } from "./pushed.ts";
 import { answerFor } from "./routing.ts";
 
 /** Filled in by the build. */
@@ -19,6 +21,9 @@ worker.addEventListener("activate", (event) => event.waitUntil(dropOthers()));
 worker.addEventListener("message", ({ data }) => {
   if (data === "activate") void worker.skipWaiting();
 });
+worker.addEventListener("push", (event) => event.waitUntil(pushed(event)));
+worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe()));
+worker.addEventListener("notificationclick", (event) => event.waitUntil(clicked(event)));
 worker.addEventListener("fetch", (event) => {
   const answer = answerFor(event.request, worker.location.origin, SHELL);
   if (answer === "page") event.respondWith(page(event.request));

@@ -1,0 +1,44 @@
+/** What a tap on an alert, or on one of its buttons, does. */
+import type { Target } from "./push.ts";
+import { ask } from "./server.ts";
+import { afterTake, type Claimed } from "./taken.ts";
+
+const worker = globalThis as unknown as ServiceWorkerGlobalScope;
+const PAGE_ANSWERS_MS = 500;
+
+export async function clicked({ notification, action }: NotificationEvent): Promise<void> {
+  const { path = "/inbox", chat, takeAgain } = (notification.data ?? {}) as Partial<Target>;
+  if (chat && (action === "take" || takeAgain)) {
+    const { title, options } = afterTake(notification.title, chat, await claim(chat));
+    return worker.registration.showNotification(title, options);
+  }
+  notification.close();
+  await open(action === "answer" ? `${path}#answer` : path);
+}
+
+/** Never queued: a claim of five minutes ago helps nobody. */
+function claim(chat: string): Promise<Claimed> {
+  return ask("POST", `/conversations/${chat}/claim`).then(
+    async (answer) => ({ status: answer.status, body: await answer.json().catch(() => null) }),
+    () => null,
+  );
+}
+
+/** An open panel goes there by itself, and keeps what is on it. One that does not answer is loaded anew. */
+async function open(path: string): Promise<void> {
+  // The one that was used last comes first. Pages behind the links in texts are not the panel.
+  const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
+  const panel = windows.find(({ url }) => !/^\/(r|api)\//.test(new URL(url).pathname));
+  await panel?.focus().catch(() => undefined);
+  if (panel && ((await goes(panel, path)) || (await panel.navigate(path).catch(() => null)))) return;
+  await worker.clients.openWindow(path);
+}
+
+function goes(panel: WindowClient, path: string): Promise<boolean> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.onmessage = () => resolve(true);
+    setTimeout(resolve, PAGE_ANSWERS_MS, false);
+    panel.postMessage({ open: path }, [port2]);
+  });
+}

@@ -1,0 +1,93 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { readPush } from "../src/worker/push.ts";
+import { afterTake } from "../src/worker/taken.ts";
+
+const push = (deskbell: object = {}, notification: object = {}) =>
+  readPush(
+    JSON.stringify({
+      app_badge: 3,
+      notification: {
+        title: "Ada",
+        body: "Hello",
+        navigate: "https://desk.example/inbox/7",
+        tag: "chat-7",
+        timestamp: 5,
+        ...notification,
+      },
+      deskbell: { delivery: "d", device: "e", chat: "7", kind: "new_chat", ...deskbell },
+    }),
+    9,
+  );
+
+test("a push becomes an alert that rings, with its badge and its receipt", () => {
+  expect(push()).toMatchObject({
+    title: "Ada",
+    options: {
+      body: "Hello",
+      tag: "chat-7",
+      timestamp: 5,
+      renotify: true,
+      data: { path: "/inbox/7", chat: "7" },
+    },
+    badge: 3,
+    receipt: { delivery: "d", device: "e" },
+  });
+});
+
+test("only one chat that waits has buttons, and “Sam has it” does not ring", () => {
+  expect(push({ kind: "urgent_chat" }).options.actions).toHaveLength(2);
+  expect(push({ chat: null }).options.actions).toEqual([]);
+  expect(push({ kind: "follow_up" }).options.actions).toEqual([]);
+  expect(push({ kind: "chat_taken" }).options).toMatchObject({ actions: [], renotify: false, silent: true });
+});
+
+test.each([
+  "https://other.example//other.example",
+  "javascript:alert(1)",
+  "//other.example",
+  7,
+])("%s leads to the chat all the same", (navigate) =>
+  expect(push({}, { navigate }).options.data.path).toBe("/inbox/7"));
+
+test.each([
+  undefined,
+  "",
+  "{",
+  "null",
+  "[]",
+  '{"notification":{"title":" "},"app_badge":-1}',
+])("%s shows something", (text) =>
+  expect(readPush(text, 9)).toMatchObject({
+    title: "Somebody wrote in your chat",
+    options: { tag: "deskbell", data: { path: "/inbox" } },
+    badge: null,
+    receipt: null,
+  }));
+
+test("whatever stands in its fields, a push has a title, a tag and a page of the panel", () => {
+  const any = fc.jsonValue();
+  fc.assert(
+    fc.property(
+      fc.record({ chat: any, kind: any }),
+      fc.record({ title: any, tag: any, navigate: any }),
+      (own, shown) => {
+        const { title, options } = push(own, shown);
+        expect(`${title.length > 0} ${options.tag.length > 0} ${options.data.path}`).toMatch(
+          /^true true \/[\w-]/,
+        );
+      },
+    ),
+  );
+});
+
+test.each([
+  [200, null, "You have it.", undefined],
+  [409, { code: "already_claimed", detail: "Ben has this conversation" }, "Ben has it.", undefined],
+  [401, null, "Not taken: you are logged out. Tap to log in.", undefined],
+  [404, null, "Not taken. Tap to see how the chat stands.", undefined],
+  [503, null, "Not taken: the server has a problem. Tap to try again.", true],
+])("Take answered by %i", (status, body, words, again) => {
+  const { options } = afterTake("Ada", "7", { status, body });
+  expect([options.body, options.tag, options.data.takeAgain]).toEqual([words, "chat-7", again]);
+});
