@@ -6,6 +6,7 @@ import { createRoot } from "react-dom/client";
 import { Problem } from "./api/problem.ts";
 import { leaveKeysToInputMethods } from "./app/composing.ts";
 import { watchExpiry } from "./app/expiry.ts";
+import { keepInstallOffer } from "./app/install.ts";
 import { queries } from "./app/queries.ts";
 import { router } from "./app/router.tsx";
 import { followTheme } from "./app/theme.ts";
@@ -19,6 +20,7 @@ import "./ui/base.css";
 surviveTranslation();
 leaveKeysToInputMethods();
 followTheme();
+keepInstallOffer();
 watchExpiry(router, queries);
 if (import.meta.env.PROD) followUpdates();
 

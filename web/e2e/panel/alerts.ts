@@ -30,6 +30,7 @@ export async function listen(
         static async requestPermission() {
           localStorage.setItem("permission", next);
           FakeNotification.permission = next;
+          return next;
         }
         onclick?: () => void;
         constructor(title: string, { body }: { body: string }) {

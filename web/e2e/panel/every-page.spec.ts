@@ -1,5 +1,6 @@
 /** What has to hold on every page around the chats. Live Chat has tests of its own. */
 import type { Page } from "@playwright/test";
+import { alertsOf } from "../fake/admin/alerts.ts";
 import { ago, type Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { installation, type Office, officeOf } from "../fake/admin/office.ts";
@@ -173,6 +174,18 @@ const PAGES: Row[] = [
         until: "They are shown only now",
       },
     ],
+  },
+  {
+    path: "/phone",
+    fill: (_, desk) => {
+      recipients(desk);
+      for (const name of PAYLOADS) alertsOf(desk).device(name, { failing_since: ago(3_000) });
+    },
+    shows: { "#devices bdi": PAYLOADS, "[aria-label^=Numbers] bdi": PAYLOADS },
+    steps: [
+      { take: (page) => page.getByText("What an app from the stores").click(), until: "Not on iPhones" },
+    ],
+    agent: { reads: ["Ask an administrator to link your number."], noButton: /This is mine/ },
   },
   {
     path: "/invite",

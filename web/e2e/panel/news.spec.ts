@@ -105,7 +105,7 @@ test("what is found after the connection was lost is no news", async ({ page, se
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
 
-const question = "Be told of new chats while this tab is in the background?";
+const question = "Get an alert on this device when a customer writes?";
 
 async function answer(page: Page, text: string): Promise<void> {
   await page.getByRole("textbox", { name: "Answer" }).fill(text);
@@ -134,10 +134,10 @@ test("after the first answer the panel asks whether it may notify, and takes a N
   await answer(page, "In ten minutes.");
   await expect(page.getByText(question)).toBeHidden();
   await page.goto(`${server.url}/profile`);
-  const allowed = page.getByRole("switch", { name: "Notifications from the browser" });
-  await expect(allowed).not.toBeChecked();
-  await allowed.click();
-  await expect(allowed).toBeChecked();
+  await page.getByRole("main").getByRole("link", { name: "Your phone" }).click();
+  await expect(page.getByText("This computer can ring too")).toBeVisible();
+  await page.getByRole("button", { name: "Switch on" }).click();
+  await expect(page.getByText("This browser rings only while Deskbell is open")).toBeVisible();
 });
 
 test("a Yes has the browser ask; sound and notifications are switched by themselves", async ({
@@ -158,17 +158,19 @@ test("a Yes has the browser ask; sound and notifications are switched by themsel
   await sound.click();
   desk.begins("Ben", "My tap drips");
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips"]);
-  await page.getByRole("switch", { name: "Notifications from the browser" }).click();
   await sound.click();
+  await page.getByRole("main").getByRole("link", { name: "Your phone" }).click();
+  await page.getByRole("button", { name: "Switch off" }).click();
+  await expect(page.getByText("This computer can ring too")).toBeVisible();
   desk.begins("Eva", "My sink is full");
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
 
-test("a browser that blocks notifications: the profile says what to do", async ({ page, server }) => {
+test("a browser that blocks notifications: “Your phone” says what to do", async ({ page, server }) => {
   await listen(page.context(), "denied");
-  await page.goto(`${server.url}/profile`);
-  await expect(page.getByRole("switch", { name: "Notifications from the browser" })).toBeDisabled();
-  await expect(page.getByText("Click the icon beside the address")).toBeVisible();
+  await page.goto(`${server.url}/phone`);
+  await expect(page.getByText("Press the icon beside the address")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Switch on" })).toHaveCount(0);
 });
 
 test("an answer that reached nobody is told once, a blocked chat never", async ({ page, server, desk }) => {

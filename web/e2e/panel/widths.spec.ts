@@ -46,6 +46,7 @@ const PAGES: {
         .first()
         .click(),
   },
+  { path: "/phone", heading: "Your phone" },
   { path: "/hours", heading: "Opening hours" },
   { path: "/website", heading: "Chat window" },
   { path: "/quick-replies", heading: "Quick replies" },

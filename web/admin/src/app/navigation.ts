@@ -24,6 +24,7 @@ const GROUPS: readonly Group[] = [
     title: "How we are reached",
     places: [
       { to: "/notifications", label: "Mobile Notifications", tab: "Texts", icon: "sms", key: "n" },
+      { to: "/phone", label: "Your phone", icon: "bell" },
       { to: "/hours", label: "Opening hours", icon: "clock", key: "h" },
     ],
   },

@@ -124,6 +124,15 @@ const profile = createRoute({
   ),
 });
 
+const phone = createRoute({
+  getParentRoute: () => shell,
+  path: "/phone",
+  component: lazyRouteComponent(
+    part(() => import("../features/phone/page.tsx")),
+    "PhonePage",
+  ),
+});
+
 const business = createRoute({
   getParentRoute: () => shell,
   path: "/hours",
@@ -190,7 +199,7 @@ const quickReplies = createRoute({
   ),
 });
 
-const office = [team, profile, business, website, audit, health] as const;
+const office = [team, profile, phone, business, website, audit, health] as const;
 
 const routes = root.addChildren([
   login,

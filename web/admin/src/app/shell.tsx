@@ -1,17 +1,20 @@
 /** What stands around every page: the navigation, at the side or on a phone at the bottom. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, Outlet } from "@tanstack/react-router";
+import { lazy } from "react";
 import { useCompanyZone } from "../features/business/company-zone.ts";
 import { healthQuery } from "../features/health/queries.ts";
 import { settingsQuery } from "../features/notifications/data.ts";
 import { LiveProvider } from "../live/provider.tsx";
 import { OverDialogs } from "../ui/over-dialogs.ts";
-import { AlertQuestion } from "./alert-question.tsx";
+import { Late, part } from "../ui/part.tsx";
 import { GoTo } from "./go-to/go-to.tsx";
 import { useMe } from "./session.ts";
 import styles from "./shell.module.css";
 import { Sidebar } from "./sidebar.tsx";
 import { WhoIsThere } from "./who-is-there.tsx";
+
+const AlertKeeper = lazy(part(() => import("../features/phone/keeper.tsx")));
 
 const HEALTH_EVERY_MS = 60_000;
 
@@ -28,7 +31,9 @@ export function Shell() {
       <div className={styles.side}>
         <LiveProvider key={me.id} userId={me.id}>
           <NobodyIsTold />
-          <AlertQuestion />
+          <Late>
+            <AlertKeeper />
+          </Late>
           <div id="content" className={styles.content} tabIndex={-1}>
             <OverDialogs value={<WhoIsThere />}>
               <Outlet />
@@ -55,7 +60,7 @@ function NobodyIsTold() {
     return null;
   return (
     <p className={styles.off}>
-      Alerts about new chats do not get through. <Link to="/health">See why</Link>
+      Texts or mails about new chats do not get through. <Link to="/health">See why</Link>
     </p>
   );
 }

@@ -2,7 +2,7 @@
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation, FollowUp } from "../api/types.ts";
-import { hasSound, notifications } from "../app/alerts.ts";
+import { hasSound } from "../app/sound.ts";
 import { flat, needsLook } from "../conversations/lists.ts";
 import { nameOf } from "../conversations/name.ts";
 import { listQuery } from "../conversations/queries.ts";
@@ -82,9 +82,11 @@ function call(chat: Conversation, key: string, title: string, world: World): voi
 
 function ring(chat: Conversation, key: string, body: string, world: World): void {
   const isSeen = isOnScreen(chat, world);
-  const tell = () => {
+  const tell = async () => {
     if (isSeen) return;
-    if (notifications() === "on") notify(chat, body, opener(chat, world));
+    await import("../features/phone/notify.ts")
+      .then(({ notify }) => notify(world.userId, chat, body, opener(chat, world)))
+      .catch(() => undefined);
     if (hasSound()) playChime();
   };
   const patience = navigator.userActivation?.hasBeenActive === false ? "untouched" : "clicked";
@@ -99,18 +101,4 @@ async function inOneTab(name: string, run: () => void): Promise<void> {
     run();
     return new Promise<never>(() => undefined);
   });
-}
-
-function notify(chat: Conversation, body: string, open: () => void): void {
-  const title = `${chat.urgent_since ? "Urgent: " : ""}${nameOf(chat)}`;
-  try {
-    const notification = new Notification(title, { body, tag: chat.id, icon: "/icon-192.png", silent: true });
-    notification.onclick = () => {
-      window.focus();
-      notification.close();
-      open();
-    };
-  } catch {
-    // Chrome on Android has the class, but refuses to make one.
-  }
 }

@@ -13,7 +13,8 @@ function use(): void {
   usedAt = Date.now();
 }
 
-function comeBack(): void {
+/** Also for a tap on an alert, which the page does not feel. */
+export function comeBack(): void {
   usedAt = Date.now();
   for (const tell of returned) tell();
 }

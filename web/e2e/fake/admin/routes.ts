@@ -1,4 +1,5 @@
 /** All endpoints of the fake admin-api; each part of the panel has its own file. */
+import { ALERTS } from "./alerts.ts";
 import { BUSINESS } from "./business.ts";
 import { FILES } from "./files.ts";
 import { INBOX } from "./inbox.ts";
@@ -13,6 +14,7 @@ import { SITE } from "./site.ts";
 export const ROUTES: readonly FakeRoute[] = [
   ...SESSION,
   ...PEOPLE,
+  ...ALERTS,
   ...INBOX,
   ...FILES,
   ...SITE,

@@ -37,6 +37,8 @@ const policy = (chat: string) =>
     "trusted-types deskbell",
   ].join("; ");
 
+const WORKER_POLICY = "default-src 'none'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'";
+
 /** What the real API keeps from agents, as its document says. */
 const FOR_ADMINS = readAdminOnly();
 
@@ -158,7 +160,8 @@ export class FakeAdmin {
     const name = extname(path) === "" ? "/index.html" : path;
     const file = (suffix: string) => readFile(new URL(`.${name}${suffix}`, DIST));
     const type = TYPES[extname(name)] ?? "text/plain";
-    const headers = { "Content-Type": type, "Content-Security-Policy": policy(this.desk.files.origin) };
+    const rules = name === "/sw.js" ? WORKER_POLICY : policy(this.desk.files.origin);
+    const headers = { "Content-Type": type, "Content-Security-Policy": rules };
     try {
       const replaced = this.files.get(name);
       if (replaced !== undefined) return void response.writeHead(200, headers).end(replaced);

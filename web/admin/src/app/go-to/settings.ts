@@ -11,6 +11,10 @@ export const SETTINGS: Readonly<Record<string, readonly (readonly [string, strin
     ["preview", "What a text says", "wording"],
     ["blocked", "Blocked numbers", "spam unblock"],
   ],
+  "/phone": [
+    ["alerts", "Alerts and test alarm", "app install push notifications ring devices"],
+    ["alone", "When I want to be left alone", "away my own quiet hours"],
+  ],
   "/hours": [
     ["always-open", "Always open", "holidays closed days vacation"],
     ["business", "Name, country and time zone", "business company"],
@@ -31,6 +35,6 @@ export const SETTINGS: Readonly<Record<string, readonly (readonly [string, strin
   "/team": [["people", "Invite a colleague, change a role", "add user agent administrator remove disable"]],
   "/profile": [
     ["logging-in", "Password", "two steps code authenticator passkey log in"],
-    ["browser", "Sound, notifications and dark mode", "alerts theme light appearance keys"],
+    ["browser", "Sound and dark mode", "theme light appearance keys"],
   ],
 };

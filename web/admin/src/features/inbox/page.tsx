@@ -3,7 +3,7 @@ import { Outlet, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, type RefObject, useEffect, useRef, useState } from "react";
 import { InsideMain } from "../../app/failures.tsx";
 import { openGoTo } from "../../app/go-to/go-to.tsx";
-import { useShortcuts } from "../../app/shortcuts.ts";
+import { HAS_KEYBOARD, useShortcuts } from "../../app/shortcuts.ts";
 import { usePageTitle } from "../../ui/page-title.ts";
 import { Late, part } from "../../ui/part.tsx";
 import { toastMissing } from "../../ui/toast.tsx";
@@ -17,6 +17,7 @@ import styles from "./page.module.css";
 const ShortcutHelp = lazy(
   part(() => import("./shortcut-help.tsx").then((module) => ({ default: module.ShortcutHelp }))),
 );
+const AppCard = lazy(part(() => import("../phone/card.tsx")));
 
 export function InboxPage() {
   const { id = null } = useParams({ strict: false });
@@ -43,6 +44,11 @@ export function InboxPage() {
       <ConnectionNotice />
       <section className={styles.list} aria-label="Chats">
         <ListHeader inbox={inbox} />
+        {!HAS_KEYBOARD.matches && (
+          <Late>
+            <AppCard />
+          </Late>
+        )}
         <ChatList inbox={inbox} openId={id} />
       </section>
       <div ref={chat} className={styles.chat} tabIndex={-1}>

@@ -1,30 +1,14 @@
 /** What holds in this browser alone. It is tried out by pressing it, so nothing here waits for Save. */
 
+import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import {
-  hasSound,
-  type Notifications,
-  notifications,
-  switchNotifications,
-  switchSound,
-} from "../../app/alerts.ts";
 import { singleKeys, switchSingleKeys } from "../../app/single-keys.ts";
+import { hasSound, switchSound } from "../../app/sound.ts";
 import { chooseTheme, type Theme, theme } from "../../app/theme.ts";
 import { Choice, type Option } from "../../ui/choice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import styles from "./page.module.css";
-
-const WHILE_OPEN = "Shown while the panel is open in a tab, also in the background.";
-
-const HINTS: Record<Notifications, string> = {
-  on: WHILE_OPEN,
-  off: WHILE_OPEN,
-  undecided: `${WHILE_OPEN} Your browser will ask whether it may.`,
-  blocked:
-    "Your browser blocks them. Click the icon beside the address, allow notifications, then reload this page.",
-  missing: "This browser cannot show them here. They need https.",
-};
 
 const THEMES: readonly Option<Theme>[] = [
   { id: "auto", label: "As the device" },
@@ -36,7 +20,6 @@ export function Browser() {
   const [colours, setColours] = useState(theme);
   const [keys, setKeys] = useState(singleKeys);
   const [sound, setSound] = useState(hasSound);
-  const [state, setState] = useState(notifications);
   return (
     <Section title="In this browser" anchor="browser" text="These take effect at once.">
       <div className="lines">
@@ -49,16 +32,11 @@ export function Browser() {
             switchSound(next);
           }}
         />
-        <Switch
-          label="Notifications from the browser"
-          hint={HINTS[state]}
-          checked={state === "on"}
-          disabled={state === "blocked" || state === "missing"}
-          onChange={async (next) => {
-            await switchNotifications(next);
-            setState(notifications());
-          }}
-        />
+        <div>
+          <p>
+            Alerts are switched on and off under <Link to="/phone">Your phone</Link>, also for a computer.
+          </p>
+        </div>
         <Switch
           label="Single keys in Live Chat"
           hint="j for the next chat, r to answer. Switch them off if you dictate, or press keys by accident."

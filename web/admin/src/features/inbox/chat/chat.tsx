@@ -1,6 +1,6 @@
 /** One chat: who it is, what was said, the answer, and on a wide screen the customer. */
 import { useQuery } from "@tanstack/react-query";
-import { Link, useNavigate, useParams } from "@tanstack/react-router";
+import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, useEffect, useEffectEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import type { Conversation } from "../../../api/types.ts";
@@ -71,6 +71,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
     setKind(next);
     document.getElementById("composer")?.focus();
   };
+  useAnswerButton(conversation.id, () => write("reply"));
   const closeOrReopen = () => {
     if (conversation.status === "closed") return actions.reopen(conversation);
     if (conversation.waiting_since) return ask("close");
@@ -112,6 +113,18 @@ function Chat({ conversation }: { conversation: Conversation }) {
       )}
     </div>
   );
+}
+
+/** "Answer" in an alert leads here with `#answer`. */
+function useAnswerButton(id: string, write: () => void): void {
+  const isPressed = useLocation({
+    select: ({ pathname, hash }) => hash === "answer" && pathname.endsWith(id),
+  });
+  const navigate = useNavigate();
+  const answer = useEffectEvent(() => navigate({ to: ".", search: true, replace: true }).then(write));
+  useEffect(() => {
+    if (isPressed) void answer();
+  }, [isPressed]);
 }
 
 /** The chat on the screen is followed, and colleagues see that somebody looks at it. */

@@ -173,7 +173,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
       )}
       <SelectField
         label="Their account in the panel"
-        hint="Chats that are given to that account, and its reminders, are texted to this phone."
+        hint="Chats that are given to that account, and its reminders, are texted to this phone. Its app can ring too."
         value={userId ?? ""}
         onChange={({ target }) => setUserId(target.value || null)}
       >

@@ -27,7 +27,13 @@ export function useOwnHours(stored: QuietHours | null | undefined): OwnHours {
   };
 }
 
-export function OwnHoursField({ hours, pressed }: { hours: OwnHours; pressed: boolean }) {
+interface Props {
+  hours: OwnHours;
+  pressed: boolean;
+  ownLabel?: string;
+}
+
+export function OwnHoursField({ hours, pressed, ownLabel = "Their own" }: Props) {
   const { value, nights, faults, set } = hours;
   const type = (next: Nights) =>
     set(value && (Object.keys(wrong(next)).length > 0 ? value : { ...value, weekly: weeklyOf(next) }), next);
@@ -37,7 +43,7 @@ export function OwnHoursField({ hours, pressed }: { hours: OwnHours; pressed: bo
         label="Quiet hours"
         options={[
           { id: "company", label: "The company's" },
-          { id: "own", label: "Their own" },
+          { id: "own", label: ownLabel },
         ]}
         value={value ? "own" : "company"}
         onChange={(which) =>

@@ -1,18 +1,22 @@
-/** Asks whether to be told of new chats, once an answer was sent: by then it is clear what for. */
+/** Asks whether to switch alerts on, once an answer was sent: by then it is clear what for. */
 import { useEffect, useRef, useState } from "react";
-import { useLive } from "../live/provider.tsx";
-import { Button } from "../ui/button.tsx";
-import styles from "./alert-question.module.css";
-import { notifications, switchNotifications } from "./alerts.ts";
+import { useMe } from "../../app/session.ts";
+import { useLive } from "../../live/provider.tsx";
+import { Button } from "../../ui/button.tsx";
+import { toastError } from "../../ui/toast.tsx";
+import { switchOn } from "./device.ts";
+import { alertsHere, keepWish } from "./here.ts";
+import styles from "./question.module.css";
 
 export function AlertQuestion() {
+  const { id } = useMe();
   const unsent = useLive(({ outbox }) => outbox.filter(({ phase }) => phase !== "elsewhere").length);
   const before = useRef(unsent);
   const [isAsked, ask] = useState(false);
   useEffect(() => {
-    if (unsent < before.current && notifications() === "undecided") ask(true);
+    if (unsent < before.current && alertsHere(id) === "undecided") ask(true);
     before.current = unsent;
-  }, [unsent]);
+  }, [unsent, id]);
   // It lies over the page, so it gives way to whatever else is pressed. The next answer brings it back.
   const question = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -22,14 +26,15 @@ export function AlertQuestion() {
   }, []);
   const answer = (yes: boolean) => {
     ask(false);
-    void switchNotifications(yes);
+    if (yes) switchOn(id).catch((error: unknown) => toastError("Alerts are not set up yet", error));
+    else keepWish(id, { on: false });
     document.getElementById("content")?.focus();
   };
   return (
     <div role="status">
       {isAsked && (
         <div ref={question} className={styles.question}>
-          <p>Be told of new chats while this tab is in the background?</p>
+          <p>Get an alert on this device when a customer writes?</p>
           <Button small onClick={() => answer(true)}>
             Yes
           </Button>

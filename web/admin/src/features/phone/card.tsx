@@ -1,0 +1,57 @@
+/** Above the list of chats on a phone, until it is closed: the way to the app, and in the app the way to alerts. */
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
+import { useState } from "react";
+import { Kept } from "../../app/kept.ts";
+import { useMe } from "../../app/session.ts";
+import { Button, buttonClass, IconButton } from "../../ui/button.tsx";
+import styles from "./card.module.css";
+import { alertsQuery, thisDevice } from "./data.ts";
+import { useHere } from "./here.ts";
+import { InstallHelp, useInstall } from "./install.tsx";
+import { isInstalled, platform } from "./platform.ts";
+
+const MONTH_MS = 30 * 86_400_000;
+const FOR_GOOD = Number.MAX_SAFE_INTEGER;
+
+/** Until when, for the browser and for the app. */
+const closed = new Kept<number>("deskbell:app-card:", (value) => (typeof value === "number" ? value : null));
+
+export default function AppCard() {
+  const place = isInstalled() ? "app" : "browser";
+  const [isClosed, setClosed] = useState(() => (closed.all().get(place) ?? 0) > Date.now());
+  const close = (until: number) => {
+    closed.keep(place, until);
+    setClosed(true);
+    document.getElementById("content")?.focus();
+  };
+  const install = useInstall(() => close(Date.now() + MONTH_MS));
+  const { here } = useHere(useMe().id);
+  const isWanted = !isClosed && platform() !== "computer" && here !== "off";
+  const { data: alerts } = useQuery({ ...alertsQuery, enabled: isWanted });
+  if (!isWanted || !alerts?.public_key || thisDevice(alerts)) return null;
+  const isTooOld = platform() === "iphone-too-old";
+  const isApp = !isTooOld && (place === "app" || install.isAccepted);
+  return (
+    <section className={styles.card} aria-label="Deskbell as an app">
+      <div className={styles.words}>
+        {!isTooOld && (
+          <b>
+            {isApp
+              ? "Let this phone ring when a customer writes."
+              : "Deskbell as an app: alerts, even when it is closed."}
+          </b>
+        )}
+        {isApp ? (
+          <Link to="/phone" className={buttonClass("plain")}>
+            Set up alerts
+          </Link>
+        ) : (
+          <InstallHelp platform={platform()} install={install} />
+        )}
+        {!isApp && install.ask && <Button onClick={install.ask}>Install</Button>}
+      </div>
+      <IconButton icon="close" label="Do not show this again" onClick={() => close(FOR_GOOD)} />
+    </section>
+  );
+}

@@ -1,0 +1,104 @@
+/** Switches this browser's alerts on and off, and keeps it one of the server's devices. */
+import { api, the } from "../../api/client.ts";
+import { Problem } from "../../api/problem.ts";
+import { isFor, subscribe } from "../../worker/subscription.ts";
+import { compare } from "./compare.ts";
+import { type Alerts, type Device, readAlertsAgain, thisDevice } from "./data.ts";
+import { alertsHere, amendWish, keepWish, wishOf } from "./here.ts";
+
+const WORKER_STARTS_MS = 20_000;
+
+/** To be called within the tap: browsers ask for the permission only there. */
+export async function switchOn(userId: string): Promise<void> {
+  if ((await Notification.requestPermission()) !== "granted") return;
+  await inTurn(async () => {
+    keepWish(userId, { on: true });
+    const { public_key } = await readAlerts();
+    if (!public_key) return;
+    const pushes = await pushManager();
+    if (!pushes)
+      throw new Error(
+        "This browser rings only while Deskbell is open. Reload the page, or use another browser.",
+      );
+    // The server may have given the old one up, and the browser would hand it out again.
+    await (await pushes.getSubscription())?.unsubscribe();
+    await tell(userId, pushes, public_key);
+  });
+}
+
+export function switchOff(userId: string, device: Device | undefined): Promise<void> {
+  return inTurn(async () => {
+    if (device) await remove(device);
+    keepWish(userId, { on: false });
+    if (device) await (await (await pushManager())?.getSubscription())?.unsubscribe();
+  });
+}
+
+export async function remove({ id }: Device): Promise<void> {
+  await api.DELETE("/api/v1/me/alerts/devices/{id}", { params: { path: { id } } });
+  await readAlertsAgain();
+}
+
+/** Mends what differs between the browser and the server. True: alerts were on here, and have ended. */
+export function keepUp(userId: string): Promise<boolean> {
+  return inTurn(async () => {
+    const wish = wishOf(userId);
+    if (!wish?.on) return false;
+    const alerts = await readAlerts();
+    const device = thisDevice(alerts);
+    if (alertsHere(userId) !== "on") return device ? lose(userId, device) : false;
+    const pushes = await pushManager();
+    if (!alerts.public_key || !pushes) return false;
+    const held = await pushes.getSubscription();
+    const endpoint = held && isFor(held, alerts.public_key) ? held.endpoint : null;
+    const login = device ? "" : await thisLogin();
+    const next = compare({ told: wish.told, endpoint, hasDevice: device !== undefined, login });
+    if (next === "subscribe") await tell(userId, pushes, alerts.public_key);
+    if (next === "removed") keepWish(userId, { on: false });
+    return next === "removed";
+  });
+}
+
+/** No text is to wait for a device that may show nothing. It is back once alerts are allowed again. */
+async function lose(userId: string, device: Device): Promise<true> {
+  keepWish(userId, { on: true });
+  await remove(device);
+  return true;
+}
+
+async function tell(userId: string, pushes: PushManager, publicKey: string): Promise<void> {
+  const login = await thisLogin();
+  const body = await subscribe(pushes, publicKey).catch(() => {
+    throw new Error(
+      "The browser did not set up alerts. Check the network, leave private mode, and try again.",
+    );
+  });
+  await api.PUT("/api/v1/me/alerts/device", { body }).catch((error: unknown) => {
+    if (Problem.is(error, "too_many_devices"))
+      throw new Error("You have too many devices. Remove one on the page “Your phone”, then try again.");
+    if (Problem.is(error, "push_service_unknown"))
+      throw new Error("Deskbell cannot ring this browser. Use Chrome, Safari, Firefox or Edge.");
+    throw error;
+  });
+  amendWish(userId, { told: { login, endpoint: body.endpoint } });
+  await readAlertsAgain();
+}
+
+/** Not through the cache: a request that is under way there may be older than the last change. */
+const readAlerts = () => the<Alerts>(api.GET("/api/v1/me/alerts"));
+
+async function thisLogin(): Promise<string> {
+  const { sessions } = await the(api.GET("/api/v1/me/sessions"));
+  return sessions.find(({ current }) => current)?.id ?? "";
+}
+
+async function pushManager(): Promise<PushManager | undefined> {
+  if (!(await navigator.serviceWorker?.getRegistration())) return undefined;
+  const late = new Promise<undefined>((resolve) => setTimeout(resolve, WORKER_STARTS_MS));
+  return (await Promise.race([navigator.serviceWorker.ready, late]))?.pushManager;
+}
+
+/** One at a time, over all tabs: a comparison in the middle of a change would undo it. */
+async function inTurn<T>(run: () => Promise<T>): Promise<T> {
+  return navigator.locks ? await navigator.locks.request("deskbell:alerts", run) : run();
+}

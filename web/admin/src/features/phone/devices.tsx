@@ -1,0 +1,54 @@
+/** Where this person's alerts ring. */
+import { useMutation } from "@tanstack/react-query";
+import { useMe } from "../../app/session.ts";
+import { Button } from "../../ui/button.tsx";
+import { Section } from "../../ui/section.tsx";
+import { toastError } from "../../ui/toast.tsx";
+import { when } from "../notifications/log/when.ts";
+import type { Device } from "./data.ts";
+import { remove, switchOff } from "./device.ts";
+import styles from "./page.module.css";
+
+export function Devices({ devices }: { devices: readonly Device[] }) {
+  const { id } = useMe();
+  const removing = useMutation({
+    mutationFn: (device: Device) => (device.current ? switchOff(id, device) : remove(device)),
+    onError: (error) => toastError("The device was not removed", error),
+  });
+  if (devices.length === 0) return null;
+  return (
+    <Section
+      title="Your devices"
+      anchor="devices"
+      text="All of them ring. Logging out on one ends its alerts."
+    >
+      <ul className="lines">
+        {devices.map((device) => (
+          <li key={device.id} className="flush">
+            <span className={styles.what}>
+              <span>
+                <bdi>{device.name}</bdi>
+                {device.current && " (this one)"}
+              </span>
+              <Lately device={device} />
+            </span>
+            <Button look="grey" busy={removing.isPending} onClick={() => removing.mutate(device)}>
+              Remove <span className="unseen">{device.name}</span>
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function Lately({ device: { failing_since, shown_at } }: { device: Device }) {
+  const now = Date.now();
+  if (failing_since)
+    return (
+      <small className={styles.failing}>
+        Not reached since {when(failing_since, now)}. Switch its alerts off and on again.
+      </small>
+    );
+  return <small>{shown_at ? `Last alert shown ${when(shown_at, now)}` : "No alert shown yet"}</small>;
+}

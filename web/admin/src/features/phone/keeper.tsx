@@ -1,0 +1,63 @@
+/** What alerts need on every page: the comparison with the server, the way from a tap to its chat, and the question. */
+import { useRouter } from "@tanstack/react-router";
+import { useEffect } from "react";
+import { queries } from "../../app/queries.ts";
+import { useMe } from "../../app/session.ts";
+import { countsQuery } from "../../conversations/queries.ts";
+import { comeBack } from "../../ui/attention.ts";
+import { toast } from "../../ui/toast.tsx";
+import { keepUp } from "./device.ts";
+import { AlertQuestion } from "./question.tsx";
+
+export default function AlertKeeper() {
+  useComparison(useMe().id);
+  useTaps();
+  return <AlertQuestion />;
+}
+
+function useComparison(userId: string): void {
+  const router = useRouter();
+  useEffect(() => {
+    const sayEnded = () =>
+      toast({
+        title: "Alerts are off on this device",
+        text: "It does not ring until you switch them on again.",
+        action: { label: "Your phone", run: () => void router.navigate({ to: "/phone" }) },
+        timeoutMs: 0,
+      });
+    const look = () => {
+      if (document.visibilityState !== "visible") return;
+      // What fails is tried at the next return, and texts come meanwhile.
+      keepUp(userId).then(
+        (hasEnded) => hasEnded && sayEnded(),
+        () => undefined,
+      );
+      // A push may have left another number on the icon.
+      const counts = queries.getQueryData(countsQuery.queryKey);
+      if (counts) navigator.setAppBadge?.(counts.waiting).catch(() => undefined);
+    };
+    look();
+    // Loaded now, while the server has this release.
+    import("./notify.ts").catch(() => undefined);
+    document.addEventListener("visibilitychange", look);
+    addEventListener("online", look);
+    return () => {
+      document.removeEventListener("visibilitychange", look);
+      removeEventListener("online", look);
+    };
+  }, [router, userId]);
+}
+
+function useTaps(): void {
+  const router = useRouter();
+  useEffect(() => {
+    const go = async ({ data, ports }: MessageEvent<{ open?: unknown } | null>) => {
+      if (typeof data?.open !== "string") return;
+      ports[0]?.postMessage("going");
+      await router.navigate({ href: data.open });
+      comeBack();
+    };
+    navigator.serviceWorker?.addEventListener("message", go);
+    return () => navigator.serviceWorker?.removeEventListener("message", go);
+  }, [router]);
+}

@@ -1,0 +1,106 @@
+/** Your phone: the panel as an app that rings, the text behind its alerts, and when to be left alone. */
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { useForm } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { PageHeader } from "../../ui/page-header.tsx";
+import { SaveBar } from "../../ui/save-bar.tsx";
+import { Section } from "../../ui/section.tsx";
+import { Spinner } from "../../ui/spinner.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { useOwnHours } from "../notifications/recipients/own-hours.tsx";
+import { nightsOf } from "../notifications/settings/nights.ts";
+import type { QuietHours } from "../notifications/types.ts";
+import { QrCode } from "../profile/qr-code.tsx";
+import { AwayQuestion, LeftAlone } from "./alone.tsx";
+import { type Alerts, alertsQuery, useEditAlerts } from "./data.ts";
+import { Devices } from "./devices.tsx";
+import { phoneAddress } from "./install.tsx";
+import { Limits } from "./limits.tsx";
+import { Obstacle } from "./obstacle.tsx";
+import styles from "./page.module.css";
+import { platform } from "./platform.ts";
+import { Steps } from "./steps.tsx";
+
+const TRY_AGAIN_MS = 3_000;
+
+export function PhonePage() {
+  const { data: alerts, error } = useQuery({
+    ...alertsQuery,
+    retry: false,
+    refetchInterval: ({ state }) => (state.error ? TRY_AGAIN_MS : false),
+  });
+  return (
+    <main className="page">
+      <PageHeader title="Your phone" />
+      {error && <Notice kind="bad">{error.message}</Notice>}
+      {alerts ? (
+        <Settings key={alerts.recipient?.id} alerts={alerts} />
+      ) : (
+        !error && <Spinner label="Being read" />
+      )}
+      <AwayQuestion />
+    </main>
+  );
+}
+
+function Settings({ alerts }: { alerts: Alerts }) {
+  const { hours, isChanged, undo, save, form, errorOf, trouble } = useQuietHours(
+    alerts.recipient?.quiet_hours ?? null,
+  );
+  return (
+    <form className={styles.whole} {...form}>
+      <Obstacle alerts={alerts} />
+      <div className="columns">
+        <div>
+          {platform() === "computer" && <Scan />}
+          <Steps alerts={alerts} />
+          <Devices devices={alerts.devices} />
+          <LeftAlone hours={alerts.recipient ? hours : null} pressed={errorOf("hours") !== undefined} />
+        </div>
+        <Limits number={alerts.company_number} />
+      </div>
+      <SaveBar
+        changed={isChanged ? ["Quiet hours"] : []}
+        fault={errorOf("hours") && "Correct “Quiet hours” first."}
+        saving={save.isPending}
+        trouble={trouble && <Notice kind="bad">{trouble}</Notice>}
+        onUndo={undo}
+      />
+    </form>
+  );
+}
+
+function useQuietHours(stored: QuietHours | null) {
+  const typed = useOwnHours(stored);
+  const [isTouched, touch] = useState(false);
+  const save = useEditAlerts();
+  const shown = isTouched
+    ? typed
+    : { ...typed, faults: {}, value: stored, nights: stored && nightsOf(stored.weekly) };
+  const set: typeof typed.set = (value, nights) => {
+    typed.set(value, nights);
+    touch(true);
+    save.reset();
+  };
+  const onSuccess = () => {
+    touch(false);
+    toast({ title: "Saved" });
+  };
+  const form = useForm({ hours: shown.faults.time ?? shown.faults.days }, save.error, () => {
+    if (isTouched) save.mutate({ quiet_hours: typed.value }, { onSuccess });
+  });
+  return { ...form, hours: { ...shown, set }, isChanged: isTouched, undo: () => touch(false), save };
+}
+
+function Scan() {
+  return (
+    <Section
+      title="Scan this with your phone"
+      anchor="scan"
+      text="This page opens there, and helps you put Deskbell on the home screen. Then it rings when a customer writes."
+    >
+      <QrCode text={phoneAddress()} label={`QR code of ${phoneAddress()}`} className={styles.qr} />
+    </Section>
+  );
+}

@@ -1,0 +1,35 @@
+/** Which kind of device this is, as far as installing and alerts differ. */
+
+export type Platform =
+  | "computer"
+  | "android"
+  | "android-in-app"
+  | "iphone"
+  | "iphone-in-app"
+  | "iphone-too-old";
+
+export interface Browser {
+  userAgent: string;
+  maxTouchPoints: number;
+}
+
+/** Apps that show pages themselves, and browsers whose menus are not Safari's. */
+const NOT_SAFARI = /FBA[NV]|Instagram|WhatsApp|GSA\/|Line\/|CriOS|FxiOS|EdgiOS/;
+
+export function platformOf({ userAgent, maxTouchPoints }: Browser, isInstalled: boolean): Platform {
+  if (/Android/.test(userAgent)) return /; wv\)/.test(userAgent) ? "android-in-app" : "android";
+  // An iPad calls itself a Mac.
+  if (!/iPhone|iPad/.test(userAgent) && !(/Macintosh/.test(userAgent) && maxTouchPoints > 1))
+    return "computer";
+  const [, major, minor] = /(?: OS |Version\/)(\d+)[._](\d+)/.exec(userAgent) ?? [];
+  if (Number(major) * 100 + Number(minor) < 1604) return "iphone-too-old";
+  return isInstalled || (/Safari\//.test(userAgent) && !NOT_SAFARI.test(userAgent))
+    ? "iphone"
+    : "iphone-in-app";
+}
+
+export const isInstalled = () =>
+  matchMedia("(display-mode: standalone)").matches ||
+  ("standalone" in navigator && navigator.standalone === true);
+
+export const platform = () => platformOf(navigator, isInstalled());

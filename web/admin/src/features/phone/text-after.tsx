@@ -1,0 +1,60 @@
+/** How long the text waits behind an alert. */
+import { SelectField } from "../../ui/field.tsx";
+import { toast, toastError } from "../../ui/toast.tsx";
+import { counted } from "../notifications/words.ts";
+import { type Own, useEditAlerts } from "./data.ts";
+import { Step } from "./step.tsx";
+import styles from "./steps.module.css";
+
+const TITLE = "Text me if I have not looked";
+const CHOICES_S = [0, 30, 60, 120, 300];
+
+function after(seconds: number): string {
+  if (seconds === 0) return "At once as well";
+  return `After ${seconds % 60 === 0 ? counted(seconds / 60, "minute") : counted(seconds, "second")}`;
+}
+
+interface Props {
+  own: Own | null | undefined;
+  isHeard: boolean;
+  /** The test alarm is the open step. */
+  isTested: boolean;
+}
+
+export function TextAfter({ own, isHeard, isTested }: Props) {
+  const edit = useEditAlerts();
+  if (!own || (!isHeard && own.text_after_s === 0 && edit.isIdle))
+    return (
+      <Step title={TITLE} standing="ahead">
+        {own && isTested && (
+          <p className={styles.soft}>Every text comes at once until you have heard the alarm.</p>
+        )}
+      </Step>
+    );
+  const choose = (text_after_s: number) =>
+    edit.mutate(
+      { text_after_s },
+      {
+        onSuccess: () => toast({ title: "Saved" }),
+        onError: (error) => toastError("It was not saved", error),
+      },
+    );
+  return (
+    <Step title={TITLE} standing="done">
+      <div className={styles.narrow}>
+        <SelectField
+          label="The text comes"
+          hint="Emergencies are always texted at once."
+          value={(edit.isPending ? edit.variables.text_after_s : null) ?? own.text_after_s}
+          onChange={({ target }) => choose(Number(target.value))}
+        >
+          {[...new Set([...CHOICES_S, own.text_after_s])].map((seconds) => (
+            <option key={seconds} value={seconds}>
+              {after(seconds)}
+            </option>
+          ))}
+        </SelectField>
+      </div>
+    </Step>
+  );
+}

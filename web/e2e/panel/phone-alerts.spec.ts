@@ -1,0 +1,115 @@
+/** Switching alerts on, the test alarm, and how a device stays one of the server's. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import { alertsOf, newKey } from "../fake/admin/alerts.ts";
+import { officeOf } from "../fake/admin/office.ts";
+import { deliverPush, loseSubscription } from "../push.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+import { ANDROID, asInstalled, button, linkNumber, pushOf, switchOn } from "./phones.ts";
+
+test.use({ serviceWorkers: "allow", ...ANDROID });
+test.beforeEach(async ({ context, desk }) => {
+  await asInstalled(context);
+  linkNumber(desk);
+});
+
+const comeBack = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+
+/** Comes back, and waits until the comparison that this begins has ended. */
+async function compared(page: Page): Promise<void> {
+  await expect(button(page, "Switch on")).toBeVisible();
+  await comeBack(page);
+  await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
+}
+
+test("texts wait only once the test alarm was heard", async ({ page, server, desk }) => {
+  await switchOn(page, server);
+  await button(page, "Ring this phone in 5 seconds").click();
+  await expect(page.getByText("Lock the phone now")).toBeVisible();
+  await deliverPush(page, pushOf(server, null, "test_notification"));
+  await expect(page.getByText(/^It arrived after [\d.]+ s\. Did you hear it\?$/)).toBeVisible();
+  await button(page, "No").click();
+  await expect(page.getByText("Is the phone on silent")).toBeVisible();
+  await expectAccessible(page);
+  expect(alertsOf(desk).textAfterS).toBe(0);
+
+  await button(page, "Ring again").click();
+  await expect(page.getByText("Lock the phone now")).toBeVisible();
+  await deliverPush(page, pushOf(server, null, "test_notification"));
+  await page.reload();
+  await button(page, "Yes, I heard it").click();
+  await expect(page.getByLabel("The text comes")).toHaveValue("60");
+  await page.getByLabel("The text comes").selectOption("After 2 minutes");
+  await expect.poll(() => alertsOf(desk).textAfterS).toBe(120);
+  await expectAccessible(page);
+});
+
+test("a test alarm that does not arrive says what to do", async ({ page, server }) => {
+  await page.clock.install();
+  await switchOn(page, server);
+  await button(page, "Ring this phone in 5 seconds").click();
+  await expect(page.getByText("Lock the phone now")).toBeVisible();
+  await page.clock.fastForward(30_000);
+  await expect(page.getByRole("heading", { name: "It has not arrived" })).toBeVisible();
+  await expect(button(page, "Ring again")).toBeVisible();
+});
+
+test("a lost subscription, another key and a new login are mended unasked", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const alerts = alertsOf(desk);
+  const handedIn = () => alerts.subscriptions.map(({ endpoint }) => String(endpoint).at(-1)).join();
+  await switchOn(page, server);
+  await loseSubscription(page);
+  await comeBack(page);
+  await expect.poll(handedIn).toBe("1,2");
+  alerts.publicKey = newKey();
+  await comeBack(page);
+  await expect.poll(handedIn).toBe("1,2,3");
+  await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
+  alerts.devices = [];
+  for (const session of officeOf(desk).sessions) session.id = randomUUID();
+  await page.goto(server.url);
+  await expect.poll(handedIn).toBe("1,2,3,3");
+});
+
+test("a device that was removed, here or elsewhere, does not come back", async ({ page, server, desk }) => {
+  const alerts = alertsOf(desk);
+  await switchOn(page, server);
+  await button(page, "Remove Android phone").click();
+  await compared(page);
+  expect(alerts.devices).toEqual([]);
+
+  await switchOn(page, server);
+  alerts.devices = [];
+  await page.reload();
+  await expect(page.getByText("Alerts are off on this device")).toBeVisible();
+  await loseSubscription(page);
+  await compared(page);
+  expect(alerts.devices).toEqual([]);
+});
+
+test("somebody else who logs in here gets no alerts unasked", async ({ page, server, desk }) => {
+  await switchOn(page, server);
+  alertsOf(desk).devices = [];
+  for (const session of officeOf(desk).sessions) session.id = randomUUID();
+  desk.me = { ...desk.me, ...desk.colleague };
+  await page.reload();
+  await compared(page);
+  expect(alertsOf(desk).devices).toEqual([]);
+  await expect(button(page, "Switch off")).toHaveCount(0);
+});
+
+test("a phone that blocks alerts is no device any more, and is told where to allow them", async ({
+  page,
+  server,
+  desk,
+}) => {
+  await switchOn(page, server);
+  await page.evaluate(() => Object.defineProperty(Notification, "permission", { value: "denied" }));
+  await comeBack(page);
+  await expect(page.getByText("App info → Notifications")).toBeVisible();
+  await expect.poll(() => alertsOf(desk).devices).toEqual([]);
+});

@@ -1,0 +1,163 @@
+/** Alerts in the real service worker: what a push shows, and where a tap leads. */
+import type { Page } from "@playwright/test";
+import { alertsOf } from "../fake/admin/alerts.ts";
+import type { FakeAdmin } from "../fake/admin/server.ts";
+import { deliverPush, shownAlerts, standInForPush, tapAlert, workerOf } from "../push.ts";
+import { chatOf, expect, test } from "./fixtures.ts";
+import { ANDROID, button, pushOf } from "./phones.ts";
+
+test.use({ serviceWorkers: "allow", ...ANDROID });
+test.beforeEach(({ context }) => standInForPush(context));
+
+const bodies = async (page: Page) => (await shownAlerts(page)).map(({ body }) => body);
+const field = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+
+async function ring(page: Page, server: FakeAdmin, chat: string): Promise<void> {
+  await deliverPush(page, pushOf(server, chat));
+  await expect.poll(() => bodies(page)).toEqual(["My sink leaks"]);
+}
+
+test("every push shows something, the next about a chat replaces it, and the server hears of it", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "My sink leaks");
+  await page.goto(server.url);
+  await ring(page, server, id);
+  const alert = { title: "Ada", tag: `chat-${id}` };
+  expect(await shownAlerts(page)).toMatchObject([{ ...alert, renotify: true, buttons: ["Take", "Answer"] }]);
+  await expect
+    .poll(() => alertsOf(desk).shown)
+    .toEqual([{ delivery: expect.any(String), device: expect.any(String) }]);
+  await deliverPush(page, pushOf(server, id, "chat_taken", "Sam has it"));
+  await expect
+    .poll(() => shownAlerts(page))
+    .toEqual([{ ...alert, body: "Sam has it", renotify: false, buttons: [] }]);
+  expect(server.requests, "the policy lets its icon through").toContain("GET /icon-192.png");
+  await deliverPush(page, "{broken");
+  await expect.poll(() => bodies(page)).toContain("Tap to open Deskbell.");
+});
+
+test("a tap opens that chat in the open panel, Answer with the field ready; a draft stays", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const [ada, ben] = [desk.begins("Ada", "My sink leaks").id, desk.begins("Ben", "Hello").id];
+  const loaded = page.waitForResponse(/\/notify-.*js/);
+  await page.goto(`${server.url}/inbox/${ben}`);
+  await field(page).fill("Half a thou");
+  await loaded;
+  await ring(page, server, ada);
+  await tapAlert(page, `chat-${ada}`);
+  await expect(chatOf(page).locator("h1")).toHaveText("Ada");
+  await expect.poll(() => bodies(page)).toEqual([]);
+  await ring(page, server, ben);
+  await tapAlert(page, `chat-${ben}`, "answer");
+  await expect(field(page)).toHaveValue("Half a thou");
+  await expect(field(page)).toBeFocused();
+  await expect(page).toHaveURL(`${server.url}/inbox/${ben}`);
+  expect(
+    server.requests.filter((one) => one.startsWith("GET /inbox")),
+    "never loaded anew",
+  ).toHaveLength(1);
+});
+
+test("logged out, a tap leads to the login and then to that chat", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Ada", "My sink leaks");
+  desk.loggedIn = false;
+  await page.goto(`${server.url}/login`);
+  await workerOf(page);
+  await page.reload();
+  await ring(page, server, id);
+  await tapAlert(page, `chat-${id}`);
+  await expect(page).toHaveURL(/next=/);
+  await page.getByLabel("Email").fill(desk.me.email);
+  await page.getByLabel("Password").fill(desk.password);
+  await button(page, "Log in").click();
+  await expect(chatOf(page).locator("h1")).toHaveText("Ada");
+});
+
+test("Take says who has the chat, and without a network offers to try again", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "My sink leaks");
+  await page.goto(`${server.url}/team`);
+  await ring(page, server, id);
+  server.down = true;
+  await tapAlert(page, `chat-${id}`, "take");
+  await expect.poll(() => bodies(page)).toEqual(["Not taken: no network. Tap to try again."]);
+  server.down = false;
+  await tapAlert(page, `chat-${id}`);
+  await expect.poll(() => bodies(page)).toEqual(["You have it."]);
+  expect(desk.find(id).assignee?.id).toBe(desk.me.id);
+  desk.change(id, { assignee: desk.colleague });
+  await ring(page, server, id);
+  await tapAlert(page, `chat-${id}`, "take");
+  await expect.poll(() => bodies(page)).toEqual(["Luis Ortega has it."]);
+  await expect(page).toHaveURL(/\/team$/);
+});
+
+test("the open panel shows its alert through the worker, and the push takes its place", async ({
+  page,
+  server,
+  desk,
+}) => {
+  await page.goto(server.url);
+  await workerOf(page);
+  await expect.poll(() => desk.live.connections).toBe(1);
+  const { id } = desk.begins("Ada", "Hello?");
+  await expect.poll(() => shownAlerts(page)).toMatchObject([{ body: "Hello?", tag: `chat-${id}` }]);
+  await ring(page, server, id);
+});
+
+test("looking is said again though the chat was seen: on opening, a tap, a return and a new socket", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "My sink leaks");
+  desk.agentSees(id, 1);
+  const isSaid = async () => {
+    await expect.poll(() => desk.live.received).toContainEqual({ type: "seen", conversation_id: id, seq: 1 });
+    desk.live.received = [];
+  };
+  await page.goto(`${server.url}/inbox/${id}`);
+  await isSaid();
+  await ring(page, server, id);
+  desk.live.received = [];
+  await tapAlert(page, `chat-${id}`);
+  await isSaid();
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  await isSaid();
+  desk.live.cut();
+  await isSaid();
+});
+
+test("a subscription that the browser changes is handed in, but only for a device that is still wanted", async ({
+  page,
+  server,
+  desk,
+}) => {
+  await page.goto(server.url);
+  const worker = await workerOf(page);
+  const fresh = { endpoint: "https://fcm.googleapis.com/fcm/send/new", keys: { p256dh: "p", auth: "a" } };
+  const change = () =>
+    worker.evaluate(async (made) => {
+      PushManager.prototype.subscribe = async () =>
+        ({ ...made, toJSON: () => made }) as unknown as PushSubscription;
+      let done: unknown;
+      dispatchEvent(
+        Object.assign(new Event("pushsubscriptionchange"), { waitUntil: (work: unknown) => (done = work) }),
+      );
+      await done;
+    }, fresh);
+  await change();
+  expect(alertsOf(desk).subscriptions).toEqual([]);
+  alertsOf(desk).device("Android phone", { current: true });
+  await change();
+  expect(alertsOf(desk).subscriptions).toEqual([fresh]);
+});

@@ -1,0 +1,110 @@
+/** Web Push without a push service: a stand-in for subscribing, and the panel's real worker driven by hand. */
+import { createECDH, randomBytes } from "node:crypto";
+import type { BrowserContext, Page, Worker } from "@playwright/test";
+
+export interface StandIn {
+  /** Each new subscription is at this address with `/1`, `/2`… behind it. */
+  endpoint: string;
+  keys: { p256dh: string; auth: string };
+}
+
+export function newStandIn(endpoint = "https://fcm.googleapis.com/fcm/send/test"): StandIn {
+  const p256dh = createECDH("prime256v1").generateKeys("base64url");
+  return { endpoint, keys: { p256dh, auth: randomBytes(16).toString("base64url") } };
+}
+
+/** Allows notifications, and stands in for `pushManager`, which headless Chromium refuses. It outlives a reload. */
+export async function standInForPush(context: BrowserContext, standIn = newStandIn()): Promise<void> {
+  await context.grantPermissions(["notifications"]);
+  await context.addInitScript(({ endpoint, keys }) => {
+    if (!("PushManager" in window)) return;
+    const held = () => {
+      const kept = JSON.parse(localStorage.getItem("stand-in:subscription") ?? "null");
+      return (
+        kept && {
+          endpoint: kept.endpoint,
+          options: { applicationServerKey: new Uint8Array(kept.key).buffer },
+          toJSON: () => ({ endpoint: kept.endpoint, expirationTime: null, keys }),
+          unsubscribe: async () => localStorage.removeItem("stand-in:subscription"),
+        }
+      );
+    };
+    PushManager.prototype.getSubscription = async () => held();
+    PushManager.prototype.subscribe = async (options) => {
+      const key = [...((options?.applicationServerKey ?? []) as Uint8Array)];
+      const old = held();
+      if (old && new Uint8Array(old.options.applicationServerKey).join() !== key.join())
+        throw new DOMException("there is a subscription with another key", "InvalidStateError");
+      if (old) return old;
+      const count = Number(localStorage.getItem("stand-in:count")) + 1;
+      localStorage.setItem("stand-in:count", String(count));
+      localStorage.setItem(
+        "stand-in:subscription",
+        JSON.stringify({ endpoint: `${endpoint}/${count}`, key }),
+      );
+      return held();
+    };
+  }, standIn);
+}
+
+/** As when the push service ends it. */
+export const loseSubscription = (page: Page) =>
+  page.evaluate(() => localStorage.removeItem("stand-in:subscription"));
+
+/** Hands the worker a push, already decrypted. `page` is any page of the panel. */
+export async function deliverPush(page: Page, data: string): Promise<void> {
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const { origin } = new URL(page.url());
+  const devtools = await page.context().newCDPSession(page);
+  const registered = new Promise<string>((resolve) =>
+    devtools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations }) => {
+      const own = registrations.find(({ scopeURL, isDeleted }) => scopeURL === `${origin}/` && !isDeleted);
+      if (own) resolve(own.registrationId);
+    }),
+  );
+  await devtools.send("ServiceWorker.enable");
+  await devtools.send("ServiceWorker.deliverPushMessage", { origin, registrationId: await registered, data });
+  await devtools.detach();
+}
+
+/** What the worker has in its scope, as far as it is used here. */
+interface Scope extends EventTarget {
+  registration: ServiceWorkerRegistration;
+  NotificationEvent: new (type: string, init: object) => Event;
+}
+
+export async function workerOf(page: Page): Promise<Worker> {
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const context = page.context();
+  const isOwn = (worker: Worker) => worker.url() === new URL("/sw.js", page.url()).href;
+  return context.serviceWorkers().findLast(isOwn) ?? context.waitForEvent("serviceworker", isOwn);
+}
+
+export function shownAlerts(page: Page) {
+  return page.evaluate(async () => {
+    const all = await (await navigator.serviceWorker.ready).getNotifications();
+    return all.map((one) => {
+      const { title, body, tag, renotify, actions } = one as Notification & {
+        renotify: boolean;
+        actions: { title: string }[];
+      };
+      return { title, body, tag, renotify, buttons: actions.map((action) => action.title) };
+    });
+  });
+}
+
+/** Taps the alert with this tag, or its button `take` or `answer`, and waits until the worker is done. */
+export async function tapAlert(page: Page, tag: string, action = ""): Promise<void> {
+  await (await workerOf(page)).evaluate(
+    async ({ tag, action }) => {
+      const scope = globalThis as unknown as Scope;
+      const [notification] = await scope.registration.getNotifications({ tag });
+      let done: unknown;
+      const event = new scope.NotificationEvent("notificationclick", { notification, action });
+      // Only the browser's own events may be waited for.
+      scope.dispatchEvent(Object.assign(event, { waitUntil: (work: unknown) => (done = work) }));
+      await done;
+    },
+    { tag, action },
+  );
+}
