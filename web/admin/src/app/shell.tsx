@@ -2,7 +2,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link, Outlet } from "@tanstack/react-router";
 import { lazy } from "react";
-import { useCompanyZone } from "../features/business/company-zone.ts";
 import { healthQuery } from "../features/health/queries.ts";
 import { settingsQuery } from "../features/notifications/data.ts";
 import { LiveProvider } from "../live/provider.tsx";
@@ -14,13 +13,13 @@ import styles from "./shell.module.css";
 import { Sidebar } from "./sidebar.tsx";
 import { WhoIsThere } from "./who-is-there.tsx";
 
+const CompanyZone = lazy(part(() => import("../features/business/company-zone.ts")));
 const AlertKeeper = lazy(part(() => import("../features/phone/keeper.tsx")));
 
 const HEALTH_EVERY_MS = 60_000;
 
 export function Shell() {
   const me = useMe();
-  useCompanyZone();
   return (
     <div className={styles.shell}>
       <a className="skip" href="#content">
@@ -28,6 +27,9 @@ export function Shell() {
       </a>
       <Sidebar />
       <GoTo />
+      <Late>
+        <CompanyZone />
+      </Late>
       <div className={styles.side}>
         <LiveProvider key={me.id} userId={me.id}>
           <NobodyIsTold />

@@ -14,7 +14,7 @@ export function zoneOf({ opening_hours, time_zone, local_time_zone }: Settings):
 }
 
 /** A server that was set up by its environment alone learns the time zone from the first administrator who comes by. */
-export function useCompanyZone(): void {
+export default function CompanyZone(): null {
   const isAdmin = useMe().role === "admin";
   const { data: settings } = useQuery(settingsQuery);
   const { mutate, isIdle } = useSave();
@@ -30,4 +30,5 @@ export function useCompanyZone(): void {
       });
     mutate({ change: { time_zone }, base: settings }, { onSuccess: told });
   }, [isAdmin, settings, isIdle, mutate]);
+  return null;
 }
