@@ -77,7 +77,7 @@ export async function workerOf(page: Page): Promise<Worker> {
   await page.evaluate(() => navigator.serviceWorker.ready);
   const context = page.context();
   const isOwn = (worker: Worker) => worker.url() === new URL("/sw.js", page.url()).href;
-  return context.serviceWorkers().findLast(isOwn) ?? context.waitForEvent("serviceworker", isOwn);
+  return context.serviceWorkers().filter(isOwn).at(-1) ?? context.waitForEvent("serviceworker", isOwn);
 }
 
 export function shownAlerts(page: Page) {

@@ -24,8 +24,10 @@ export function Obstacle({ alerts: { public_key, off_because, recipient } }: { a
     return (
       <div>
         <Notice kind="warning">
-          This server cannot ring a closed app. You keep getting texts. Ask whoever runs the server to switch
-          alerts on.
+          <p>
+            This server cannot ring a closed app. You keep getting texts. Ask whoever runs the server to
+            switch alerts on.
+          </p>
         </Notice>
         {off_because && <ForTheServer>{off_because}</ForTheServer>}
       </div>
@@ -34,19 +36,23 @@ export function Obstacle({ alerts: { public_key, off_because, recipient } }: { a
   if (recipient)
     return (
       <Notice kind="warning">
-        Nothing rings until your number <bdi>{recipient.phone}</bdi> is confirmed.{" "}
-        {isAdmin ? <>Send it a test under {PEOPLE}.</> : "Ask an administrator to confirm it."}
+        <p>
+          Nothing rings until your number <bdi>{recipient.phone}</bdi> is confirmed.{" "}
+          {isAdmin ? <>Send it a test under {PEOPLE}.</> : "Ask an administrator to confirm it."}
+        </p>
       </Notice>
     );
   return (
     <div>
       <Notice kind="warning">
-        Nothing rings until your mobile number is linked to you.{" "}
-        {isAdmin ? (
-          <>If it is not listed here, add it under {PEOPLE}.</>
-        ) : (
-          "Ask an administrator to link your number."
-        )}
+        <p>
+          Nothing rings until your mobile number is linked to you.{" "}
+          {isAdmin ? (
+            <>If it is not listed here, add it under {PEOPLE}.</>
+          ) : (
+            "Ask an administrator to link your number."
+          )}
+        </p>
       </Notice>
       {isAdmin && <Unlinked />}
     </div>
