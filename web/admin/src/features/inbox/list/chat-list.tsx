@@ -1,19 +1,20 @@
 /** The chats of a view. Only what is on the screen is drawn; pages are read as their end comes near. */
 import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { useEffect, useRef } from "react";
+import { lazy, useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { NEED_ANSWER } from "../../../conversations/lists.ts";
-import { CopyBox } from "../../../ui/copy.tsx";
 import { Empty } from "../../../ui/empty.tsx";
+import { Late, part } from "../../../ui/part.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { SnippetIsLocal } from "../../website/local-only.tsx";
 import { installationsQuery, snippetQuery } from "../../website/queries.ts";
 import styles from "./chat-list.module.css";
 import { ChatRow } from "./chat-row.tsx";
 import type { Inbox, Part } from "./inbox.ts";
 import { useSteady } from "./use-steady.ts";
 import { useWayBack } from "./use-way-back.ts";
+
+const NotInstalled = lazy(part(() => import("./not-installed.tsx")));
 
 type Line =
   | { kind: "title"; key: string; title: string }
@@ -112,7 +113,6 @@ function LineOf({ line, openId }: { line: Line | undefined; openId: string | nul
   }
 }
 
-/** Until the chat is on a website there will be none. */
 function NoChats() {
   const { data: seen } = useQuery(installationsQuery);
   const isInstalled = seen?.installations.length !== 0;
@@ -126,11 +126,9 @@ function NoChats() {
       </Empty>
     );
   return (
-    <Empty title="Not on your website yet">
-      <p>Paste this line before the end of the page's body, and the chats come here.</p>
-      <CopyBox text={snippet.html} what="the line" />
-      {snippet.local_only && <SnippetIsLocal />}
-    </Empty>
+    <Late>
+      <NotInstalled html={snippet.html} isLocal={snippet.local_only} />
+    </Late>
   );
 }
 
