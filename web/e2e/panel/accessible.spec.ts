@@ -64,6 +64,6 @@ test("menu, closed chat with a way back, answer that did not get through", async
   server.die();
   await page.getByRole("textbox", { name: "Answer" }).fill("Are you there?");
   await page.keyboard.press("Control+Enter");
-  await expect(page.getByText("Not sent yet.")).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("Waits for a network")).toBeVisible({ timeout: 30_000 });
   await expectAccessibleEverywhere(page);
 });

@@ -53,7 +53,7 @@ test("nothing is lost, doubled or mixed up when the server is killed", async ({ 
     await answer(page).fill(text);
     await page.keyboard.press("Control+Enter");
   }
-  await expect(page.getByText("Not sent yet.").first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("Waits for a network").first()).toBeVisible({ timeout: 30_000 });
   await expect(page.getByText("No connection.", { exact: false })).toBeVisible();
   await page.goto("about:blank");
   desk.visitorSays(id, "Are you there?");

@@ -9,14 +9,15 @@ const keptBytes = (page: Page) =>
   page.evaluate(async () => {
     let count = 0;
     for (const { name = "" } of await indexedDB.databases())
-      count += await new Promise<number>((resolve) => {
-        const opening = indexedDB.open(name);
-        opening.onsuccess = () => {
-          const counting = opening.result.transaction("files").objectStore("files").count();
-          counting.onsuccess = () => resolve(counting.result);
-          opening.result.close();
-        };
-      });
+      if (name.startsWith("deskbell:files:"))
+        count += await new Promise<number>((resolve) => {
+          const opening = indexedDB.open(name);
+          opening.onsuccess = () => {
+            const counting = opening.result.transaction("files").objectStore("files").count();
+            counting.onsuccess = () => resolve(counting.result);
+            opening.result.close();
+          };
+        });
     return count;
   });
 

@@ -6,6 +6,9 @@ type Body = Schemas["Problem"];
 /** The code of a request that got no answer. */
 export const UNREACHABLE = "unreachable";
 
+/** The code of a request that was not made, since the installed app knows that it would get none. */
+export const NO_NETWORK = "no_network";
+
 export class Problem extends Error {
   readonly status: number;
   /** Stable; what the code branches on. */

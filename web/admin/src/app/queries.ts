@@ -1,6 +1,6 @@
 /** What was read from the server, kept and read again as it grows old. */
 import { QueryClient } from "@tanstack/react-query";
-import { Problem } from "../api/problem.ts";
+import { NO_NETWORK, Problem } from "../api/problem.ts";
 
 const RETRIES_MAX = 3;
 const FRESH_FOR_MS = 5_000;
@@ -9,7 +9,8 @@ export const queries = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: FRESH_FOR_MS,
-      retry: (failures, error) => failures < RETRIES_MAX && Problem.is(error) && error.isPassing,
+      retry: (failures, error) =>
+        failures < RETRIES_MAX && Problem.is(error) && error.isPassing && error.code !== NO_NETWORK,
       networkMode: "always",
     },
     mutations: { networkMode: "always" },

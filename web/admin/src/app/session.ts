@@ -4,6 +4,7 @@ import { redirect } from "@tanstack/react-router";
 import { api, the } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
 import type { Me } from "../api/types.ts";
+import { isInstalled, offline } from "../offline/part.ts";
 import { queries } from "./queries.ts";
 
 export const meQuery = queryOptions({
@@ -19,6 +20,7 @@ export function useMe(): Me {
 
 /** Leads to the login page when there is no session, and back afterwards. */
 export async function needSession({ location }: { location: { href: string } }): Promise<void> {
+  if (isInstalled() && !queries.getQueryData(meQuery.queryKey)) await (await offline()).openApp();
   try {
     // Without a network, that is said at once.
     await queries.ensureQueryData(navigator.onLine ? meQuery : { ...meQuery, retry: false });
@@ -31,6 +33,10 @@ export async function needSession({ location }: { location: { href: string } }):
 
 /** Whoever is logged in has no business on the login page. */
 export async function refuseSession(): Promise<void> {
-  const me = await queries.fetchQuery({ ...meQuery, retry: false, staleTime: 0 }).catch(() => null);
+  const me = await queries.fetchQuery({ ...meQuery, retry: false, staleTime: 0 }).catch((error) => {
+    // Every end of a session leads here.
+    if (Problem.is(error, "unauthorized"))
+      void offline().then(({ forgetCopy }) => forgetCopy(), console.info);
+  });
   if (me) throw redirect({ to: "/inbox", replace: true });
 }

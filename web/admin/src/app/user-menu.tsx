@@ -2,11 +2,11 @@
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { lazy, useState } from "react";
-import { api } from "../api/client.ts";
-import { filesOf, forgetAllFiles } from "../live/kept-files.ts";
+import { offline } from "../offline/part.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { MenuButton } from "../ui/menu-button.tsx";
 import { Late, part } from "../ui/part.tsx";
+import { toastError, toastMissing } from "../ui/toast.tsx";
 import { useAvailability } from "./availability.ts";
 import type { Place } from "./navigation.ts";
 import { queries } from "./queries.ts";
@@ -17,19 +17,16 @@ import styles from "./sidebar.module.css";
 const LogOutDialog = lazy(part(() => import("./log-out-dialog.tsx")));
 
 export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
-  const { id, name } = useMe();
+  const { name } = useMe();
   const [isAsked, ask] = useState(false);
   const { away, state, choices } = useAvailability();
   const isPhone = useIsPhone();
   const navigate = useNavigate();
-  const logOut = useMutation({
-    mutationFn: () => api.DELETE("/api/v1/session"),
-    onSuccess: async () => {
-      await forgetAllFiles();
-      queries.clear();
-      await navigate({ to: "/login" });
-    },
-  });
+  const logOut = async () => {
+    await (await offline()).logOut("/api/v1/session");
+    await navigate({ to: "/login" });
+  };
+  const askOrLogOut = async () => ((await offline()).hasUnsent() ? ask(true) : logOut());
   return (
     <>
       <MenuButton
@@ -46,7 +43,7 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
             {
               icon: "leave",
               label: "Log out",
-              run: () => (filesOf(id).hasUnsent ? ask(true) : logOut.mutate()),
+              run: () => void askOrLogOut().catch((error) => toastError("You are still logged in", error)),
             },
           ],
         ]}
@@ -64,8 +61,8 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
         </span>
       </MenuButton>
       {isAsked && (
-        <Late onMissing={() => logOut.mutate()}>
-          <LogOutDialog run={() => logOut.mutateAsync()} onClose={() => ask(false)} />
+        <Late onMissing={toastMissing}>
+          <LogOutDialog run={logOut} onClose={() => ask(false)} />
         </Late>
       )}
     </>

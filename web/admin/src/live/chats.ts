@@ -56,7 +56,7 @@ export function loaded(step: Step, event: Extract<LiveEvent, { type: "loaded" }>
   const thread = step.state.threads[id];
   if (!thread) return;
   if (thread.phase !== "ready") {
-    amend(step, id, startingWith(thread, messages, afterSeq));
+    amend(step, id, { ...startingWith(thread, messages, afterSeq), isKept: false });
     if (hasMore) load(step, id, messages.at(-1)?.seq ?? afterSeq);
     return follow(step, id);
   }
@@ -64,10 +64,18 @@ export function loaded(step: Step, event: Extract<LiveEvent, { type: "loaded" }>
     amend(step, id, newThread(0));
     return load(step, id, 0);
   }
-  amend(step, id, { ...withMessages(thread, messages), loadingOlder: false });
+  amend(step, id, { ...withMessages(thread, messages), loadingOlder: false, isKept: false });
   for (const message of messages) settle(step, id, message);
   const now = step.state.threads[id];
   if (now && hasGap(now) && hasMore) load(step, id, now.upTo);
+}
+
+/** Shows the installed app's copy of messages that cannot be read. */
+export function recalled(step: Step, id: string, messages: readonly Message[]): void {
+  const thread = step.state.threads[id];
+  if (!thread || thread.phase === "ready") return;
+  amend(step, id, { ...startingWith(thread, messages, 0), isKept: true });
+  for (const message of messages) settle(step, id, message);
 }
 
 /** The server's last word differs from what is here: its database has gone back in time. */

@@ -1,8 +1,16 @@
 /** Runs the steps against the world. All that waits, asks or remembers is passed in. */
-import type { AnnouncedFile, Conversation, Message } from "../api/types.ts";
+import type { Conversation, Message } from "../api/types.ts";
 import type { Kept } from "../app/kept.ts";
 import { parseFrame } from "./frames.ts";
-import { type Effect, type LiveEvent, type LiveState, NOTHING, type Refusal, type Stored } from "./state.ts";
+import {
+  type Effect,
+  type LiveEvent,
+  type LiveState,
+  type Meanwhile,
+  NOTHING,
+  type Refusal,
+  type Stored,
+} from "./state.ts";
 import { step } from "./step.ts";
 
 export interface Socket {
@@ -23,7 +31,7 @@ export interface Ports {
     afterSeq: number,
     limit: number,
   ): Promise<{ messages: Message[]; has_more: boolean }>;
-  storeAnswer(answer: Stored): Promise<Message>;
+  storeAnswer(answer: Stored): Promise<Message | Meanwhile>;
   refusalOf(error: unknown): Refusal | "expired";
   /** Answers that are not known to be stored, by their ids. */
   memory: Kept<Stored>;
@@ -72,9 +80,8 @@ export class Engine {
     this.#timers.clear();
   }
 
-  write(conversationId: string, body: string, files: AnnouncedFile[]): void {
-    const clientId = this.ports.newId();
-    this.dispatch({ type: "written", clientId, conversationId, body, ...(files.length > 0 && { files }) });
+  write(answer: Pick<Stored, "conversationId" | "body" | "files" | "to" | "wasClosed">): void {
+    this.dispatch({ type: "written", clientId: this.ports.newId(), ...answer });
   }
 
   open(conversation: Conversation): void {
@@ -155,8 +162,12 @@ export class Engine {
   async #post({ pending }: Extract<Effect, { type: "post" }>): Promise<void> {
     const { clientId } = pending;
     try {
-      const message = await this.ports.storeAnswer(pending);
-      this.dispatch({ type: "stored", clientId, message });
+      const end = await this.ports.storeAnswer(pending);
+      this.dispatch(
+        "upTo" in end
+          ? { type: "overtaken", clientId, meanwhile: end }
+          : { type: "stored", clientId, message: end },
+      );
     } catch (error) {
       const refusal = this.ports.refusalOf(error);
       if (refusal === "expired") this.ports.tell({ type: "expired" });

@@ -6,7 +6,6 @@ import type { Draft } from "../../../files/prepare.js";
 import type { Upload, Uploads } from "../../../files/uploads.js";
 import { Kept } from "../app/kept.ts";
 import { part } from "../ui/part.tsx";
-import { keptAnswers } from "./kept-answers.ts";
 
 /** `aside`: it came with a note, and goes with no answer. `announced`: the server has its message. */
 export type Stage = "chosen" | "aside" | "announced" | "given_up";
@@ -20,7 +19,7 @@ interface Place {
 const PLACES = "deskbell:file:";
 /** As long as `Uploads` keeps the bytes. */
 const KEPT_MS = 7 * 86_400_000;
-const database = (userId: string) => `deskbell:files:${userId}`;
+export const fileDatabase = (userId: string) => `deskbell:files:${userId}`;
 const placeIn = (value: unknown) => ((value as Place | null)?.chat ? (value as Place) : null);
 const loadUploads = part(() => import("../../../files/uploads.js"));
 
@@ -50,10 +49,6 @@ export class KeptFiles {
   resume(): void {
     if (this.places.size > 0) this.#openSoon();
     for (const [id, { at }] of this.places) if (Date.now() - at > KEPT_MS) this.remove(id);
-  }
-
-  get hasUnsent(): boolean {
-    return [...this.places.values()].some(({ stage }) => stage !== "given_up");
   }
 
   upload(id: string): Upload | undefined {
@@ -107,7 +102,7 @@ export class KeptFiles {
 
   async #open(): Promise<Uploads> {
     const { Uploads } = await loadUploads();
-    this.#uploads ??= new Uploads(database(this.userId), put, () => this.#changed());
+    this.#uploads ??= new Uploads(fileDatabase(this.userId), put, () => this.#changed());
     return this.#uploads;
   }
 
@@ -152,32 +147,10 @@ async function put(chat: string, { id, blob }: Draft, signal: AbortSignal): Prom
   return response;
 }
 
-const stores = new Map<string, KeptFiles>();
+export const fileStores = new Map<string, KeptFiles>();
 
 export function filesOf(userId: string): KeptFiles {
-  const store = stores.get(userId) ?? new KeptFiles(userId);
-  stores.set(userId, store);
+  const store = fileStores.get(userId) ?? new KeptFiles(userId);
+  fileStores.set(userId, store);
   return store;
-}
-
-/** Those of colleagues whose sessions ran out in this browser too. Unsent words stay, and promise no files any more. */
-export async function forgetAllFiles(): Promise<void> {
-  const places = new Kept(PLACES, placeIn);
-  const names = [...places.all().keys()];
-  const users = new Set([...stores.keys(), ...names.map((name) => name.replace(/:.*/, ""))]);
-  for (const store of stores.values()) store.close();
-  stores.clear();
-  for (const name of names) places.drop(name);
-  for (const answers of [...users].map(keptAnswers))
-    for (const [name, { files: _, ...words }] of answers.all())
-      if (!words.body) answers.drop(name);
-      else answers.keep(name, words);
-  await Promise.allSettled([...users].map(deleteBytes));
-}
-
-function deleteBytes(userId: string): Promise<unknown> {
-  return new Promise((done) => {
-    const deleting = indexedDB.deleteDatabase(database(userId));
-    deleting.onsuccess = deleting.onerror = deleting.onblocked = done;
-  });
 }

@@ -3,6 +3,7 @@ import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation } from "../api/types.ts";
 import { leave } from "../app/expiry.ts";
+import { offline } from "../offline/part.ts";
 import type { News } from "./engine.ts";
 import { filesOf } from "./kept-files.ts";
 import { outdate, show } from "./late-answers.ts";
@@ -58,6 +59,7 @@ export function learn(queries: QueryClient, conversation: Conversation, userId: 
 /** A conversation that was deleted: asked for anew, the chat on the screen says that it is gone. */
 export function forget(queries: QueryClient, id: string, userId: string): void {
   filesOf(userId).forget(id);
+  void offline().then(({ forgetChat }) => forgetChat(id), console.info);
   outdate(queries, ["conversations"]);
   outdate(queries, ["counts"]);
   outdate(queries, ["follow-ups"]);

@@ -1,6 +1,6 @@
 /** Sends what was written: of each chat one answer at a time, in order, until each is stored exactly once. */
 import type { Message } from "../api/types.ts";
-import type { Pending, Refusal, Step, Stored } from "./state.ts";
+import type { LiveState, Meanwhile, Pending, Refusal, Step, Stored } from "./state.ts";
 import { withMessages } from "./thread.ts";
 
 const ATTEMPTS_MAX = 4;
@@ -10,12 +10,63 @@ const RESEND_MAX_MS = 60_000;
 const RESEND_SLOW_MS = 20_000;
 /** How long another tab is left to send its answers; it may have been closed. */
 const ADOPT_AFTER_MS = 10_000;
+/** An answer that has waited longer may not fit any more. */
+const LATE_AFTER_MS = 60_000;
 
 export const RESEND = "resend";
 export const ADOPT = "adopt";
 
 export function pendingFrom(stored: Stored): Pending {
-  return { ...stored, phase: "queued", attempts: 0, reason: null };
+  return { ...stored, phase: stored.meanwhile ? "overtaken" : "queued", attempts: 0, reason: null };
+}
+
+/** The answers of a chat that are held up: by the network, the server or a question. */
+export function waitingIn({ outbox, asOf }: LiveState, chat: string): readonly Pending[] {
+  const all = outbox.filter(({ conversationId, phase }) => conversationId === chat && phase !== "refused");
+  return asOf || all.some(({ attempts, meanwhile }) => attempts > 0 || meanwhile) ? all : [];
+}
+
+export function write(step: Step, written: Omit<Stored, "writtenAt">): void {
+  const thread = step.state.threads[written.conversationId];
+  const seenSeq = thread ? Math.min(thread.upTo, thread.lastSeq) : 0;
+  // What a copy shows may be hours old, however fresh the answer is.
+  const lateAt = thread?.isKept ? 0 : step.now + LATE_AFTER_MS;
+  const answer = { ...written, writtenAt: step.now, seenSeq, lateAt };
+  enqueue(step, pendingFrom(answer));
+  step.effects.push({ type: "keep", answer });
+  pump(step);
+}
+
+/** Its writer is asked. The answers behind it are checked too, however fresh they are. */
+export function overtaken(step: Step, clientId: string, meanwhile: Meanwhile): void {
+  rewrite(step, clientId, { meanwhile, phase: "overtaken" }, () => ({ lateAt: 0 }));
+}
+
+/** "Send mine too": no answer of this chat is asked about the same again. */
+export function insist(step: Step, clientId: string): void {
+  const upTo = step.state.outbox.find((one) => one.clientId === clientId)?.meanwhile?.upTo;
+  if (upTo === undefined) return;
+  const lateAt = step.now + LATE_AFTER_MS;
+  const own = { meanwhile: undefined, phase: "queued", attempts: 0, wasClosed: true, lateAt } as const;
+  rewrite(step, clientId, own, (seenSeq) => ({ seenSeq: Math.max(seenSeq, upTo) }));
+  pump(step);
+}
+
+/** Changes one answer and all of its chat, also in the storage. Those of earlier releases stay as they are. */
+function rewrite(
+  step: Step,
+  clientId: string,
+  own: Partial<Pending>,
+  all: (seenSeq: number) => Partial<Stored>,
+): void {
+  const chat = step.state.outbox.find((one) => one.clientId === clientId)?.conversationId;
+  step.state.outbox = step.state.outbox.map((one) => {
+    if (one.conversationId !== chat || one.seenSeq === undefined) return one;
+    const next = { ...one, ...all(one.seenSeq), ...(one.clientId === clientId && own) };
+    const { phase: _, attempts: __, reason: ___, ...answer } = next;
+    step.effects.push({ type: "keep", answer });
+    return next;
+  });
 }
 
 export function enqueue(step: Step, pending: Pending): void {
@@ -23,9 +74,12 @@ export function enqueue(step: Step, pending: Pending): void {
   step.state.outbox = [...step.state.outbox, pending];
 }
 
-/** Another tab has something to send, and does so. */
+/** Another tab has something to send, and does so; or it has news of an answer that is known here. */
 export function hearOf(step: Step, answer: Stored): void {
-  enqueue(step, { ...pendingFrom(answer), phase: "elsewhere" });
+  const { clientId, meanwhile } = answer;
+  const phase = meanwhile ? "overtaken" : "elsewhere";
+  enqueue(step, pendingFrom(answer));
+  amend(step, (one) => one.clientId === clientId && one.phase !== "refused", { ...answer, meanwhile, phase });
   step.effects.push({ type: "timer", name: ADOPT, ms: ADOPT_AFTER_MS });
 }
 
@@ -43,7 +97,7 @@ export function discard(step: Step, clientId: string): void {
 }
 
 /** Makes everything that failed for want of a connection ready to be sent. */
-export function requeue(step: Step, attempts = 0): void {
+export function requeue(step: Step, attempts = 1): void {
   amend(step, ({ phase }) => phase === "unsent", { phase: "queued", attempts });
   pump(step);
 }
@@ -92,7 +146,11 @@ export function unsettled(step: Step, clientId: string, refusal: Refusal): void 
   }
   const attempts = pending.attempts + 1;
   const givenUp = attempts >= ATTEMPTS_MAX;
-  amend(step, (one) => one === pending, { attempts, phase: givenUp ? "unsent" : "queued" });
+  amend(step, (one) => one === pending, {
+    attempts,
+    phase: givenUp ? "unsent" : "queued",
+    reason: refusal.reason ?? null,
+  });
   const wait = givenUp ? RESEND_SLOW_MS : RESEND_MIN_MS * 2 ** (attempts - 1);
   const ms = Math.max(refusal.retryAfterMs, wait * (0.75 + step.random() / 2));
   step.effects.push({ type: "timer", name: RESEND, ms: Math.min(RESEND_MAX_MS, ms) });

@@ -1,8 +1,11 @@
 /** The world as the engine needs it: the socket, HTTP and the browser's storage. */
 import { api, the } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
+import { offline } from "../offline/part.ts";
+import { MissingPart } from "../ui/part.tsx";
 import type { Ports, SocketEvents } from "./engine.ts";
 import { keptAnswers } from "./kept-answers.ts";
+import { isLate, SEND_LOCK, SEND_TIMEOUT_MS, type Stored } from "./state.ts";
 
 export function browserPorts(userId: string, tell: Ports["tell"]): Ports {
   return {
@@ -13,19 +16,28 @@ export function browserPorts(userId: string, tell: Ports["tell"]): Ports {
           params: { path: { id }, query: { after_seq, limit } },
         }),
       ),
-    storeAnswer: ({ conversationId: id, clientId, body, files }) =>
-      the(
-        api.POST("/api/v1/conversations/{id}/messages", {
-          params: { path: { id } },
-          body: { client_message_id: clientId, body, ...(files && { files }) },
-        }),
-      ),
+    async storeAnswer(answer) {
+      const send = async () =>
+        isLate(answer, Date.now()) ? (await offline()).sendChecked(answer, userId) : sendFresh(answer);
+      // Without https there are no locks, and no worker.
+      return navigator.locks?.request(SEND_LOCK, { mode: "shared" }, send) ?? send();
+    },
     refusalOf,
     memory: keptAnswers(userId),
     random: Math.random,
     newId,
     tell,
   };
+}
+
+function sendFresh({ conversationId: id, clientId, body, files }: Stored) {
+  return the(
+    api.POST("/api/v1/conversations/{id}/messages", {
+      params: { path: { id } },
+      body: { client_message_id: clientId, body, ...(files && { files }) },
+      signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
+    }),
+  );
 }
 
 export function newId(): string {
@@ -55,11 +67,13 @@ function openSocket(events: SocketEvents) {
 }
 
 function refusalOf(error: unknown): ReturnType<Ports["refusalOf"]> {
-  if (!(error instanceof Problem)) return { kind: "passing", retryAfterMs: 0 };
+  if (error instanceof MissingPart) return { kind: "refused", reason: "Reload the page to send it." };
+  if (!(error instanceof Problem) || error.status === 0) return { kind: "passing", retryAfterMs: 0 };
   if (error.status === 401) return "expired";
   // Waiting for room would hold up the answers behind it.
   if (error.code === "files_off" || error.code === "files_full")
     return { kind: "refused", reason: "The server takes no files now. Edit it, and send the words alone." };
-  if (error.isPassing) return { kind: "passing", retryAfterMs: (error.retryAfterS ?? 0) * 1000 };
+  if (error.isPassing)
+    return { kind: "passing", retryAfterMs: (error.retryAfterS ?? 0) * 1000, reason: "Waits for the server" };
   return { kind: "refused", reason: error.fields.body ?? error.message };
 }

@@ -3,6 +3,7 @@ import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-quer
 import { useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { followUpsQuery } from "../conversations/queries.ts";
+import { offline } from "../offline/part.ts";
 import { announce, waitingQuery, watchFollowUps } from "./announce.ts";
 import { Engine } from "./engine.ts";
 import { filesOf } from "./kept-files.ts";
@@ -38,6 +39,12 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
     };
   }, [engine]);
 
+  useEffect(() => {
+    const ended = new AbortController();
+    const open = (id: string) => void router.navigate({ to: "/inbox/$id", params: { id } });
+    void offline().then(({ attend }) => attend(engine, userId, open, ended.signal), console.info);
+    return () => ended.abort();
+  }, [engine, router, userId]);
   useEffect(() => filesOf(userId).resume(), [userId]);
   useEffect(() => mendLateAnswers(queries, userId), [queries, userId]);
   const { data: followUps } = useQuery(followUpsQuery);

@@ -7,8 +7,17 @@ import type { Thread } from "./thread.ts";
 /** A colleague who has a panel open. */
 export type Agent = Schemas["PresentAgent"];
 
-/** An answer that is not known to be stored. */
-export interface Pending {
+/** What has happened in a chat while an answer waited. */
+export interface Meanwhile {
+  by: string | null;
+  /** The last answer of somebody else; null if the chat was only closed. */
+  said: string | null;
+  /** The number of the last message that the writer knows of with this. */
+  upTo: number;
+}
+
+/** The part of an unsent answer that outlives the page. Earlier releases kept nothing of what follows `writtenAt`. */
+export interface Stored {
   clientId: string;
   conversationId: string;
   body: string;
@@ -16,18 +25,36 @@ export interface Pending {
   files?: AnnouncedFile[];
   /** When it was written; the order in which answers of a chat are sent. */
   writtenAt: number;
+  /** The customer's name. */
+  to?: string;
+  /** The last message that its writer had before them. */
+  seenSeq?: number;
+  /** Its writer knew the chat to be closed. */
+  wasClosed?: boolean;
+  /** From then on it goes only if nothing has happened after `seenSeq`. */
+  lateAt?: number;
+  /** Its writer is asked what to do. */
+  meanwhile?: Meanwhile | undefined;
+}
+
+/** An answer that is not known to be stored. */
+export interface Pending extends Stored {
   /**
    * `unsent` did not get through and is tried again now and then, `refused` was rejected for what it says, `elsewhere`
-   * is sent by another tab.
+   * is sent by another tab, `overtaken` waits for its writer's choice.
    */
-  phase: "queued" | "sending" | "unsent" | "refused" | "elsewhere";
+  phase: "queued" | "sending" | "unsent" | "refused" | "elsewhere" | "overtaken";
   attempts: number;
-  /** Why it was refused. */
+  /** Why the server did not take it. */
   reason: string | null;
 }
 
-/** The part of a pending answer that outlives the page. */
-export type Stored = Pick<Pending, "clientId" | "conversationId" | "body" | "files" | "writtenAt">;
+export const isLate = ({ lateAt }: Stored, now: number) => lateAt !== undefined && now > lateAt;
+
+/** Pages share it while they send; the worker sends only if it has it alone. */
+export const SEND_LOCK = "deskbell:send";
+/** On a network that hangs, a request would take minutes to fail. */
+export const SEND_TIMEOUT_MS = 15_000;
 
 export type Link = "off" | "connecting" | "live" | "waiting" | "ended";
 
@@ -48,6 +75,8 @@ export interface LiveState {
   /** The chat on the screen. */
   lookingAt: string | null;
   typingToldAt: number;
+  /** While the installed app has no network: of when its chats are, in words. */
+  asOf: string | null;
 }
 
 export const NOTHING: LiveState = {
@@ -61,10 +90,13 @@ export const NOTHING: LiveState = {
   outbox: [],
   lookingAt: null,
   typingToldAt: 0,
+  asOf: null,
 };
 
 /** How an attempt to store an answer ended badly. */
-export type Refusal = { kind: "passing"; retryAfterMs: number } | { kind: "refused"; reason: string };
+export type Refusal =
+  | { kind: "passing"; retryAfterMs: number; reason?: string }
+  | { kind: "refused"; reason: string };
 
 export type LiveEvent =
   | { type: "started"; outbox: readonly Stored[] }
@@ -84,11 +116,14 @@ export type LiveEvent =
       messages: readonly Message[];
       hasMore: boolean;
     }
+  | { type: "cut"; asOf: string | null }
+  | { type: "recalled"; conversationId: string; messages: readonly Message[] }
   | { type: "not_loaded"; conversationId: string; afterSeq: number }
   | ({ type: "written" } & Omit<Stored, "writtenAt">)
   | { type: "written_elsewhere"; answer: Stored }
-  | { type: "retried" | "discarded" | "settled_elsewhere"; clientId: string }
+  | { type: "retried" | "insisted" | "discarded" | "settled_elsewhere"; clientId: string }
   | { type: "stored"; clientId: string; message: Message }
+  | { type: "overtaken"; clientId: string; meanwhile: Meanwhile }
   | { type: "not_stored"; clientId: string; refusal: Refusal }
   | { type: "typed"; conversationId: string }
   | { type: "reread"; conversationId: string };

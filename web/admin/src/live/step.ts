@@ -13,6 +13,7 @@ import {
   notLoaded,
   open,
   readAgain,
+  recalled,
   resume,
   TYPING,
   tell,
@@ -25,6 +26,8 @@ import {
   discard,
   enqueue,
   hearOf,
+  insist,
+  overtaken,
   pendingFrom,
   pump,
   RESEND,
@@ -33,6 +36,7 @@ import {
   retry,
   settle,
   unsettled,
+  write,
 } from "./outbox.ts";
 import type { Effect, Env, LiveEvent, LiveState, Step } from "./state.ts";
 import { newThread } from "./thread.ts";
@@ -84,6 +88,11 @@ function handle(step: Step, event: LiveEvent): void {
       return resume(step, event.conversationId);
     case "loaded":
       return loaded(step, event);
+    case "cut":
+      step.state.asOf = event.asOf;
+      return;
+    case "recalled":
+      return recalled(step, event.conversationId, event.messages);
     case "not_loaded":
       return notLoaded(step, event.conversationId, event.afterSeq);
     default:
@@ -99,15 +108,16 @@ function written(
   switch (event.type) {
     case "written": {
       const { type: _, ...written } = event;
-      const answer = { ...written, writtenAt: step.now };
-      enqueue(step, pendingFrom(answer));
-      step.effects.push({ type: "keep", answer });
-      return pump(step);
+      return write(step, written);
     }
     case "written_elsewhere":
       return hearOf(step, event.answer);
     case "retried":
       return retry(step, event.clientId);
+    case "overtaken":
+      return overtaken(step, event.clientId, event.meanwhile);
+    case "insisted":
+      return insist(step, event.clientId);
     case "discarded":
     case "settled_elsewhere":
       return discard(step, event.clientId);

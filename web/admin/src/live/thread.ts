@@ -9,6 +9,8 @@ export interface Thread {
   /** The number of the last message, as far as the server has said. */
   lastSeq: number;
   phase: "loading" | "ready" | "failed";
+  /** The messages are from the installed app's copy, and the server has not been heard since. */
+  isKept?: boolean;
   /** Whether earlier messages are being read. */
   loadingOlder: boolean;
   seenByVisitor: number;

@@ -1,5 +1,6 @@
 /** The service worker: keeps the panel's own files, so that it opens at once and without a network, and shows alerts.
  * It keeps nothing that the server knows about anybody, and answers neither for the API nor for the links in texts. */
+import "./answers.ts";
 import { clicked } from "./clicked.ts";
 import { pushed, resubscribe } from "./pushed.ts";
 import { answerFor } from "./routing.ts";

@@ -56,6 +56,8 @@ export const INBOX = [
     const files = (body.files ?? []) as Schemas["AnnouncedFile"][];
     if ((text.length === 0 && files.length === 0) || text.length > 4000)
       return problem(422, "invalid_body", "must have 1 to 4000 characters", "/body");
+    if (isOvertaken(desk, params.id ?? "", body))
+      return problem(409, "answered_meanwhile", "somebody has answered, or the chat was closed");
     desk.files.announce(params.id ?? "", String(body.client_message_id), files);
     return created(
       desk.agentSays(params.id ?? "", text, { id, name }, String(body.client_message_id), undefined, false),
@@ -171,6 +173,18 @@ export const INBOX = [
     return ok(desk.quickReplies);
   }),
 ];
+
+function isOvertaken(
+  desk: Call["desk"],
+  id: string,
+  { last_seen_seq, client_message_id }: Call["body"],
+): boolean {
+  const log = desk.messagesOf(id);
+  if (typeof last_seen_seq !== "number" || log.some((one) => one.client_message_id === client_message_id))
+    return false;
+  const isOthers = ({ author, agent }: Schemas["Message"]) => author === "agent" && agent?.id !== desk.me.id;
+  return desk.find(id).status === "closed" || log.slice(last_seen_seq).some(isOthers);
+}
 
 function noSuchConversation() {
   return problem(404, "conversation_not_found", "there is no such conversation");

@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import type { NavigateOptions } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { api, the } from "../../api/client.ts";
+import { NO_NETWORK, Problem } from "../../api/problem.ts";
 import type { Conversation } from "../../api/types.ts";
 import { flat, type Pages } from "../../conversations/lists.ts";
 import { nameOf } from "../../conversations/name.ts";
@@ -33,7 +34,7 @@ export function useHits(typed: string, isOpen: boolean): { hits: readonly Hit[];
   const me = useMe();
   const { data: users = [] } = useQuery({ ...usersQuery, enabled: isOpen });
   const { data: recipients = [] } = useQuery({ ...recipientsQuery, enabled: isOpen });
-  const { data: found = [], isError } = useFound(typed);
+  const { data: found = [], error } = useFound(typed);
   if (!isOpen && !typed) return { hits: [], trouble: "" };
 
   const seen = new Set<string>();
@@ -74,7 +75,9 @@ export function useHits(typed: string, isOpen: boolean): { hits: readonly Hit[];
     });
   return {
     hits,
-    trouble: isError ? "Older chats could not be searched. Check the connection and type again." : "",
+    trouble: error
+      ? `Older chats could not be searched. ${Problem.is(error, NO_NETWORK) ? error.message : "Check the connection and type again."}`
+      : "",
   };
 }
 

@@ -10,9 +10,11 @@ export function ConnectionNotice() {
   const cut = useLive(({ link, failures }) => link !== "live" && failures >= TROUBLE_FROM_FAILURE);
   // Where the network is gone, a socket may take minutes to find out.
   const offline = useSyncExternalStore(followNetwork, () => !navigator.onLine);
+  const asOf = useLive((state) => state.asOf);
   return (
     <div role="status" className={styles.notice}>
-      {(cut || offline) && (
+      {asOf && <p>No network. This is how it was {asOf}.</p>}
+      {!asOf && (cut || offline) && (
         <p>
           No connection. Trying again; what you write is kept and sent when it is back. If this stays,{" "}
           <Link to="/health">Health</Link> may say why.

@@ -52,12 +52,12 @@ class DraftStore {
   }
 }
 
-const stores = new Map<string, DraftStore>();
+export const draftStores = new Map<string, DraftStore>();
 
 function useStore(): DraftStore {
   const { id } = useMe();
-  const store = stores.get(id) ?? new DraftStore(id);
-  stores.set(id, store);
+  const store = draftStores.get(id) ?? new DraftStore(id);
+  draftStores.set(id, store);
   return store;
 }
 

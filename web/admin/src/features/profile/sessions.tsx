@@ -3,7 +3,7 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
-import { queries } from "../../app/queries.ts";
+import { offline } from "../../offline/part.ts";
 import { Button } from "../../ui/button.tsx";
 import { Confirm } from "../../ui/confirm.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -19,8 +19,7 @@ export function Sessions() {
   const navigate = useNavigate();
   const [asked, setAsked] = useState(false);
   const leave = async () => {
-    await api.DELETE("/api/v1/me/sessions");
-    queries.clear();
+    await (await offline()).logOut("/api/v1/me/sessions");
     await navigate({ to: "/login" });
   };
   const end = useMutation({
@@ -76,7 +75,8 @@ export function Sessions() {
         action="Log out everywhere"
         run={leave}
       >
-        Every browser is logged out at once, this one too. Drafts that were not sent stay in their browsers.
+        Every browser is logged out at once, this one too. Answers, drafts and files that are not sent yet are
+        deleted from this one.
       </Confirm>
     </Section>
   );

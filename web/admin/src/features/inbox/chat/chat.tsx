@@ -8,7 +8,7 @@ import { useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { useAnswerField, useShortcuts } from "../../../app/shortcuts.ts";
 import { conversationQuery } from "../../../conversations/queries.ts";
-import { useEngine } from "../../../live/provider.tsx";
+import { useEngine, useLive } from "../../../live/provider.tsx";
 import { isWatched, onReturn } from "../../../ui/attention.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Empty } from "../../../ui/empty.tsx";
@@ -149,9 +149,11 @@ function useFollowing(conversation: Conversation): void {
 /** Whoever looks at a chat that was handed to them has taken it, and needs no text about it. */
 function useTakingUp(conversation: Conversation, actions: Actions): void {
   const handOver = handedTo(useMe().id, conversation)?.id;
+  const thread = useLive((state) => state.threads[conversation.id]);
+  const isRead = thread?.phase === "ready" && !thread.isKept;
   const claim = useEffectEvent(() => actions.claim(conversation));
   useEffect(() => {
-    if (!handOver) return;
+    if (!handOver || !isRead) return;
     if (isWatched() && document.hasFocus()) return claim();
     const stop = onReturn(claim);
     addEventListener("focus", claim);
@@ -159,5 +161,5 @@ function useTakingUp(conversation: Conversation, actions: Actions): void {
       stop();
       removeEventListener("focus", claim);
     };
-  }, [handOver]);
+  }, [handOver, isRead]);
 }

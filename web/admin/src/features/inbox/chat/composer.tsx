@@ -64,7 +64,14 @@ export function Composer({ conversation, kind, onKind }: Props) {
       chosen.setAside();
       return note.save(draft);
     }
-    engine.write(id, text.trim(), chosen.take());
+    const files = chosen.take();
+    engine.write({
+      conversationId: id,
+      body: text.trim(),
+      to: nameOf(conversation),
+      wasClosed: conversation.status === "closed",
+      ...(files.length > 0 && { files }),
+    });
     setText("");
     if (!keeperOf(conversation)) takeQuietly(id);
   };

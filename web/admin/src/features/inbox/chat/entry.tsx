@@ -5,13 +5,9 @@ import type { Conversation, Message, Note } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
-import { useEngine } from "../../../live/provider.tsx";
-import type { Pending } from "../../../live/state.ts";
 import type { Thread } from "../../../live/thread.ts";
-import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { useNow } from "../clock.ts";
-import { useDraft } from "../drafts.ts";
 import { Files } from "../files/files.tsx";
 import { day, exactTime, time } from "../time.ts";
 import { changeOf, progressOf } from "../words.ts";
@@ -19,6 +15,7 @@ import styles from "./entry.module.css";
 import { Linked } from "./linked.tsx";
 import { Notices } from "./notices.tsx";
 import type { Item } from "./stream.ts";
+import { Unsent } from "./unsent.tsx";
 
 interface Props {
   item: Item | undefined;
@@ -94,47 +91,6 @@ function Bubble({ message, isFollowed, conversation, thread }: BubbleProps) {
         {via === "text" && <span> · by text</span>}
         {ours && hasProgress && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
       </p>
-    </div>
-  );
-}
-
-/** An answer on its way, or one that did not get there. */
-function Unsent({ pending }: { pending: Pending }) {
-  const engine = useEngine();
-  const { clientId, conversationId, body, files, phase, reason } = pending;
-  const { draft, write } = useDraft(conversationId, "reply");
-  const retry = () => engine.dispatch({ type: "retried", clientId });
-  const edit = () => {
-    write([body, draft.text].filter(Boolean).join("\n\n"));
-    engine.dispatch({ type: "discarded", clientId });
-    document.getElementById("composer")?.focus();
-  };
-  const failed = phase === "unsent" || phase === "refused";
-  return (
-    <div className={`${styles.message} ${styles.ours}`} data-phase={phase}>
-      {body && (
-        <div className={styles.bubble} dir="auto">
-          {body}
-        </div>
-      )}
-      {files && <Files files={files.map((file) => ({ ...file, state: "coming" }))} ours from="You" />}
-      {failed ? (
-        <div className={styles.failed} role="alert">
-          <span>
-            {phase === "refused" ? `Not sent: ${reason}` : "Not sent yet. It is tried again by itself."}
-          </span>
-          <span>
-            <Button small look="quiet" onClick={retry}>
-              Retry
-            </Button>
-            <Button small look="quiet" onClick={edit}>
-              Edit
-            </Button>
-          </span>
-        </div>
-      ) : (
-        <p className={styles.meta}>Sending…</p>
-      )}
     </div>
   );
 }

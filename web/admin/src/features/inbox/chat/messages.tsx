@@ -27,12 +27,13 @@ export function Messages({ conversation }: { conversation: Conversation }) {
   const { id } = conversation;
   const engine = useEngine();
   const thread = useLive((state) => state.threads[id]);
+  const isCut = useLive((state) => state.asOf !== null);
   if (thread?.phase === "ready") return <Stream conversation={conversation} thread={thread} />;
   return (
     <div className={styles.instead}>
       {thread?.phase === "failed" ? (
         <>
-          <p>The messages could not be read.</p>
+          <p>The messages could not be read.{isCut && " Needs a network."}</p>
           <Button onClick={() => engine.dispatch({ type: "reread", conversationId: id })}>Try again</Button>
         </>
       ) : (
@@ -49,6 +50,7 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
   const { data: entries = NO_ENTRIES } = useQuery(timelineQuery(id));
   const messages = useMemo(() => shown(thread), [thread]);
   const hasOlder = before(thread) > 0;
+  const isCut = useLive((state) => state.asOf !== null);
   const items = useMemo(() => {
     const pending = outbox.filter((one) => one.conversationId === id);
     return streamOf({ messages, hasOlder, entries, pending });
@@ -64,7 +66,7 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
     followOnAppend: true,
     scrollEndThreshold: NEAR_END_PX,
     overscan: 8,
-    paddingStart: 12,
+    paddingStart: hasOlder && isCut ? 40 : 12,
     // There it is said that somebody writes.
     paddingEnd: 12,
   });
@@ -73,12 +75,12 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
   const rows = virtual.getVirtualItems();
   const first = rows[0]?.index ?? 0;
   useEffect(() => {
-    if (hasOlder && rows.length > 0 && first < OLDER_FROM_LINE)
+    if (hasOlder && !isCut && rows.length > 0 && first < OLDER_FROM_LINE)
       engine.dispatch({ type: "older_wanted", conversationId: id });
-  }, [engine, id, hasOlder, first, rows.length]);
+  }, [engine, id, hasOlder, isCut, first, rows.length]);
 
   const atEnd = virtual.isAtEnd(NEAR_END_PX);
-  useSeen(id, thread.upTo, atEnd);
+  useSeen(id, thread.upTo, atEnd && !thread.isKept);
   useOwnAnswers(outbox.at(-1)?.clientId, () => virtual.scrollToEnd());
 
   return (
@@ -93,6 +95,7 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
         tabIndex={0}
       >
         <div className={styles.lines} style={{ blockSize: virtual.getTotalSize() }}>
+          {hasOlder && isCut && <small className={styles.older}>Older messages: Needs a network.</small>}
           {rows.map(({ index, key, start }) => (
             <div
               key={key}

@@ -1,5 +1,6 @@
 /** A picture that mends its address when that has run out. */
 import { useEffect, useState } from "react";
+import { useLive } from "../../../live/provider.tsx";
 import type { Renew } from "./use-renew.ts";
 
 interface Props {
@@ -10,16 +11,23 @@ interface Props {
 
 export function Picture({ address, alt, renew }: Props) {
   const [failed, setFailed] = useState<string>();
+  const [loaded, setLoaded] = useState<string>();
   useEffect(() => {
     const again = () => setFailed(undefined);
     addEventListener("online", again);
     return () => removeEventListener("online", again);
   }, []);
+  const isCut = useLive((state) => state.asOf !== null);
+  useEffect(() => {
+    if (!isCut) setFailed(undefined);
+  }, [isCut]);
   const mend = async () => {
     await renew().catch(() => undefined);
     // If a new address has come, this one is not shown any more.
     setFailed(address);
   };
+  // On a network that hangs it would neither come nor fail.
+  if (isCut && loaded !== address) return <span>The photo needs a network.</span>;
   if (failed === address) return <span>The photo could not be loaded. Open it again in a moment.</span>;
-  return <img src={address} alt={alt} draggable={false} onError={mend} />;
+  return <img src={address} alt={alt} draggable={false} onLoad={() => setLoaded(address)} onError={mend} />;
 }

@@ -5,8 +5,8 @@ import { memo } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
+import { waitingIn } from "../../../live/outbox.ts";
 import { useLive } from "../../../live/provider.tsx";
-import type { Pending } from "../../../live/state.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { settingsQuery } from "../../notifications/data.ts";
 import { useNow } from "../clock.ts";
@@ -17,8 +17,6 @@ import { due, waited, when } from "../time.ts";
 import { handedTo, keeperOf, notReached } from "../words.ts";
 import styles from "./chat-row.module.css";
 import { rowOf } from "./use-way-back.ts";
-
-const ON_ITS_WAY: ReadonlySet<Pending["phase"]> = new Set(["sending", "elsewhere"]);
 
 interface Props {
   conversation: Conversation;
@@ -105,11 +103,15 @@ function Marks({ conversation }: { conversation: Conversation }) {
   const draft = useHasDraft(id);
   const hasFiles = useHasChosen(id);
   const unsent = useLive((state) =>
-    state.outbox.some((one) => one.conversationId === id && !ON_ITS_WAY.has(one.phase)),
+    state.outbox.some((one) => one.conversationId === id && one.phase === "refused"),
   );
+  const waiting = useLive((state) => waitingIn(state, id).length);
   return (
     <>
       {unsent && <Badge tone="bad">Not sent</Badge>}
+      {waiting > 0 && (
+        <Badge tone="notice">{waiting > 1 ? `${waiting} answers wait` : "1 answer waits"}</Badge>
+      )}
       {(draft || hasFiles) && <Badge>Draft</Badge>}
       {blocked && <Badge>Blocked</Badge>}
       {handOver && <Badge tone="accent">{`From ${handOver.by.name.split(" ")[0]}`}</Badge>}

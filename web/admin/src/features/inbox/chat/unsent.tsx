@@ -1,0 +1,121 @@
+/** An answer on its way, one that waits, or one that did not get there. */
+import { useMe } from "../../../app/session.ts";
+import { filesOf } from "../../../live/kept-files.ts";
+import { waitingIn } from "../../../live/outbox.ts";
+import { useEngine, useLive } from "../../../live/provider.tsx";
+import type { LiveState, Meanwhile, Pending } from "../../../live/state.ts";
+import { Button } from "../../../ui/button.tsx";
+import { useDraft } from "../drafts.ts";
+import { Files } from "../files/files.tsx";
+import styles from "./entry.module.css";
+
+const NO_NETWORK = "Waits for a network";
+
+export function Unsent({ pending }: { pending: Pending }) {
+  const { body, files, phase, meanwhile } = pending;
+  return (
+    <div className={`${styles.message} ${styles.ours}`} data-phase={phase}>
+      {body && (
+        <div className={styles.bubble} dir="auto">
+          {body}
+        </div>
+      )}
+      {files && <Files files={files.map((file) => ({ ...file, state: "coming" }))} ours from="You" />}
+      {meanwhile ? (
+        <Question pending={pending} meanwhile={meanwhile} />
+      ) : phase === "refused" ? (
+        <Refused pending={pending} />
+      ) : (
+        <Progress pending={pending} />
+      )}
+    </div>
+  );
+}
+
+function Progress({ pending: { conversationId, clientId } }: { pending: Pending }) {
+  const words = useLive((state) => progressIn(state, conversationId));
+  const isLast = useLive((state) => waitingIn(state, conversationId).at(-1)?.clientId === clientId);
+  return (
+    <p className={styles.meta} role={isLast ? "status" : undefined}>
+      {words}
+      {words === NO_NETWORK && isLast && !("SyncManager" in window) && (
+        <span className={styles.remedy}>It is sent when you open Deskbell with a network.</span>
+      )}
+    </p>
+  );
+}
+
+/** The first answer of a chat holds up the others. */
+function progressIn(state: LiveState, chat: string): string {
+  const [first] = waitingIn(state, chat);
+  if (!first) return "Sending…";
+  return first.meanwhile ? "Waits for your choice above" : (first.reason ?? NO_NETWORK);
+}
+
+function Refused({ pending }: { pending: Pending }) {
+  const { retry, edit } = useChoices(pending);
+  return (
+    <div className={styles.failed} role="alert">
+      <span>Not sent: {pending.reason}</span>
+      <span>
+        <Button small look="quiet" onClick={retry}>
+          Retry
+        </Button>
+        <Button small look="quiet" onClick={edit}>
+          Edit
+        </Button>
+      </span>
+    </div>
+  );
+}
+
+function Question({ pending, meanwhile: { by, said } }: { pending: Pending; meanwhile: Meanwhile }) {
+  const { insist, edit, remove } = useChoices(pending);
+  return (
+    <div className={styles.question} role="alert">
+      {said === null ? (
+        <p>{by ? `${by} closed this chat meanwhile.` : "This chat was closed meanwhile."}</p>
+      ) : (
+        <p>
+          <bdi>{by ?? "Somebody"}</bdi> answered meanwhile{said ? ": " : "."}
+          <i dir="auto">{said}</i>
+        </p>
+      )}
+      <div>
+        <Button look="quiet" onClick={insist}>
+          Send mine too
+        </Button>
+        <Button look="quiet" onClick={edit}>
+          Change it
+        </Button>
+        <Button look="quiet" onClick={remove}>
+          Delete it
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+function useChoices({ clientId, conversationId, body, files = [] }: Pending) {
+  const engine = useEngine();
+  const kept = filesOf(useMe().id);
+  const { draft, write } = useDraft(conversationId, "reply");
+  /** The button that was pressed goes away. */
+  const choose = (type: "retried" | "insisted" | "discarded", focus = "[role=log]") => {
+    engine.dispatch({ type, clientId });
+    document.querySelector<HTMLElement>(focus)?.focus();
+  };
+  return {
+    retry: () => choose("retried"),
+    insist: () => choose("insisted"),
+    /** Its files are among the chosen ones again. */
+    edit() {
+      write([body, draft.text].filter(Boolean).join("\n\n"));
+      choose("discarded", "#composer");
+    },
+    remove() {
+      for (const { id } of files) kept.remove(id);
+      choose("discarded");
+    },
+  };
+}

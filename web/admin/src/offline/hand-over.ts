@@ -1,0 +1,72 @@
+/** Answers that wait do not depend on their chat being on the screen, nor on the page being open. */
+import type { Engine } from "../live/engine.ts";
+import { toast } from "../ui/toast.tsx";
+import { SYNC_TAG, transact, type Unsent } from "./database.ts";
+import { toldOf } from "./words.ts";
+
+const SHOWN_MS = 30_000;
+
+/** Copies them to where the worker can read them, until it is stopped by what it returns. */
+export function handOverAnswers(engine: Engine, userId: string): () => void {
+  let known: unknown;
+  const handOver = async () => {
+    known = engine.state.outbox;
+    await transact("answers", (store) => replace(store, userId, () => sendable(engine, userId)));
+    if (engine.state.outbox.length > 0) await askForSync().catch(() => undefined);
+  };
+  const unfollow = engine.subscribe(() => known !== engine.state.outbox && void handOver());
+  // The worker leaves them to a page that is visible.
+  document.addEventListener("visibilitychange", handOver);
+  void handOver();
+  return () => {
+    unfollow();
+    document.removeEventListener("visibilitychange", handOver);
+  };
+}
+
+/** From the storage, which logging out empties first. */
+function sendable(engine: Engine, userId: string): Unsent[] {
+  const refused = engine.state.outbox.filter(({ phase }) => phase === "refused");
+  return [...engine.ports.memory.all().values()]
+    .filter(({ clientId }) => !refused.some((one) => one.clientId === clientId))
+    .map((answer) => ({ ...answer, userId }));
+}
+
+function replace(store: IDBObjectStore, userId: string, answers: () => Unsent[]): void {
+  const reading: IDBRequest<Unsent[]> = store.getAll();
+  reading.onsuccess = () => {
+    for (const old of reading.result) if (old.userId === userId) store.delete(old.clientId);
+    for (const answer of answers()) store.put(answer);
+  };
+}
+
+/** Only Chrome and its kin have it. */
+async function askForSync(): Promise<void> {
+  const registration = await navigator.serviceWorker.getRegistration();
+  await (registration as { sync?: { register(tag: string): Promise<void> } }).sync?.register(SYNC_TAG);
+}
+
+/** Tells once of each question in a chat that is not on the screen: its writer takes the answer for sent. */
+export function pointToQuestions(engine: Engine, open: (chat: string) => void): () => void {
+  const told = new Map<string, () => void>();
+  const look = () => {
+    const { outbox, lookingAt } = engine.state;
+    for (const [id, takeAway] of told) {
+      const asked = outbox.find(({ clientId, meanwhile }) => clientId === id && meanwhile);
+      if (!asked || asked.conversationId === lookingAt) takeAway();
+      if (asked) told.set(id, asked.conversationId === lookingAt ? () => {} : takeAway);
+      else told.delete(id);
+    }
+    for (const { clientId, conversationId, meanwhile, to } of outbox) {
+      if (!meanwhile || told.has(clientId)) continue;
+      const action = { label: "Decide", run: () => open(conversationId) };
+      const words = { title: toldOf(meanwhile, to), text: "Your answer waits.", action, timeoutMs: SHOWN_MS };
+      told.set(clientId, conversationId === lookingAt ? () => {} : toast(words));
+    }
+  };
+  const unfollow = engine.subscribe(look);
+  return () => {
+    unfollow();
+    for (const takeAway of told.values()) takeAway();
+  };
+}

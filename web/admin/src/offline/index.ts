@@ -1,0 +1,26 @@
+/** What the rest of the panel asks of this folder. */
+import type { Engine } from "../live/engine.ts";
+import { copyOf } from "./copy.ts";
+import { handOverAnswers, pointToQuestions } from "./hand-over.ts";
+import { isInstalled } from "./part.ts";
+import { keepFresh } from "./refresh.ts";
+import { showCopy } from "./show-copy.ts";
+
+export { forgetChat, forgetCopy } from "./copy.ts";
+export { hasUnsent, logOut } from "./log-out.ts";
+export { sendChecked } from "./send.ts";
+export { openApp } from "./show-copy.ts";
+
+/** Works for the user who is logged in, until the signal ends it. `open` leads to a chat. */
+export async function attend(
+  engine: Engine,
+  userId: string,
+  open: (chat: string) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  await copyOf(userId);
+  if (signal.aborted) return;
+  const stops = [handOverAnswers(engine, userId), pointToQuestions(engine, open)];
+  if (isInstalled()) stops.push(showCopy(engine), keepFresh(userId));
+  for (const stop of stops) signal.addEventListener("abort", stop);
+}

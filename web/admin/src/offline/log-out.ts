@@ -1,0 +1,50 @@
+/** Logging out leaves nothing of any chat in the browser, also not of colleagues whose sessions ran out here. */
+import { api } from "../api/client.ts";
+import { Problem } from "../api/problem.ts";
+import { Kept } from "../app/kept.ts";
+import { queries } from "../app/queries.ts";
+import { draftStores } from "../features/inbox/drafts.ts";
+import { fileDatabase, fileStores } from "../live/kept-files.ts";
+import { forgetCopy } from "./copy.ts";
+import { clear } from "./database.ts";
+
+const TIMEOUT_MS = 10_000;
+const all = (kind: string) => new Kept(`deskbell:${kind}:`, (value) => value as { stage?: string } | null);
+const WRITTEN = ["answer", "draft", "file"].map(all);
+
+export function hasUnsent(): boolean {
+  return WRITTEN.some((kept) => [...kept.all().values()].some(({ stage }) => stage !== "given_up"));
+}
+
+/** Only the server can end a session: until it has, all stays as it is. */
+export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): Promise<void> {
+  await api.DELETE(path, { signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((error: unknown) => {
+    if (Problem.is(error, "unauthorized") && path === "/api/v1/session") return;
+    if (!Problem.is(error) || error.status !== 0) throw error;
+    throw new Error("Logging out needs a network. Try again when you have one.");
+  });
+  await forgetEverything();
+  queries.clear();
+}
+
+async function forgetEverything(): Promise<void> {
+  const owners = [...all("file").all().keys()].map((name) => name.replace(/:.*/, ""));
+  const users = new Set([...fileStores.keys(), ...owners]);
+  for (const store of fileStores.values()) store.close();
+  fileStores.clear();
+  draftStores.clear();
+  for (const kept of WRITTEN) for (const name of kept.all().keys()) kept.drop(name);
+  await Promise.allSettled([forgetCopy(), clear("answers"), closeAlerts(), ...[...users].map(deleteBytes)]);
+}
+
+async function closeAlerts(): Promise<void> {
+  const registration = await navigator.serviceWorker.getRegistration();
+  for (const alert of (await registration?.getNotifications()) ?? []) alert.close();
+}
+
+function deleteBytes(userId: string): Promise<unknown> {
+  return new Promise((done) => {
+    const deleting = indexedDB.deleteDatabase(fileDatabase(userId));
+    deleting.onsuccess = deleting.onerror = deleting.onblocked = done;
+  });
+}

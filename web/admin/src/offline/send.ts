@@ -1,0 +1,68 @@
+/** Sends an answer that has waited, for the page and the worker: under its writer's login only, and not over a colleague's. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import { Problem } from "../api/problem.ts";
+import type { Conversation, Me, Member, Message } from "../api/types.ts";
+import { isLate, type Meanwhile, SEND_TIMEOUT_MS, type Stored } from "../live/state.ts";
+
+/** The message as it is stored, or why its writer has to decide. Anything else is thrown as a `Problem`. */
+export async function sendChecked(answer: Stored, userId: string): Promise<Message | Meanwhile> {
+  const { conversationId, clientId, body, files, seenSeq } = answer;
+  if ((await ask<Me>("me")).id !== userId) throw new Problem(401, { code: "other_user" });
+  const post = (last_seen_seq?: number) =>
+    ask<Message>(`conversations/${conversationId}/messages`, {
+      client_message_id: clientId,
+      body,
+      files,
+      last_seen_seq,
+    });
+  try {
+    return await post(isLate(answer, Date.now()) ? seenSeq : undefined);
+  } catch (error) {
+    if (!Problem.is(error, "answered_meanwhile")) throw error;
+    return (await whatHappened(answer, userId)) ?? post();
+  }
+}
+
+/** The server refuses for every closed chat, also for one that the writer knew to be closed. */
+async function whatHappened(answer: Stored, userId: string): Promise<Meanwhile | undefined> {
+  const chat = `conversations/${answer.conversationId}`;
+  const messages = await readAfter(chat, answer.seenSeq ?? 0);
+  const other = messages.findLast(({ author, agent }) => author === "agent" && agent?.id !== userId);
+  if (other) return { by: other.agent?.name ?? other.by_link ?? null, said: other.body, upTo: other.seq };
+  if (answer.wasClosed || (await ask<Conversation>(chat)).status !== "closed") return undefined;
+  return { by: await whoClosed(chat, userId).catch(() => null), said: null, upTo: answer.seenSeq ?? 0 };
+}
+
+async function readAfter(chat: string, seq: number): Promise<Message[]> {
+  const { messages, has_more } = await ask<Schemas["Messages"]>(`${chat}/messages?after_seq=${seq}`);
+  const last = messages.at(-1);
+  return has_more && last ? [...messages, ...(await readAfter(chat, last.seq))] : messages;
+}
+
+async function whoClosed(chat: string, userId: string): Promise<string | null> {
+  const [{ entries }, { users }] = await Promise.all([
+    ask<Schemas["Timeline"]>(`${chat}/timeline`),
+    ask<{ users: Member[] }>("users"),
+  ]);
+  const last = entries
+    .filter((entry) => entry.type === "change")
+    .findLast(({ action }) => /^conversation\.(close|block|reopen)$/.test(action));
+  const user = users.find(({ email }) => email === last?.actor);
+  if (!user || last?.action === "conversation.reopen") return null;
+  return user.id === userId ? "You" : user.name;
+}
+
+async function ask<T>(path: string, body?: object): Promise<T> {
+  const unreachable = () => Promise.reject(Problem.unreachable());
+  const response = await fetch(`/api/v1/${path}`, {
+    signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
+    ...(body && {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify(body),
+    }),
+  }).catch(unreachable);
+  if (response.ok) return response.json().catch(unreachable);
+  const problem = await response.json().catch(() => null);
+  throw new Problem(response.status, problem ?? {}, Number(response.headers.get("Retry-After")) || null);
+}

@@ -1,0 +1,73 @@
+/** While the line is cut, the copy fills what is empty. It never takes the place of what the server has said. */
+import type { Query } from "@tanstack/react-query";
+import { queries } from "../app/queries.ts";
+import { meQuery } from "../app/session.ts";
+import type { Filter } from "../conversations/lists.ts";
+import type { Engine } from "../live/engine.ts";
+import { setCountry } from "../ui/locale.ts";
+import { copy, copyOf } from "./copy.ts";
+import { asOf, listOf } from "./from-copy.ts";
+import { line } from "./line.ts";
+
+/** Before the first page: if the server does not say soon who is logged in, the copy does. */
+export async function openApp(): Promise<void> {
+  await copyOf();
+  await line.check();
+  const { account } = copy();
+  if (!line.isCut || !account) return;
+  setCountry(account.country);
+  queries.setQueryData(meQuery.queryKey, account.me);
+}
+
+/** Until it is stopped by what it returns. */
+export function showCopy(engine: Engine): () => void {
+  const cache = queries.getQueryCache();
+  const show = () => {
+    const { account } = copy();
+    if (!line.isCut || !account) return engine.state.asOf ? goOn(engine) : undefined;
+    engine.dispatch({ type: "cut", asOf: asOf(account.keptAt, Date.now()) });
+    cache.getAll().forEach(fillQuery);
+  };
+  const stops = [
+    line.watch(),
+    line.subscribe(show),
+    engine.subscribe(() => fillThread(engine)),
+    cache.subscribe((event) => {
+      if (event.type === "updated" && event.action.type === "fetch")
+        queueMicrotask(() => fillQuery(event.query));
+    }),
+  ];
+  show();
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+function goOn(engine: Engine): void {
+  engine.dispatch({ type: "cut", asOf: null });
+  engine.dispatch({ type: "woke" });
+  for (const conversationId of engine.state.recent) engine.dispatch({ type: "reread", conversationId });
+  void queries.refetchQueries({ type: "active", predicate: ({ state }) => state.status === "error" });
+}
+
+function fillQuery({ queryKey, state }: Query): void {
+  const { account, chats } = copy();
+  if (!line.isCut || !account || state.data !== undefined) return;
+  const [kind, which] = queryKey;
+  const all = [...chats.values()].map(({ conversation }) => conversation);
+  const options = { updatedAt: account.keptAt };
+  if (kind === "conversation")
+    queries.setQueryData(queryKey, chats.get(String(which))?.conversation, options);
+  if (kind === "conversations")
+    queries.setQueryData(queryKey, listOf(all, which as Filter, account.me.id), options);
+}
+
+/** Each dispatch leads here again, so one is enough. */
+function fillThread(engine: Engine): void {
+  if (!line.isCut) return;
+  for (const [conversationId, { phase }] of Object.entries(engine.state.threads)) {
+    const messages = copy().chats.get(conversationId)?.messages ?? [];
+    if (phase !== "ready" && messages.length > 0)
+      return engine.dispatch({ type: "recalled", conversationId, messages });
+  }
+}

@@ -1,0 +1,57 @@
+/** Sends the answers that wait while no page does, when the browser says that there is a network. */
+import { Problem } from "../api/problem.ts";
+import { SEND_LOCK } from "../live/state.ts";
+import { clear, rowsOf, SYNC_TAG, transact, type Unsent } from "../offline/database.ts";
+import { sendChecked } from "../offline/send.ts";
+import { toldOf } from "../offline/words.ts";
+
+const worker = globalThis as unknown as ServiceWorkerGlobalScope;
+
+// The page that installed the worker, too, must get the chat's program when the network is gone.
+worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()));
+worker.addEventListener("sync", (event) => {
+  const sync = event as ExtendableEvent & { tag: string };
+  if (sync.tag === SYNC_TAG) sync.waitUntil(sendAll());
+});
+
+/** When it fails, the browser calls again later. */
+async function sendAll(): Promise<void> {
+  const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
+  if (windows.some(({ visibilityState }) => visibilityState === "visible")) return;
+  await worker.navigator.locks.request(SEND_LOCK, { ifAvailable: true }, async (lock) => {
+    if (!lock) throw new Error("a page is sending");
+    const answers = (await rowsOf("answers")).sort((one, next) => one.writtenAt - next.writtenAt);
+    const chats = [...new Set(answers.map(({ conversationId }) => conversationId))];
+    const ends = await Promise.allSettled(
+      chats.map((chat) => sendInOrder(answers.filter(({ conversationId }) => conversationId === chat))),
+    );
+    if (ends.some(({ status }) => status === "rejected")) throw new Error("some answers still wait");
+  });
+}
+
+/** The page keeps each answer until it has heard from the server itself, and tells what was refused. */
+async function sendInOrder(answers: readonly Unsent[]): Promise<void> {
+  for (const answer of answers) {
+    if (answer.meanwhile) return;
+    try {
+      const end = await sendChecked(answer, answer.userId);
+      if ("upTo" in end) return await alert(answer, `${toldOf(end, answer.to)} Tap to decide.`);
+      await transact("answers", (store) => store.delete(answer.clientId));
+    } catch (error) {
+      if (!Problem.is(error) || error.isPassing) throw error;
+      if (error.code === "other_user") return;
+      if (error.status === 401) return askToLogIn(answer);
+    }
+  }
+}
+
+async function askToLogIn(answer: Unsent): Promise<void> {
+  await clear("account", "chats");
+  await alert(answer, `Log in to send your answer to ${answer.to ?? "a customer"}.`);
+}
+
+/** Where alerts are not allowed, the page says it when it is opened. */
+async function alert({ conversationId: id }: Unsent, body: string): Promise<void> {
+  const options = { body, tag: `answer-${id}`, icon: "/icon-192.png", data: { navigate: `/inbox/${id}` } };
+  await worker.registration.showNotification("Your answer is not sent", options).catch(() => undefined);
+}

@@ -1,0 +1,197 @@
+/** Answers that are written without a network. */
+import { answer, choose, chosen, filesIn, PDF } from "./files.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+import { button, networkIsBack, openChat, row, said, storage, write, writeEarlier } from "./offline.ts";
+
+const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
+const ASKED = "Sam answered meanwhile: We come at 3.";
+
+test("in flight mode they wait with nothing to press, then go in order and once", async ({
+  page,
+  server,
+  desk,
+  context,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await openChat(page, server, id);
+  await context.setOffline(true);
+  await write(page, "one");
+  await expect(row(page, "Ada")).toContainText("1 answer waits");
+  await write(page, "two", "three");
+  await expect(row(page, "Ada")).toContainText("3 answers wait");
+  await expect(page.getByText("Waits for a network")).toHaveCount(3);
+  await expect(page.getByRole("log").getByRole("button")).toHaveCount(0);
+  await context.setOffline(false);
+  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect(row(page, "Ada")).not.toContainText(/answers? wait/);
+  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two", "three"]);
+});
+
+test("they outlive the app, and those of the release before go unasked", async ({
+  page,
+  server,
+  desk,
+  context,
+}) => {
+  const [ada, bob] = [desk.begins("Ada", "Hello?").id, desk.begins("Bob", "Hi").id];
+  await openChat(page, server, ada);
+  server.die();
+  await writeEarlier(page, "one", "two", "three");
+  const old = JSON.stringify({ clientId: SAM.id, conversationId: bob, body: "old", writtenAt: 1 });
+  await page.evaluate(
+    ([key = "", value = ""]) => localStorage.setItem(key, value),
+    [`deskbell:answer:${desk.me.id}:${SAM.id}`, old],
+  );
+  await page.close();
+  desk.visitorSays(ada, "Anybody?");
+  desk.agentSays(bob, "We come at 3.", SAM);
+  server.down = false;
+  await (await context.newPage()).goto(`${server.url}/team`);
+  await expect.poll(() => said(desk, ada)).toEqual(["Hello?", "Anybody?", "one", "two", "three"]);
+  await expect.poll(() => said(desk, bob)).toEqual(["Hi", "We come at 3.", "old"]);
+});
+
+test("a connection that is cut between request and answer makes one message, and no question", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await openChat(page, server, id);
+  server.die();
+  await writeEarlier(page, "one");
+  await expect(page.getByText("Waits for a network")).toBeVisible();
+  await page.goto("about:blank");
+  const statuses: number[] = [];
+  await page.route("**/messages", async (route) => {
+    const response = await route.fetch();
+    if (statuses.push(response.status()) > 1) return route.fulfill({ response });
+    desk.agentSays(id, "We come at 3.", SAM);
+    await route.abort();
+  });
+  server.down = false;
+  await page.goto(`${server.url}/team`);
+  await expect.poll(() => storage(page)).not.toContain('"one');
+  expect(statuses).toEqual([201, 201]);
+  expect(said(desk, id)).toEqual(["Hello?", "one", "We come at 3."]);
+});
+
+test("two tabs with the same unsent answer make one message", async ({ page, server, desk, context }) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  const other = await context.newPage();
+  for (const tab of [other, page]) await openChat(tab, server, id);
+  server.die();
+  await write(page, "one");
+  await expect(other.getByText("Waits for a network")).toBeVisible();
+  await Promise.all([page, other].map((tab) => networkIsBack(tab, server)));
+  for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Sent");
+  expect(said(desk, id)).toEqual(["Hello?", "one"]);
+});
+
+test("when Sam was faster that chat waits for one choice, over a reload too, and others go on", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const [ada, bob] = [desk.begins("Ada", "Hello?").id, desk.begins("Bob", "Hi").id];
+  await openChat(page, server, ada);
+  await row(page, "Bob").click();
+  await expect(page.getByRole("log")).toContainText("Hi");
+  server.die();
+  await writeEarlier(page, "Soon");
+  await row(page, "Ada").click();
+  await expect(page.getByRole("log")).toContainText("Hello?");
+  await writeEarlier(page, "We come at 5.", "Is that fine?");
+  await row(page, "Bob").click();
+  desk.agentSays(ada, "We come at 3.", SAM);
+  await networkIsBack(page, server);
+  await expect.poll(() => said(desk, bob)).toEqual(["Hi", "Soon"]);
+  await expect(page.getByText("Sam answered Ada meanwhile.").first()).toBeVisible();
+  await button(page, "Decide").click();
+  await expect(page.getByText(ASKED)).toBeVisible();
+  await page.reload();
+  await expect(page.getByText(ASKED)).toBeVisible();
+  await expect(page.getByText("Waits for your choice above")).toBeVisible();
+  await expectAccessible(page);
+  expect(said(desk, ada)).toEqual(["Hello?", "We come at 3."]);
+  await button(page, "Send mine too").click();
+  await expect.poll(() => said(desk, ada).slice(2)).toEqual(["We come at 5.", "Is that fine?"]);
+});
+
+test("Change it brings words and files back beside the draft; Delete it leaves nothing", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await openChat(page, server, id);
+  await choose(page, { ...PDF, name: "Old.pdf" });
+  await expect(chosen(page)).toHaveCount(1);
+  server.die();
+  await writeEarlier(page, "Never mind");
+  await choose(page, PDF);
+  await expect(chosen(page)).toHaveCount(1);
+  await writeEarlier(page, "We come at 5.");
+  await answer(page).fill("And also");
+  desk.recipientSays(id, "We come at 3.", "Sam");
+  await networkIsBack(page, server);
+  await button(page, "Delete it").click();
+  await button(page, "Change it").click();
+  await expect(answer(page)).toHaveValue("We come at 5.\n\nAnd also");
+  await expect(answer(page)).toBeFocused();
+  await expect(page.getByRole("log")).toContainText("We come at 3.");
+  await expect(chosen(page)).toHaveCount(1);
+  await expect.poll(() => storage(page)).not.toMatch(/Old\.pdf|Never mind/);
+  await write(page, "Here is the quote.");
+  await expect.poll(() => filesIn(desk, id)).toEqual(["document here"]);
+  expect(said(desk, id)).toEqual(["Hello?", "We come at 3.", "Here is the quote."]);
+});
+
+for (const [actor, words] of [
+  ["luis@harbor.example", "Luis Ortega closed this chat meanwhile."],
+  ["system", "This chat was closed meanwhile."],
+] as const)
+  test(`it asks: ${words}`, async ({ page, server, desk }) => {
+    const { id } = desk.begins("Ada", "Hello?");
+    await openChat(page, server, id);
+    await choose(page, PDF);
+    await expect(chosen(page)).toHaveCount(1);
+    server.die();
+    await writeEarlier(page, "one", "two");
+    desk.note(id, { type: "change", actor, action: "conversation.close", detail: {} });
+    desk.change(id, { status: "closed" });
+    await networkIsBack(page, server);
+    await expect(page.getByText(words)).toBeVisible();
+    await button(page, "Send mine too").click();
+    await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two"]);
+    await expect.poll(() => filesIn(desk, id)).toEqual(["document here"]);
+  });
+
+test("an answer into a chat that was closed already goes unasked", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  desk.change(id, { status: "closed" });
+  await openChat(page, server, id);
+  server.die();
+  await writeEarlier(page, "One more thing");
+  await networkIsBack(page, server);
+  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "One more thing"]);
+});
+
+test("one that is refused says so, and the next ones go out", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await openChat(page, server, id);
+  server.die();
+  await writeEarlier(page, "long", "short");
+  await page.route("**/messages", (route) =>
+    route.continue({
+      postData: route
+        .request()
+        .postData()
+        ?.replace('"long"', `"${"o".repeat(4001)}"`),
+    }),
+  );
+  await networkIsBack(page, server);
+  await expect(page.getByText("Not sent: Must have 1 to 4000 characters.")).toBeVisible();
+  await expect(row(page, "Ada")).toContainText("Not sent");
+  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "short"]);
+});

@@ -1,0 +1,219 @@
+/** The chats that the installed app keeps, and when it lets go of them. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import type { FakeAdmin } from "../fake/admin/server.ts";
+import { answer, choose, chosen, PDF, photo, send } from "./files.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+import { search } from "./live-chat.ts";
+import {
+  button,
+  install,
+  logOut,
+  networkIsBack,
+  openChat,
+  row,
+  said,
+  storage,
+  untilWorkerRuns,
+  write,
+} from "./offline.ts";
+
+test.use({ serviceWorkers: "allow" });
+
+const banner = (page: Page) => page.getByText(/^No network\. This is how it was at \d+:\d\d/);
+
+/** Opens the list, and waits until the chat with these last words is kept. */
+async function keep(page: Page, server: FakeAdmin, words: string): Promise<void> {
+  await install(page.context());
+  await page.goto(`${server.url}/inbox`);
+  await untilWorkerRuns(page);
+  await expect.poll(() => storage(page)).toContain(`"body":"${words}","created_at"`);
+}
+
+test("in a cellar the last chats are there, with their time, and can be answered", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  for (let count = 2; count <= 40; count += 1) desk.visitorSays(id, `Line ${count}`);
+  await keep(page, server, "Line 40");
+  server.die();
+  await page.reload();
+  await expect(banner(page)).toBeVisible();
+  await row(page, "Ada").click();
+  await expect(page.getByRole("log")).toContainText("Line 40");
+  await write(page, "We come at 5.");
+  await expect(page.getByText("Waits for a network")).toBeVisible();
+  await page.getByRole("log").evaluate((log) => log.scrollTo(0, 0));
+  await expect(page.getByText("Older messages: Needs a network.")).toBeInViewport();
+  await expectAccessible(page);
+  await search(page, "leak");
+  await expect(page.getByRole("region", { name: "Chats" })).toContainText("Needs a network.");
+  await page.getByRole("link", { name: "Opening hours" }).click();
+  await expect(page.getByRole("main")).toContainText("Needs a network.");
+  desk.begins("Bob", "Hi");
+  server.down = false;
+  await expect(page.getByRole("heading", { name: "Opening hours", level: 1 })).toBeVisible();
+  await expect.poll(() => said(desk, id).at(-1)).toBe("We come at 5.");
+  await page.getByRole("link", { name: "Live Chat" }).click();
+  await expect(row(page, "Bob")).toBeVisible();
+  await expect(banner(page)).toBeHidden();
+});
+
+test("on a network that hangs they are there too, and are not seen before the server has been heard", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await keep(page, server, "Hello?");
+  const release = server.hold();
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(page.getByRole("log")).toContainText("Hello?");
+  await expect(banner(page)).toBeVisible();
+  // The socket works, and its frames keep their order.
+  await expect(async () => {
+    await answer(page).pressSequentially("a");
+    expect(desk.live.received.map(({ type }) => type)).toContain("typing");
+  }).toPass();
+  expect(desk.live.received.map(({ type }) => type)).not.toContain("seen");
+  release();
+  await expect(banner(page)).toBeHidden();
+  await expect.poll(() => desk.find(id).seen_by_agent).toBe(1);
+});
+
+test("an open app that loses its network shows them too, and checks what is answered there", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await keep(page, server, "Hello?");
+  server.die();
+  desk.agentSays(id, "We come at 3.", desk.colleague);
+  await row(page, "Ada").click();
+  await write(page, "We come at 5.");
+  await networkIsBack(page, server);
+  await expect(page.getByText("Luis Ortega answered meanwhile: We come at 3.")).toBeVisible();
+});
+
+test("a photo that is not there says so, and comes with the network", async ({ page, server, desk }) => {
+  const sink = await photo(page);
+  const { id } = desk.begins("Ada", "Hello?");
+  await keep(page, server, "Hello?");
+  await row(page, "Ada").click();
+  await choose(page, sink);
+  await expect(chosen(page)).toHaveCount(1);
+  await answer(page).fill("Like this?");
+  await send(page);
+  await expect.poll(() => storage(page)).toContain('"small_url":"');
+  server.die();
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(page.getByText("The photo needs a network.")).toBeVisible();
+  await networkIsBack(page, server);
+  await expect(page.getByRole("img", { name: "Your photo" })).toBeVisible();
+});
+
+test("the 50 latest that are not closed are kept, and only news is read again", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const ids = Array.from(
+    { length: 52 },
+    (_, age) => desk.begins(`Name ${age}.`, `Words ${age}`, { minutesAgo: age }).id,
+  );
+  desk.change(ids[0] ?? "", { status: "closed" });
+  await keep(page, server, "Words 50");
+  expect(await storage(page)).not.toMatch(/Name (0|51)\./);
+  desk.visitorSays(ids[1] ?? "", "More");
+  await expect.poll(() => storage(page)).toContain('"body":"More","created_at"');
+  expect(server.requests.filter((request) => request.includes("/messages"))).toHaveLength(51);
+});
+
+test("an ordinary tab keeps no chat", async ({ page, server, desk }) => {
+  await openChat(page, server, desk.begins("Ada", "Hello?").id);
+  await write(page, "Yes");
+  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect.poll(() => storage(page)).not.toMatch(/Ada|Hello|Dana/);
+});
+
+const ENDS: Record<string, (page: Page, server: FakeAdmin, id: string) => Promise<unknown>> = {
+  "when the chat is deleted": async (_, { desk }, id) => {
+    desk.conversations.delete(id);
+    desk.live.tell({ type: "deleted", conversation_id: id });
+  },
+  "when the session ends": async (_, { desk }) => {
+    desk.loggedIn = false;
+    desk.live.closeAll(4401);
+  },
+  "when the session has ended in the cellar": async (page, server) => {
+    server.die();
+    await page.reload();
+    await expect(banner(page)).toBeVisible();
+    server.desk.loggedIn = false;
+    server.down = false;
+    await expect(page.getByRole("heading", { name: "Log in to Deskbell" })).toBeVisible();
+  },
+  "when another user is logged in": async (page, { desk }) => {
+    desk.me = { ...desk.me, id: randomUUID(), name: "Ben" };
+    // The new user's own copy would have the chat again.
+    await page.context().route("**/api/v1/conversations?*", (route) => route.abort());
+    await page.reload();
+  },
+  "after 7 days": async (page, server) => {
+    server.die();
+    await page.clock.setSystemTime(Date.now() + 7.01 * 86_400_000);
+    await page.reload();
+    await expect(page.getByRole("heading", { name: "The server cannot be reached" })).toBeVisible();
+  },
+};
+
+for (const [when, end] of Object.entries(ENDS))
+  test(`it is wiped ${when}`, async ({ page, server, desk }) => {
+    const { id } = desk.begins("Ada", "Hello?");
+    await keep(page, server, "Hello?");
+    await end(page, server, id);
+    await expect.poll(() => storage(page)).not.toMatch(/Ada|Hello/);
+  });
+
+test("logging out asks about what is unsent, needs a network, and leaves nothing", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await keep(page, server, "Hello?");
+  await page.context().route("**/messages", (route) => route.abort());
+  await row(page, "Ada").click();
+  await choose(page, PDF);
+  await expect(chosen(page)).toHaveCount(1);
+  await write(page, "Unsent");
+  await answer(page).fill("Begun");
+  server.die();
+  await logOut(page);
+  await button(page, "Log out").click();
+  await expect(page.getByRole("dialog", { name: "Log out without sending?" })).toContainText(
+    "Logging out needs a network.",
+  );
+  for (const kept of ["Hello?", "Unsent", "Begun", "Quote.pdf"]) expect(await storage(page)).toContain(kept);
+  server.down = false;
+  await button(page, "Log out").click();
+  await expect(page.getByRole("heading", { name: "Log in to Deskbell" })).toBeVisible();
+  await expect.poll(() => storage(page)).toBe("[{},{}]");
+  expect(said(desk, id)).toEqual(["Hello?"]);
+});
+
+test("without a network and with nothing unsent, logging out does not pretend", async ({
+  page,
+  server,
+  desk,
+}) => {
+  desk.begins("Ada", "Hello?");
+  await keep(page, server, "Hello?");
+  server.die();
+  await logOut(page);
+  await expect(page.getByText("You are still logged in").first()).toBeVisible();
+  await expect(row(page, "Ada")).toBeVisible();
+});

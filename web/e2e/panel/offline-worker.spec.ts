@@ -1,0 +1,116 @@
+/** The worker sends what waits while the app is closed. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import type { FakeAdmin } from "../fake/admin/server.ts";
+import { expect, test } from "./fixtures.ts";
+import { openChat, said, storage, untilWorkerRuns, writeEarlier } from "./offline.ts";
+
+test.use({ serviceWorkers: "allow", permissions: ["notifications"] });
+
+/** Leaves two answers to Ada behind, and closes the app. `sync` is the browser saying that there is a network. */
+async function leaveAnswers(page: Page, server: FakeAdmin) {
+  const { id } = server.desk.begins("Ada", "Hello?");
+  await page.addInitScript(() => {
+    const { prototype } = (window as unknown as { SyncManager: { prototype: object } }).SyncManager;
+    // The test says when.
+    Object.assign(prototype, { register: async (tag: string) => sessionStorage.setItem("sync", tag) });
+  });
+  await openChat(page, server, id);
+  await untilWorkerRuns(page);
+  const devtools = await page.context().newCDPSession(page);
+  const registered = new Promise<string>((resolve) =>
+    devtools.on(
+      "ServiceWorker.workerRegistrationUpdated",
+      ({ registrations: [one] }) => one && resolve(one.registrationId),
+    ),
+  );
+  await devtools.send("ServiceWorker.enable");
+  const registrationId = await registered;
+  server.die();
+  await writeEarlier(page, "one", "two");
+  await expect.poll(() => storage(page)).toMatch(/"body":"two"[^}]*"userId"/);
+  const tag = String(await page.evaluate(() => sessionStorage.getItem("sync")));
+  await page.goto("about:blank");
+  server.down = false;
+  server.requests.length = 0;
+  const [worker] = page.context().serviceWorkers();
+  if (!worker) throw new Error("the worker runs");
+  return {
+    id,
+    worker,
+    sync: () =>
+      devtools.send("ServiceWorker.dispatchSyncEvent", {
+        origin: server.url,
+        registrationId,
+        tag,
+        lastChance: false,
+      }),
+    alerts: () =>
+      worker.evaluate(async () => {
+        const { registration } = self as unknown as { registration: ServiceWorkerRegistration };
+        return (await registration.getNotifications()).map(({ body, data }) => [body, data.navigate]);
+      }),
+  };
+}
+
+test("the customer has the answers, in order, and once when the app is opened again", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id, sync } = await leaveAnswers(page, server);
+  await sync();
+  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two"]);
+  await openChat(page, server, id);
+  await expect.poll(() => storage(page)).not.toContain("two");
+  expect(said(desk, id)).toEqual(["Hello?", "one", "two"]);
+});
+
+test("an alert says that Sam was faster, and nothing is sent", async ({ page, server, desk }) => {
+  const { id, sync, alerts } = await leaveAnswers(page, server);
+  desk.recipientSays(id, "We come at 3.", "Sam");
+  await sync();
+  await expect.poll(alerts).toEqual([["Sam answered Ada meanwhile. Tap to decide.", `/inbox/${id}`]]);
+  await openChat(page, server, id);
+  await expect(page.getByText("Sam answered meanwhile: We come at 3.")).toBeVisible();
+  expect(said(desk, id)).toEqual(["Hello?", "We come at 3."]);
+});
+
+test("an alert asks to log in", async ({ page, server, desk }) => {
+  const { id, sync, alerts } = await leaveAnswers(page, server);
+  desk.loggedIn = false;
+  await sync();
+  await expect.poll(alerts).toEqual([["Log in to send your answer to Ada.", `/inbox/${id}`]]);
+});
+
+test("nothing goes under another user's login", async ({ page, server, desk }) => {
+  const { id, sync, alerts, worker } = await leaveAnswers(page, server);
+  desk.me = { ...desk.me, id: randomUUID(), name: "Ben" };
+  await sync();
+  await expect.poll(() => server.requests).toContain("GET /api/v1/me");
+  await worker.evaluate(() => navigator.locks.request("deskbell:send", () => undefined));
+  expect(said(desk, id)).toEqual(["Hello?"]);
+  expect(await alerts()).toEqual([]);
+});
+
+test("while a page has the lock, the worker waits for the next time", async ({ page, server, desk }) => {
+  const { id, sync, worker } = await leaveAnswers(page, server);
+  await worker.evaluate(() => {
+    const request = navigator.locks.request.bind(navigator.locks) as (...all: unknown[]) => Promise<void>;
+    // Held until the worker's own try has ended.
+    void request(
+      "deskbell:send",
+      { mode: "shared" },
+      () =>
+        new Promise((release) => {
+          const watched = (...all: unknown[]) => request(...all).finally(() => release(undefined));
+          Object.assign(navigator.locks, { request: watched });
+        }),
+    );
+  });
+  await sync();
+  await expect.poll(() => worker.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
+  expect(said(desk, id)).toEqual(["Hello?"]);
+  await sync();
+  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two"]);
+});

@@ -1,0 +1,75 @@
+/** The ways in and out of a cellar. */
+import type { BrowserContext, Page } from "@playwright/test";
+import type { Desk } from "../fake/admin/desk.ts";
+import type { FakeAdmin } from "../fake/admin/server.ts";
+import { answer, send } from "./files.ts";
+import { expect } from "./fixtures.ts";
+
+export const said = (desk: Desk, id: string) => desk.messagesOf(id).map(({ body }) => body);
+export const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+export const row = (page: Page, name: string) =>
+  page.getByRole("navigation", { name: /chats$/ }).getByRole("link", { name });
+
+export async function write(page: Page, ...texts: string[]): Promise<void> {
+  for (const text of texts) {
+    await answer(page).fill(text);
+    await send(page);
+  }
+}
+
+/** As if it was two minutes ago. */
+export async function writeEarlier(page: Page, ...texts: string[]): Promise<void> {
+  for (const text of texts) {
+    await page.clock.setSystemTime(Date.now() - 120_000);
+    await write(page, text);
+  }
+  await page.clock.setSystemTime(Date.now());
+}
+
+/** Opens a chat, and waits for all that a page without a worker needs when the network is gone. */
+export async function openChat(page: Page, server: FakeAdmin, id: string): Promise<void> {
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(page.getByRole("log")).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name)))
+    .toContain("deskbell");
+}
+
+export async function networkIsBack(page: Page, server: FakeAdmin): Promise<void> {
+  server.down = false;
+  await page.evaluate(() => dispatchEvent(new Event("online")));
+}
+
+/** Chromium cannot be told to be an installed app. */
+export function install(context: BrowserContext): Promise<unknown> {
+  return context.addInitScript(() => {
+    const real = matchMedia;
+    window.matchMedia = (query) => real(query === "(display-mode: standalone)" ? "all" : query);
+  });
+}
+
+export const untilWorkerRuns = (page: Page) =>
+  expect
+    .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).active?.state))
+    .toBe("activated");
+
+/** All that is in the browser's storages and databases, as one text. */
+export function storage(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => request.addEventListener("success", () => resolve(request.result)));
+    const all: unknown[] = [{ ...localStorage }, { ...sessionStorage }];
+    for (const { name = "" } of await indexedDB.databases()) {
+      const database = await result(indexedDB.open(name));
+      for (const store of Array.from(database.objectStoreNames))
+        all.push(...(await result(database.transaction(store).objectStore(store).getAll())));
+      database.close();
+    }
+    return JSON.stringify(all);
+  });
+}
+
+export async function logOut(page: Page): Promise<void> {
+  await page.getByRole("button", { name: /^Dana Whitfield.*more$/ }).click();
+  await page.getByRole("menuitem", { name: "Log out" }).click();
+}
