@@ -45,7 +45,7 @@ describe("an answer that waits", () => {
   test("knows what its writer saw, and is late after a minute", () => {
     const { kept } = after(opened, loaded, written("a"));
     expect(kept).toMatchObject([{ seenSeq: 2 }]);
-    expect(kept.flatMap((one) => [isLate(one, NOW + 60_000), isLate(one, NOW + 60_001)])).toEqual([
+    expect(kept.flatMap((one) => [isLate(one, NOW + 10_000), isLate(one, NOW + 10_001)])).toEqual([
       false,
       true,
     ]);

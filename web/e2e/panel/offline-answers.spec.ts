@@ -6,7 +6,7 @@ import { button, networkIsBack, openChat, row, said, storage, write, writeEarlie
 const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
 const ASKED = "Sam answered meanwhile: We come at 3.";
 
-test("in flight mode they wait with nothing to press, then go in order and once", async ({
+test("in flight mode they wait and can be taken back; then they go in order and once, and take the chat", async ({
   page,
   server,
   desk,
@@ -20,11 +20,31 @@ test("in flight mode they wait with nothing to press, then go in order and once"
   await write(page, "two", "three");
   await expect(row(page, "Ada")).toContainText("3 answers wait");
   await expect(page.getByText("Waits for a network")).toHaveCount(3);
-  await expect(page.getByRole("log").getByRole("button")).toHaveCount(0);
+  await button(page, "Take it back").click();
+  await expect(answer(page)).toHaveValue("three");
   await context.setOffline(false);
   await expect(page.getByRole("log")).toContainText("Sent");
   await expect(row(page, "Ada")).not.toContainText(/answers? wait/);
-  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two", "three"]);
+  await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two"]);
+  expect(desk.find(id).assignee?.id).toBe(desk.me.id);
+});
+
+test("what the customer wrote meanwhile is not buried, and a changed answer keeps its place", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.begins("Ada", "Tuesday?");
+  await openChat(page, server, id);
+  server.die();
+  await writeEarlier(page, "Tuesday is fine", "It costs 90");
+  desk.visitorSays(id, "Make that Friday");
+  await networkIsBack(page, server);
+  await expect(page.getByText("Ada wrote meanwhile: Make that Friday")).toBeVisible();
+  await button(page, "Change it").click();
+  await expect(answer(page)).toHaveValue("Tuesday is fine\n\nIt costs 90");
+  await write(page, "Friday, for 90");
+  await expect.poll(() => said(desk, id)).toEqual(["Tuesday?", "Make that Friday", "Friday, for 90"]);
 });
 
 test("they outlive the app, and those of the release before go unasked", async ({
@@ -43,11 +63,10 @@ test("they outlive the app, and those of the release before go unasked", async (
     [`deskbell:answer:${desk.me.id}:${SAM.id}`, old],
   );
   await page.close();
-  desk.visitorSays(ada, "Anybody?");
   desk.agentSays(bob, "We come at 3.", SAM);
   server.down = false;
   await (await context.newPage()).goto(`${server.url}/team`);
-  await expect.poll(() => said(desk, ada)).toEqual(["Hello?", "Anybody?", "one", "two", "three"]);
+  await expect.poll(() => said(desk, ada)).toEqual(["Hello?", "one", "two", "three"]);
   await expect.poll(() => said(desk, bob)).toEqual(["Hi", "We come at 3.", "old"]);
 });
 
@@ -103,6 +122,7 @@ test("when Sam was faster that chat waits for one choice, over a reload too, and
   await expect(page.getByRole("log")).toContainText("Hello?");
   await writeEarlier(page, "We come at 5.", "Is that fine?");
   await row(page, "Bob").click();
+  await expect(page.getByRole("log")).toContainText("Soon");
   desk.agentSays(ada, "We come at 3.", SAM);
   await networkIsBack(page, server);
   await expect.poll(() => said(desk, bob)).toEqual(["Hi", "Soon"]);

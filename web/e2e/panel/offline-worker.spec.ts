@@ -48,7 +48,7 @@ async function leaveAnswers(page: Page, server: FakeAdmin) {
     alerts: () =>
       worker.evaluate(async () => {
         const { registration } = self as unknown as { registration: ServiceWorkerRegistration };
-        return (await registration.getNotifications()).map(({ body, data }) => [body, data.navigate]);
+        return (await registration.getNotifications()).map(({ body, data }) => [body, data.path]);
       }),
   };
 }

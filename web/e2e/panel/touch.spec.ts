@@ -102,7 +102,7 @@ test("however much is written, the button that sends it stays in its box", async
     await expect(page.getByRole("textbox", { name: field })).toBeFocused();
     for (const [length, count] of [
       [3_700, "300 left"],
-      [14_000, "10000 too many"],
+      [14_000, "10000 characters too many"],
     ] as const) {
       await page.getByRole("textbox", { name: field }).fill("x".repeat(length));
       await expect(page.getByText(count)).toBeVisible();

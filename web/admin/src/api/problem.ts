@@ -47,7 +47,7 @@ export class Problem extends Error {
 
 /** What went wrong in one sentence for people. */
 function sentence(status: number, body: Partial<Body>, retryAfterS: number | null): string {
-  if (status === 0) return "The server cannot be reached. Check the connection; this page goes on trying.";
+  if (status === 0) return "The server cannot be reached. Check the connection, and try again.";
   if (status === 429) return `Too many attempts. Try again in ${wait(retryAfterS ?? 60)}.`;
   if (status >= 500) return "The server has a problem. Try again in a moment.";
   if (body.code === "confirm_first") return "Nothing was changed, for you did not show who you are.";

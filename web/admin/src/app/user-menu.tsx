@@ -1,5 +1,4 @@
 /** Who is logged in, and whether they are there to answer. On a phone it also leads to the pages without a tab. */
-import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { lazy, useState } from "react";
 import { offline } from "../offline/part.ts";
@@ -9,7 +8,6 @@ import { Late, part } from "../ui/part.tsx";
 import { toastError, toastMissing } from "../ui/toast.tsx";
 import { useAvailability } from "./availability.ts";
 import type { Place } from "./navigation.ts";
-import { queries } from "./queries.ts";
 import { useIsPhone } from "./screen.ts";
 import { useMe } from "./session.ts";
 import styles from "./sidebar.module.css";

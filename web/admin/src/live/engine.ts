@@ -80,7 +80,7 @@ export class Engine {
     this.#timers.clear();
   }
 
-  write(answer: Pick<Stored, "conversationId" | "body" | "files" | "to" | "wasClosed">): void {
+  write(answer: Pick<Stored, "conversationId" | "body" | "files" | "to" | "claim" | "wasClosed">): void {
     this.dispatch({ type: "written", clientId: this.ports.newId(), ...answer });
   }
 
@@ -91,7 +91,7 @@ export class Engine {
   /** One has seen the chat up to here. Said even if it was seen before: it takes back the text that waits for this person. */
   seen(conversationId: string, seq: number): void {
     const thread = this.#state.threads[conversationId];
-    if (this.#state.link !== "live" || thread?.phase !== "ready") return;
+    if (this.#state.link !== "live" || thread?.phase !== "ready" || thread.isKept) return;
     this.#socket?.send(JSON.stringify({ type: "seen", conversation_id: conversationId, seq }));
     this.dispatch({
       type: "frame",

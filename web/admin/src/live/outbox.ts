@@ -11,7 +11,7 @@ const RESEND_SLOW_MS = 20_000;
 /** How long another tab is left to send its answers; it may have been closed. */
 const ADOPT_AFTER_MS = 10_000;
 /** An answer that has waited longer may not fit any more. */
-const LATE_AFTER_MS = 60_000;
+const LATE_AFTER_MS = 10_000;
 
 export const RESEND = "resend";
 export const ADOPT = "adopt";

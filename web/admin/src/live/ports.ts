@@ -30,11 +30,11 @@ export function browserPorts(userId: string, tell: Ports["tell"]): Ports {
   };
 }
 
-function sendFresh({ conversationId: id, clientId, body, files }: Stored) {
+function sendFresh({ conversationId: id, clientId, body, files, claim = false }: Stored) {
   return the(
     api.POST("/api/v1/conversations/{id}/messages", {
       params: { path: { id } },
-      body: { client_message_id: clientId, body, ...(files && { files }) },
+      body: { client_message_id: clientId, body, claim, ...(files && { files }) },
       signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
     }),
   );

@@ -10,8 +10,9 @@ export type Agent = Schemas["PresentAgent"];
 /** What has happened in a chat while an answer waited. */
 export interface Meanwhile {
   by: string | null;
-  /** The last answer of somebody else; null if the chat was only closed. */
+  /** The last answer of a colleague, or else the customer's last words; null if the chat was only closed. */
   said: string | null;
+  isCustomer?: true;
   /** The number of the last message that the writer knows of with this. */
   upTo: number;
 }
@@ -29,6 +30,8 @@ export interface Stored {
   to?: string;
   /** The last message that its writer had before them. */
   seenSeq?: number;
+  /** Nobody had the chat, and whoever answers first takes it. */
+  claim?: boolean;
   /** Its writer knew the chat to be closed. */
   wasClosed?: boolean;
   /** From then on it goes only if nothing has happened after `seenSeq`. */

@@ -46,27 +46,32 @@ async function askForSync(): Promise<void> {
   await (registration as { sync?: { register(tag: string): Promise<void> } }).sync?.register(SYNC_TAG);
 }
 
-/** Tells once of each question in a chat that is not on the screen: its writer takes the answer for sent. */
+/** Tells once of the questions in chats that are not on the screen: their writer takes the answers for sent. */
 export function pointToQuestions(engine: Engine, open: (chat: string) => void): () => void {
-  const told = new Map<string, () => void>();
+  const told = new Set<string>();
+  let shown: { chat: string; takeAway: () => void } | undefined;
   const look = () => {
     const { outbox, lookingAt } = engine.state;
-    for (const [id, takeAway] of told) {
-      const asked = outbox.find(({ clientId, meanwhile }) => clientId === id && meanwhile);
-      if (!asked || asked.conversationId === lookingAt) takeAway();
-      if (asked) told.set(id, asked.conversationId === lookingAt ? () => {} : takeAway);
-      else told.delete(id);
+    const asked = outbox.filter(({ meanwhile, conversationId }) => meanwhile && conversationId !== lookingAt);
+    const news = asked.find(({ clientId }) => !told.has(clientId));
+    for (const { clientId, meanwhile } of outbox) meanwhile ? told.add(clientId) : told.delete(clientId);
+    if (news || !asked.some(({ conversationId }) => conversationId === shown?.chat)) {
+      shown?.takeAway();
+      shown = undefined;
     }
-    for (const { clientId, conversationId, meanwhile, to } of outbox) {
-      if (!meanwhile || told.has(clientId)) continue;
-      const action = { label: "Decide", run: () => open(conversationId) };
-      const words = { title: toldOf(meanwhile, to), text: "Your answer waits.", action, timeoutMs: SHOWN_MS };
-      told.set(clientId, conversationId === lookingAt ? () => {} : toast(words));
-    }
+    if (!news?.meanwhile) return;
+    const chat = news.conversationId;
+    const takeAway = toast({
+      title: toldOf(news.meanwhile, news.to),
+      text: asked.length > 1 ? `${asked.length} chats wait for your choice.` : "Your answer waits.",
+      action: { label: "Decide", run: () => open(chat) },
+      timeoutMs: SHOWN_MS,
+    });
+    shown = { chat, takeAway };
   };
   const unfollow = engine.subscribe(look);
   return () => {
     unfollow();
-    for (const takeAway of told.values()) takeAway();
+    shown?.takeAway();
   };
 }

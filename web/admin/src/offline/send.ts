@@ -1,4 +1,4 @@
-/** Sends an answer that has waited, for the page and the worker: under its writer's login only, and not over a colleague's. */
+/** Sends an answer that has waited, for the page and the worker: under its writer's login only, and not over what they have not read. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { Problem } from "../api/problem.ts";
 import type { Conversation, Me, Member, Message } from "../api/types.ts";
@@ -6,13 +6,14 @@ import { isLate, type Meanwhile, SEND_TIMEOUT_MS, type Stored } from "../live/st
 
 /** The message as it is stored, or why its writer has to decide. Anything else is thrown as a `Problem`. */
 export async function sendChecked(answer: Stored, userId: string): Promise<Message | Meanwhile> {
-  const { conversationId, clientId, body, files, seenSeq } = answer;
+  const { conversationId, clientId, body, files, claim, seenSeq } = answer;
   if ((await ask<Me>("me")).id !== userId) throw new Problem(401, { code: "other_user" });
   const post = (last_seen_seq?: number) =>
     ask<Message>(`conversations/${conversationId}/messages`, {
       client_message_id: clientId,
       body,
       files,
+      claim,
       last_seen_seq,
     });
   try {
@@ -27,8 +28,12 @@ export async function sendChecked(answer: Stored, userId: string): Promise<Messa
 async function whatHappened(answer: Stored, userId: string): Promise<Meanwhile | undefined> {
   const chat = `conversations/${answer.conversationId}`;
   const messages = await readAfter(chat, answer.seenSeq ?? 0);
-  const other = messages.findLast(({ author, agent }) => author === "agent" && agent?.id !== userId);
-  if (other) return { by: other.agent?.name ?? other.by_link ?? null, said: other.body, upTo: other.seq };
+  const others = messages.filter(({ agent }) => agent?.id !== userId);
+  const last = others.at(-1);
+  const colleague = others.findLast(({ author }) => author === "agent");
+  if (last && colleague)
+    return { by: colleague.agent?.name ?? colleague.by_link ?? null, said: colleague.body, upTo: last.seq };
+  if (last) return { by: answer.to ?? null, said: last.body, isCustomer: true, upTo: last.seq };
   if (answer.wasClosed || (await ask<Conversation>(chat)).status !== "closed") return undefined;
   return { by: await whoClosed(chat, userId).catch(() => null), said: null, upTo: answer.seenSeq ?? 0 };
 }

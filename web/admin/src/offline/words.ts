@@ -1,7 +1,8 @@
 /** What is said of an answer that waits for its writer, away from its chat. */
 import type { Meanwhile } from "../live/state.ts";
 
-export function toldOf({ by, said }: Meanwhile, to = "a customer"): string {
+export function toldOf({ by, said, isCustomer }: Meanwhile, to = "a customer"): string {
+  if (isCustomer) return `${by ?? "A customer"} wrote meanwhile.`;
   if (said !== null) return `${by ?? "Somebody"} answered ${to} meanwhile.`;
   return by ? `${by} closed the chat with ${to} meanwhile.` : `The chat with ${to} was closed meanwhile.`;
 }

@@ -1,21 +1,15 @@
 /** Sends the answers that wait while no page does, when the browser says that there is a network. */
 import { Problem } from "../api/problem.ts";
 import { SEND_LOCK } from "../live/state.ts";
-import { clear, rowsOf, SYNC_TAG, transact, type Unsent } from "../offline/database.ts";
+import { clear, rowsOf, transact, type Unsent } from "../offline/database.ts";
 import { sendChecked } from "../offline/send.ts";
 import { toldOf } from "../offline/words.ts";
+import { ICON, type Target } from "./push.ts";
 
 const worker = globalThis as unknown as ServiceWorkerGlobalScope;
 
-// The page that installed the worker, too, must get the chat's program when the network is gone.
-worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()));
-worker.addEventListener("sync", (event) => {
-  const sync = event as ExtendableEvent & { tag: string };
-  if (sync.tag === SYNC_TAG) sync.waitUntil(sendAll());
-});
-
 /** When it fails, the browser calls again later. */
-async function sendAll(): Promise<void> {
+export async function sendAll(): Promise<void> {
   const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
   if (windows.some(({ visibilityState }) => visibilityState === "visible")) return;
   await worker.navigator.locks.request(SEND_LOCK, { ifAvailable: true }, async (lock) => {
@@ -52,6 +46,7 @@ async function askToLogIn(answer: Unsent): Promise<void> {
 
 /** Where alerts are not allowed, the page says it when it is opened. */
 async function alert({ conversationId: id }: Unsent, body: string): Promise<void> {
-  const options = { body, tag: `answer-${id}`, icon: "/icon-192.png", data: { navigate: `/inbox/${id}` } };
+  const data: Target = { path: `/inbox/${id}`, chat: id };
+  const options = { body, tag: `answer-${id}`, icon: ICON, data };
   await worker.registration.showNotification("Your answer is not sent", options).catch(() => undefined);
 }

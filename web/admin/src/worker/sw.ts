@@ -1,6 +1,7 @@
 /** The service worker: keeps the panel's own files, so that it opens at once and without a network, and shows alerts.
  * It keeps nothing that the server knows about anybody, and answers neither for the API nor for the links in texts. */
-import "./answers.ts";
+import { SYNC_TAG } from "../offline/database.ts";
+import { sendAll } from "./answers.ts";
 import { clicked } from "./clicked.ts";
 import { pushed, resubscribe } from "./pushed.ts";
 import { answerFor } from "./routing.ts";
@@ -15,16 +16,23 @@ const PREFIX = "deskbell-shell-";
 const CACHE = `${PREFIX}${PAGE_SHA256.slice(0, 16)}`;
 const SHELL: ReadonlySet<string> = new Set(SHELL_FILES);
 /** How long the network may think before a kept page is shown. */
-const PAGE_PATIENCE_MS = 4_000;
+const PAGE_PATIENCE_MS = 1_500;
 
 worker.addEventListener("install", (event) => event.waitUntil(keepShell()));
-worker.addEventListener("activate", (event) => event.waitUntil(dropOthers()));
+// The page that installed the worker, too, must get the chat's program when the network is gone.
+worker.addEventListener("activate", (event) =>
+  event.waitUntil(dropOthers().then(() => worker.clients.claim())),
+);
 worker.addEventListener("message", ({ data }) => {
   if (data === "activate") void worker.skipWaiting();
 });
 worker.addEventListener("push", (event) => event.waitUntil(pushed(event)));
 worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe()));
 worker.addEventListener("notificationclick", (event) => event.waitUntil(clicked(event)));
+worker.addEventListener("sync", (event) => {
+  const sync = event as ExtendableEvent & { tag: string };
+  if (sync.tag === SYNC_TAG) sync.waitUntil(sendAll());
+});
 worker.addEventListener("fetch", (event) => {
   const answer = answerFor(event.request, worker.location.origin, SHELL);
   if (answer === "page") event.respondWith(page(event.request));

@@ -59,18 +59,23 @@ export const INBOX = [
     if (isOvertaken(desk, params.id ?? "", body))
       return problem(409, "answered_meanwhile", "somebody has answered, or the chat was closed");
     desk.files.announce(params.id ?? "", String(body.client_message_id), files);
-    return created(
-      desk.agentSays(params.id ?? "", text, { id, name }, String(body.client_message_id), undefined, false),
+    const chat = params.id ?? "";
+    const message = desk.agentSays(
+      chat,
+      text,
+      { id, name },
+      String(body.client_message_id),
+      undefined,
+      false,
     );
+    if (body.claim && !desk.find(chat).assignee) claim(desk, chat);
+    return created(message);
   }),
   route("POST", "/conversations/{id}/claim", ({ desk, params }) => {
     const conversation = desk.find(params.id ?? "");
-    const { id, name, email } = desk.me;
-    if (conversation.assignee && conversation.assignee.id !== id)
+    if (conversation.assignee && conversation.assignee.id !== desk.me.id)
       return problem(409, "already_claimed", `${conversation.assignee.name} has it`);
-    desk.note(conversation.id, { type: "change", actor: email, action: "conversation.claim", detail: {} });
-    delete conversation.hand_over;
-    return ok(desk.change(conversation.id, { assignee: { id, name }, status: "open", urgent_since: null }));
+    return ok(claim(desk, conversation.id));
   }),
   change("assign", ({ desk, body }) => {
     const people = [desk.me, desk.colleague].map(({ id, name }) => ({ id, name }));
@@ -182,8 +187,15 @@ function isOvertaken(
   const log = desk.messagesOf(id);
   if (typeof last_seen_seq !== "number" || log.some((one) => one.client_message_id === client_message_id))
     return false;
-  const isOthers = ({ author, agent }: Schemas["Message"]) => author === "agent" && agent?.id !== desk.me.id;
+  const isOthers = ({ agent }: Schemas["Message"]) => agent?.id !== desk.me.id;
   return desk.find(id).status === "closed" || log.slice(last_seen_seq).some(isOthers);
+}
+
+function claim(desk: Call["desk"], chat: string) {
+  const { id, name, email } = desk.me;
+  desk.note(chat, { type: "change", actor: email, action: "conversation.claim", detail: {} });
+  delete desk.find(chat).hand_over;
+  return desk.change(chat, { assignee: { id, name }, status: "open", urgent_since: null });
 }
 
 function noSuchConversation() {

@@ -69,11 +69,11 @@ export function Composer({ conversation, kind, onKind }: Props) {
       conversationId: id,
       body: text.trim(),
       to: nameOf(conversation),
+      claim: !keeperOf(conversation),
       wasClosed: conversation.status === "closed",
       ...(files.length > 0 && { files }),
     });
     setText("");
-    if (!keeperOf(conversation)) takeQuietly(id);
   };
   const onKey = (event: KeyboardEvent) => {
     if (replies.takesKey(event)) return event.preventDefault();
@@ -144,7 +144,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
         />
         {text.length > WARN_FROM && (
           <small className={styles.count} data-over={left < 0 ? "" : undefined}>
-            {left < 0 ? `${-left} too many` : `${left} left`}
+            {left < 0 ? `${-left} characters too many` : `${left} left`}
           </small>
         )}
         <Button
@@ -159,11 +159,6 @@ export function Composer({ conversation, kind, onKind }: Props) {
       </div>
     </footer>
   );
-}
-
-/** Whoever answers first has the chat. If a colleague was faster or the network is gone, the answer goes all the same. */
-function takeQuietly(id: string): void {
-  void api.POST("/api/v1/conversations/{id}/claim", { params: { path: { id } } }).catch(() => undefined);
 }
 
 function invitation(conversation: Conversation, isHeld: boolean): string {

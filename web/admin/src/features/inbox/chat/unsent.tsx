@@ -32,16 +32,26 @@ export function Unsent({ pending }: { pending: Pending }) {
   );
 }
 
-function Progress({ pending: { conversationId, clientId } }: { pending: Pending }) {
+function Progress({ pending }: { pending: Pending }) {
+  const { conversationId, clientId } = pending;
+  const { edit } = useChoices(pending);
   const words = useLive((state) => progressIn(state, conversationId));
   const isLast = useLive((state) => waitingIn(state, conversationId).at(-1)?.clientId === clientId);
+  const isCut = words === NO_NETWORK && isLast;
   return (
-    <p className={styles.meta} role={isLast ? "status" : undefined}>
-      {words}
-      {words === NO_NETWORK && isLast && !("SyncManager" in window) && (
-        <span className={styles.remedy}>It is sent when you open Deskbell with a network.</span>
+    <>
+      <p className={styles.meta} role={isLast ? "status" : undefined}>
+        {words}
+        {isCut && !("SyncManager" in window) && (
+          <span className={styles.remedy}>It is sent when you open Deskbell with a network.</span>
+        )}
+      </p>
+      {isCut && (
+        <Button small look="quiet" onClick={edit}>
+          Take it back
+        </Button>
       )}
-    </p>
+    </>
   );
 }
 
@@ -69,7 +79,8 @@ function Refused({ pending }: { pending: Pending }) {
   );
 }
 
-function Question({ pending, meanwhile: { by, said } }: { pending: Pending; meanwhile: Meanwhile }) {
+function Question({ pending, meanwhile }: { pending: Pending; meanwhile: Meanwhile }) {
+  const { by, said, isCustomer } = meanwhile;
   const { insist, edit, remove } = useChoices(pending);
   return (
     <div className={styles.question} role="alert">
@@ -77,13 +88,13 @@ function Question({ pending, meanwhile: { by, said } }: { pending: Pending; mean
         <p>{by ? `${by} closed this chat meanwhile.` : "This chat was closed meanwhile."}</p>
       ) : (
         <p>
-          <bdi>{by ?? "Somebody"}</bdi> answered meanwhile{said ? ": " : "."}
+          <bdi>{by ?? "Somebody"}</bdi> {isCustomer ? "wrote" : "answered"} meanwhile{said ? ": " : "."}
           <i dir="auto">{said}</i>
         </p>
       )}
       <div>
         <Button look="quiet" onClick={insist}>
-          Send mine too
+          {isCustomer ? "Send it anyway" : "Send mine too"}
         </Button>
         <Button look="quiet" onClick={edit}>
           Change it
@@ -108,9 +119,12 @@ function useChoices({ clientId, conversationId, body, files = [] }: Pending) {
   return {
     retry: () => choose("retried"),
     insist: () => choose("insisted"),
-    /** Its files are among the chosen ones again. */
+    /** Its files are among the chosen ones again. The answers that it holds up come along, or they would overtake it. */
     edit() {
-      write([body, draft.text].filter(Boolean).join("\n\n"));
+      const waiting = waitingIn(engine.state, conversationId);
+      const behind = waiting[0]?.clientId === clientId ? waiting.slice(1) : [];
+      write([body, ...behind.map((one) => one.body), draft.text].filter(Boolean).join("\n\n"));
+      for (const one of behind) engine.dispatch({ type: "discarded", clientId: one.clientId });
       choose("discarded", "#composer");
     },
     remove() {
