@@ -12,6 +12,12 @@ const keptBytes = (page: Page) =>
       if (name.startsWith("deskbell:files:"))
         count += await new Promise<number>((resolve) => {
           const opening = indexedDB.open(name);
+          // It was deleted since it was listed.
+          opening.onupgradeneeded = () => opening.transaction?.abort();
+          opening.onerror = (event) => {
+            event.preventDefault();
+            resolve(0);
+          };
           opening.onsuccess = () => {
             const counting = opening.result.transaction("files").objectStore("files").count();
             counting.onsuccess = () => resolve(counting.result);

@@ -14,6 +14,7 @@ export const noteButton = (page: Page): Locator => page.getByRole("button", { na
 export async function more(page: Page, entry: string): Promise<void> {
   await page.getByRole("button", { name: "More", exact: true }).click();
   await page.getByRole("menuitem", { name: entry }).click();
+  await page.getByRole("menu").waitFor({ state: "detached" });
 }
 
 export async function giveTo(page: Page, name: string): Promise<void> {
