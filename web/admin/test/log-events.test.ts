@@ -24,6 +24,7 @@ const to = (name: string, rest: Partial<Delivery> = {}): Delivery => ({
   created_at: AT,
   updated_at: "2026-11-23T14:02:03Z",
   attempts: [],
+  text_after_s: 0,
   ...rest,
 });
 

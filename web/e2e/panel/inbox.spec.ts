@@ -146,10 +146,10 @@ test("every page says that texts are switched off", async ({ page, server, desk 
   const office = officeOf(desk);
   office.settings = { ...office.settings, enabled: false };
   await page.goto(server.url);
-  await expect(page.getByText("Nobody gets a text when a customer writes.")).toBeVisible();
+  await expect(page.getByText("Nobody gets a text or an alert when a customer writes.")).toBeVisible();
   await page.getByRole("link", { name: "Switch texts on" }).click();
   await page.getByRole("switch", { name: "Texts are off" }).click();
-  await expect(page.getByText("Nobody gets a text when a customer writes.")).toBeHidden();
+  await expect(page.getByText("Nobody gets a text or an alert when a customer writes.")).toBeHidden();
 });
 
 test("every page says that alerts do not get through", async ({ page, server, desk }) => {

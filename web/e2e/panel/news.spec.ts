@@ -160,7 +160,7 @@ test("a Yes has the browser ask; sound and notifications are switched by themsel
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips"]);
   await sound.click();
   await page.getByRole("main").getByRole("link", { name: "Your phone" }).click();
-  await page.getByRole("button", { name: "Switch off" }).click();
+  await page.getByRole("button", { name: /Switch off|No alerts here/ }).click();
   await expect(page.getByText("This computer can ring too")).toBeVisible();
   desk.begins("Eva", "My sink is full");
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips", "sound"]);

@@ -96,6 +96,7 @@ function notices(
     event_id,
     conversation_id,
     provider: "twilio",
+    text_after_s: 0,
     kind,
     due_at: ago(minutesAgo),
     created_at: ago(minutesAgo),

@@ -55,7 +55,8 @@ function NobodyIsTold() {
   if (settings?.enabled === false)
     return (
       <p className={styles.off}>
-        Nobody gets a text when a customer writes. <Link to="/notifications">Switch texts on</Link>
+        Nobody gets a text or an alert when a customer writes.{" "}
+        <Link to="/notifications">Switch texts on</Link>
       </p>
     );
   if (!health?.words.some(({ part, status }) => status === "alarm" && (part === "sms" || part === "mail")))

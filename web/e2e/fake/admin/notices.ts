@@ -62,6 +62,8 @@ export class Notices {
       verified_at: ago(10_000),
       disabled_reason: null,
       texts_fail: false,
+      has_device: false,
+      text_after_s: 0,
       user_id: null,
       away_until: null,
       created_at: ago(10_000),
@@ -82,6 +84,7 @@ export class Notices {
     const delivery: Delivery = {
       id: randomUUID(),
       event_id: randomUUID(),
+      text_after_s: 0,
       conversation_id: null,
       recipient: recipient && {
         id: recipient.id,

@@ -136,3 +136,7 @@ export function countryName(code: string | null): string {
   if (!code) return "";
   return new Intl.DisplayNames("en", { type: "region" }).of(code) ?? code;
 }
+
+export function duration(seconds: number): string {
+  return seconds % 60 === 0 ? counted(seconds / 60, "minute") : counted(seconds, "second");
+}

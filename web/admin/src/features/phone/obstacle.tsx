@@ -9,7 +9,7 @@ import { toastError } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/data.ts";
 import { useEdit } from "../notifications/recipients/changes.ts";
 import { readable } from "../notifications/words.ts";
-import { type Alerts, readAlertsAgain } from "./data.ts";
+import { type Alerts, readAlertsAgain, thisDevice } from "./data.ts";
 import styles from "./page.module.css";
 
 const PEOPLE = (
@@ -18,7 +18,8 @@ const PEOPLE = (
   </Link>
 );
 
-export function Obstacle({ alerts: { public_key, off_because, recipient } }: { alerts: Alerts }) {
+export function Obstacle({ alerts }: { alerts: Alerts }) {
+  const { public_key, off_because, recipient } = alerts;
   const isAdmin = useMe().role === "admin";
   if (!public_key)
     return (
@@ -31,6 +32,12 @@ export function Obstacle({ alerts: { public_key, off_because, recipient } }: { a
         </Notice>
         {off_because && <ForTheServer>{off_because}</ForTheServer>}
       </div>
+    );
+  if (recipient?.verified && thisDevice(alerts)?.failing_since)
+    return (
+      <Notice kind="warning">
+        <p>Alerts do not reach this device, so texts come at once. Switch alerts off and on again.</p>
+      </Notice>
     );
   if (recipient?.verified) return null;
   if (recipient)

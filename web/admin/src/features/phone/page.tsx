@@ -53,9 +53,9 @@ function Settings({ alerts }: { alerts: Alerts }) {
       <Obstacle alerts={alerts} />
       <div className="columns">
         <div>
-          {platform() === "computer" && <Scan />}
+          {alerts.public_key && platform() === "computer" && <Scan />}
           <Steps alerts={alerts} />
-          <Devices devices={alerts.devices} />
+          {alerts.public_key && <Devices devices={alerts.devices} />}
           <LeftAlone hours={alerts.recipient ? hours : null} pressed={errorOf("hours") !== undefined} />
         </div>
         <Limits number={alerts.company_number} />

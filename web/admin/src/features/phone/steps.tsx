@@ -45,7 +45,9 @@ export function Steps({ alerts }: { alerts: Alerts }) {
           ) : (
             <Step title="Test alarm" standing="ahead" />
           )}
-          <TextAfter own={recipient} isHeard={wish?.heard === true} isTested={device !== undefined} />
+          {public_key && (
+            <TextAfter own={recipient} isHeard={wish?.heard === true} isTested={device !== undefined} />
+          )}
         </ol>
       </FootPlace>
       <div ref={setFoot} className={styles.foot} />
@@ -111,7 +113,7 @@ function Switching({ standing, alerts, here }: { standing: Standing; alerts: Ale
   if (standing === "ahead") return <Step title="Alerts" standing="ahead" />;
   const beside = here === "on" && !on.isPending && (
     <Button look="grey" busy={off.isPending} onClick={() => off.mutate()}>
-      Switch off
+      {standing === "done" ? "Switch off" : "No alerts here"}
     </Button>
   );
   if (standing === "done") {

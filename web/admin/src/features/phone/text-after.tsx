@@ -1,7 +1,7 @@
 /** How long the text waits behind an alert. */
 import { SelectField } from "../../ui/field.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
-import { counted } from "../notifications/words.ts";
+import { duration } from "../notifications/words.ts";
 import { type Own, useEditAlerts } from "./data.ts";
 import { Step } from "./step.tsx";
 import styles from "./steps.module.css";
@@ -9,10 +9,7 @@ import styles from "./steps.module.css";
 const TITLE = "Text me if I have not looked";
 const CHOICES_S = [0, 30, 60, 120, 300];
 
-function after(seconds: number): string {
-  if (seconds === 0) return "At once as well";
-  return `After ${seconds % 60 === 0 ? counted(seconds / 60, "minute") : counted(seconds, "second")}`;
-}
+const after = (seconds: number) => (seconds === 0 ? "At once as well" : `After ${duration(seconds)}`);
 
 interface Props {
   own: Own | null | undefined;

@@ -96,8 +96,7 @@ function Happened({ delivery, isMissed }: { delivery: Delivery; isMissed: boolea
 function stepWords(delivery: Delivery): string {
   const { step, updated_at } = delivery;
   const later = goesOutAt(delivery);
-  if (later)
-    return `Goes out ${when(later, Date.now())}${delivery.text_after_s ? " unless they look at the chat" : ""}`;
+  if (later) return `Goes out ${when(later, Date.now())}`;
   if (isPush(delivery) && step === "delivered") return `Arrived ${when(arrivedAt(delivery), Date.now())}`;
   if (isPush(delivery) && step === "sent") return `Sent ${when(updated_at, Date.now())}, not shown yet`;
   if (step === "not_sent" && !isPush(delivery)) return isMail(delivery) ? "Not mailed" : "Not texted";

@@ -178,11 +178,14 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         onChange={({ target }) => setUserId(target.value || null)}
       >
         <option value="">None</option>
-        {team.map(({ id, name: member }) => (
-          <option key={id} value={id}>
-            {member}
-          </option>
-        ))}
+        {team.map(({ id, name: member }) => {
+          const before = others.find((other) => other.user_id === id && other.id !== recipient?.id);
+          return (
+            <option key={id} value={id}>
+              {before ? `${member}, moved here from “${before.name}”` : member}
+            </option>
+          );
+        })}
       </SelectField>
       <Choice
         label="Role"

@@ -12,7 +12,7 @@ import { TYPES } from "../kinds.ts";
 import { useWritten } from "../number.ts";
 import { summary } from "../settings/nights.ts";
 import type { Recipient } from "../types.ts";
-import { wishes } from "../words.ts";
+import { duration, wishes } from "../words.ts";
 import { mailWords } from "./mailed.ts";
 import { Obstacle, obstacleWord } from "./obstacle.tsx";
 import styles from "./row.module.css";
@@ -26,7 +26,7 @@ interface Props {
 }
 
 export function Row({ recipient, isNew, readOnly, onTest, menu }: Props) {
-  const { name, phone, role, types, quiet_hours, email_when, away_until } = recipient;
+  const { name, phone, role, types, quiet_hours, email_when, away_until, has_device } = recipient;
   const { data: senders } = useQuery(sendersQuery);
   const written = useWritten();
   const obstacle = obstacleWord(recipient);
@@ -42,6 +42,7 @@ export function Row({ recipient, isNew, readOnly, onTest, menu }: Props) {
           <small dir="ltr">{written(phone)}</small>
           {obstacle ? <Badge tone={obstacle.tone}>{obstacle.word}</Badge> : <Away until={away_until} />}
         </p>
+        {has_device && <small>{appWords(recipient)}</small>}
         {senders && email_when !== "never" && <small>{mailWords(recipient, senders)}</small>}
         {types && types.length < TYPES.length && <small>{wishes(types)}</small>}
         {quiet_hours && <small>Only urgent ones {summary(quiet_hours)}</small>}
@@ -54,4 +55,10 @@ export function Row({ recipient, isNew, readOnly, onTest, menu }: Props) {
       )}
     </div>
   );
+}
+
+function appWords({ text_after_s }: Recipient): string {
+  return text_after_s === 0
+    ? "Alerts in the app too"
+    : `Alerts in the app, the text ${duration(text_after_s)} later`;
 }

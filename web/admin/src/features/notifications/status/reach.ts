@@ -15,7 +15,7 @@ export function reached(recipients: readonly Recipient[], kinds: readonly Notice
 }
 
 const nobody = (words: string): Reach => ({ by: "nothing", words });
-const people = (count: number) => `${counted(count, "person is", "people are")} texted`;
+const people = (count: number, how = "texted") => `${counted(count, "person is", "people are")} ${how}`;
 
 export function reachOf(
   { enabled, types }: Settings,
@@ -23,9 +23,10 @@ export function reachOf(
   senders: Senders | undefined,
 ): Reach {
   const mailed = recipients.filter((one) => one.verified && takesMail(one, senders)).length;
+  const hasApps = recipients.some(({ has_device }) => has_device);
   if (!enabled)
     return nobody(
-      `Nobody is texted${mailed > 0 ? " or mailed" : ""}, whatever happens, and no customer either. Chats still arrive in Live Chat.`,
+      `Nobody is texted${hasApps ? " or alerted" : ""}${mailed > 0 ? " or mailed" : ""}, whatever happens, and no customer either. Chats still arrive in Live Chat.`,
     );
   if (recipients.length === 0) return nobody("Nobody is texted yet. Add your mobile number.");
   if (types.length === 0) return nobody("Nobody is texted: every kind of text is off. Switch one on below.");
@@ -48,9 +49,10 @@ function byText(recipients: readonly Recipient[], types: readonly NoticeType[]):
   if (sometimes === 0)
     return nobody("Nobody is texted: nobody takes a kind of text that is on. Edit a person to choose more.");
   const others = sometimes > always ? `, ${sometimes - always} more only in some cases` : "";
+  const how = recipients.some(({ has_device }) => has_device) ? "texted or alerted" : "texted";
   const words =
     always === 0
       ? `Nobody is texted about a new chat. ${people(sometimes)} in other cases.`
-      : `${people(always)} within seconds when a customer writes${others}.`;
+      : `${people(always, how)} within seconds when a customer writes${others}.`;
   return { by: "text", words };
 }
