@@ -1,5 +1,5 @@
-//! Makes postponed notices due when their reason is obsolete: a clock that was ahead has been corrected, or the
-//! settings have changed. The next claim decides again.
+//! Makes postponed notices due when their reason is obsolete: a clock that was ahead has been corrected, the
+//! settings have changed, or the app for which a text waits is gone. The next claim decides again.
 
 use std::time::Duration;
 
@@ -11,13 +11,13 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
 use super::company::settings;
 use super::deliveries::UNSETTLED;
 use super::dispatch_rows::HELD_BACK;
 use super::due::lock_deliveries;
 use super::transitions::write_deliveries;
-use crate::schema::{attempts, deliveries};
+use super::{Conn, people};
+use crate::schema::{attempts, deliveries, push_devices, recipients};
 
 /// Maximum notices per transaction.
 const LOOK_MAX: i64 = 1_000;
@@ -47,10 +47,14 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
             .and(waits_for_company)
             .and(is_outdated)
             .and(diesel::dsl::not(is_in_grace));
+        let devices = push_devices::table.on(push_devices::user_id.nullable().eq(recipients::user_id));
+        let with_app = recipients::table.inner_join(devices).select(recipients::id.nullable());
+        let is_behind_alert = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
+        let waits_in_vain = is_behind_alert.and(deliveries::recipient_id.ne_all(with_app));
         let put_off: Vec<DeliveryId> = deliveries::table
             .filter(deliveries::state.eq_any(UNSETTLED))
             .filter(deliveries::next_at.gt(ahead))
-            .filter(deliveries::updated_at.gt(ahead).or(is_to_be_decided_anew))
+            .filter(deliveries::updated_at.gt(ahead).or(is_to_be_decided_anew).or(waits_in_vain))
             .limit(LOOK_MAX)
             .select(deliveries::id)
             .load(conn)
@@ -63,11 +67,15 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         if !texted.is_empty() || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now)) {
             date_anew(conn, ids, ahead, now).await?;
         }
+        let people = people::recipients::list(conn).await?;
         let due: Vec<Delivery> = locked
             .into_iter()
             .filter(|delivery| put_off.contains(&delivery.id))
             .filter(|delivery| delivery.next_at.is_some_and(|at| at.is_ahead_of(now)))
-            .map(|put_off| {
+            .map(|mut put_off| {
+                if !people.iter().any(|person| Some(person.id) == put_off.recipient_id && person.has_device) {
+                    put_off.stop_waiting_for_push(now);
+                }
                 // A text stays behind its alert, which is due now.
                 let behind = if put_off.reason.is_none() { put_off.text_after() } else { Duration::ZERO };
                 let due_at = put_off.due_at.min(now.plus(behind));
