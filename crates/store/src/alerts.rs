@@ -5,6 +5,7 @@ use deskbell_domain::people::device::{Device, DeviceFate};
 use deskbell_domain::{ConversationId, DeliveryId, DeviceId, RecipientId, Timestamp, UserId};
 
 use crate::backend::methods;
+use crate::model::admin::AuditEntry;
 use crate::model::alert::Alerted;
 use crate::model::conversation::Assignee;
 
@@ -18,9 +19,8 @@ methods! {
     /// Oldest first.
     pub read devices_of(user: UserId) -> Vec<Device> = devices::of_user;
     /// Replaces any other device of that login or with that endpoint. `None` if the user has too many.
-    pub change save_device(user: UserId, device: &Device) -> Option<Device> = devices::save;
-    /// Passes over a device that is not the user's.
-    pub change remove_device(user: UserId, id: DeviceId) -> () = devices::remove;
+    pub change save_device(user: UserId, device: &Device, entry: &AuditEntry) -> Option<Device> = devices::save;
+    pub change remove_device(id: DeviceId, entry: &AuditEntry) -> () = devices::remove;
     pub change note_device(id: DeviceId, fate: DeviceFate, now: Timestamp) -> () = devices::note;
     /// Each with the name of its recipient.
     pub read failing_devices() -> Vec<(Device, String)> = devices::failing;

@@ -12,6 +12,7 @@ stories! {
     both_phones_ring_and_only_a_look_at_the_last_message_takes_the_text_back,
     the_text_goes_at_once_whatever_keeps_the_alert_from_being_taken,
     a_device_is_a_subscription_at_a_push_service_and_ends_with_its_login,
+    a_text_waits_for_no_app_that_has_gone_to_another_number_and_the_audit_log_tells,
 }
 
 async fn push(deskbell: &Deployment, app: &App, place: usize) -> Push {
@@ -47,7 +48,7 @@ async fn both_phones_ring_and_only_a_look_at_the_last_message_takes_the_text_bac
     phone.look_at(chat.id, Some(1)).await;
     assert_eq!(log().await, "twilio queued Sent if they do not look at it in the app., push delivered null");
     tablet.look_at(chat.id, None).await;
-    assert_eq!(log().await, "twilio queued They had looked at it in the app., push delivered null");
+    assert_eq!(log().await, "twilio not_sent They had looked at it in the app., push delivered null");
 
     deskbell.database().execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
     deskbell.settled().await;
@@ -106,4 +107,22 @@ async fn a_device_is_a_subscription_at_a_push_service_and_ends_with_its_login(de
     lost.user.send(Method::DELETE, "/api/v1/session", None).await.succeeded();
     assert_eq!(devices(&app).await, [replaced]);
     assert_eq!(deskbell.phone(OWNER).len(), 0);
+}
+
+async fn a_text_waits_for_no_app_that_has_gone_to_another_number_and_the_audit_log_tells(
+    deskbell: &mut Deployment,
+) {
+    let (app, admin) = (App::install(deskbell, "Sam", OWNER, TEXT_AFTER_S).await, deskbell.admin().await);
+    deskbell.website.begin(Opening::saying("My tap drips")).await;
+    assert_eq!(push(deskbell, &app, 0).await.content["deskbell"]["own"], false);
+    let user = app.user.get("/api/v1/me").await["id"].take();
+    let other = json!({ "name": "Sam at work", "phone": "+14155552699", "role": "manager", "user_id": user });
+    admin.post("/api/v1/notifications/recipients", &other).await;
+    deskbell.texts(OWNER, 1).await;
+
+    let log = admin.get("/api/v1/audit").await.to_string();
+    assert!(
+        log.contains("device.add") && log.contains(&json!({ "from": user, "to": null }).to_string()),
+        "{log}"
+    );
 }

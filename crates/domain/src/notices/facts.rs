@@ -25,6 +25,9 @@ pub struct NoticeFacts {
     /// Whether it answers a text sent to a conversation's own number.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_thread: bool,
+    /// Whether it was put off until its recipient is back.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub waits_for_return: bool,
     /// The customer's network, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkHash>,

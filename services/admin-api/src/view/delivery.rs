@@ -154,8 +154,14 @@ impl DeliveryView {
             customer: None,
             kind: delivery.kind,
             state: delivery.state,
-            step: if delivery.shown_at.is_some() { Step::Delivered } else { step(delivery.state) },
-            explanation: behind_alert(&delivery)
+            step: match (delivery.state, delivery.shown_at, delivery.seen_at) {
+                (_, Some(_), _) => Step::Delivered,
+                // It is dropped when it is due.
+                (DeliveryState::Ready, _, Some(_)) if delivery.text_after_s > 0 => Step::NotSent,
+                (state, ..) => step(state),
+            },
+            explanation: while_away(&delivery)
+                .or(behind_alert(&delivery))
                 .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
             text_after_s: delivery.text_after_s,
             shown_at: delivery.shown_at,
@@ -200,6 +206,14 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
         Some(Some(code)) => (code.title, reason.remedy()),
     };
     Explanation { title: title.to_owned(), remedy }
+}
+
+fn while_away(notice: &Delivery) -> Option<Explanation> {
+    let is_waiting =
+        notice.state == DeliveryState::Ready && notice.reason.is_none() && notice.seen_at.is_none();
+    let title = "They were away when the customer wrote, so it waits until they are back.".to_owned();
+    (is_waiting && notice.facts.waits_for_return)
+        .then(|| Explanation { title, remedy: DeliveryReason::TakenUp.remedy() })
 }
 
 /// For a text that waits behind an alert, or was taken back there.

@@ -151,7 +151,8 @@ fn content(delivery: &Delivery, text: &PushText, device: &Device, waiting: usize
     let chat = delivery.conversation_id.filter(|chat| text.link.ends_with(&chat.to_string()));
     let kind = delivery.kind.as_str();
     let written_at = delivery.created_at.minus(Duration::from_secs(delivery.facts.waiting_s));
-    let about = json!({ "delivery": delivery.id, "device": device.id, "chat": chat, "kind": kind });
+    let (id, own) = (delivery.id, delivery.facts.is_in_conversation);
+    let about = json!({ "delivery": id, "device": device.id, "chat": chat, "kind": kind, "own": own });
     let content = json!({
         "web_push": 8030,
         "mutable": true,

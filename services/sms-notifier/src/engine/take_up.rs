@@ -190,6 +190,8 @@ impl Engine {
         // Delay overdue or late notices briefly so that a backlog is sent as one bundle.
         let is_one_of_many = self.options.flood.texts_max > 0 && (facts.is_overdue() || late >= LATE);
         let due_at = if is_one_of_many { due_at.max(now.plus(MOMENT)) } else { due_at };
+        let back_at = planned.recipient.and_then(|person| person.away_until);
+        facts.waits_for_return = back_at.is_some_and(|at| now < at && at <= due_at);
         facts.business_name.clone_from(&settings.business_name);
         NewDelivery {
             id: DeliveryId::mint(self.clock()),

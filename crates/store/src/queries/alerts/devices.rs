@@ -4,8 +4,9 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
 use super::people::recipients;
+use super::{Conn, audit};
+use crate::model::admin::AuditEntry;
 use crate::model::alert::Alerted;
 use crate::schema::{self, conversations, push_devices as devices, push_keys, users};
 
@@ -50,7 +51,12 @@ pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Vec<De
     devices::table.filter(devices::user_id.eq(user)).order(devices::id).select(columns()).load(conn).await
 }
 
-pub(crate) async fn save(conn: &mut Conn, user: UserId, device: &Device) -> QueryResult<Option<Device>> {
+pub(crate) async fn save(
+    conn: &mut Conn,
+    user: UserId,
+    device: &Device,
+    entry: &AuditEntry,
+) -> QueryResult<Option<Device>> {
     in_transaction!(conn, async |conn| {
         // A no-op update takes the row lock, for two tabs that hand in the same device.
         diesel::update(users::table.find(user)).set(users::name.eq(users::name)).execute(conn).await?;
@@ -77,13 +83,18 @@ pub(crate) async fn save(conn: &mut Conn, user: UserId, device: &Device) -> Quer
             devices::created_at.eq(device.created_at),
         );
         diesel::insert_into(devices::table).values(row).execute(conn).await?;
+        audit::write_audit(conn, entry).await?;
         Ok(Some(device.clone()))
     })
     .await
 }
 
-pub(crate) async fn remove(conn: &mut Conn, user: UserId, id: DeviceId) -> QueryResult<()> {
-    diesel::delete(devices::table.find(id).filter(devices::user_id.eq(user))).execute(conn).await.map(drop)
+pub(crate) async fn remove(conn: &mut Conn, id: DeviceId, entry: &AuditEntry) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        diesel::delete(devices::table.find(id)).execute(conn).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
 }
 
 pub(crate) async fn note(conn: &mut Conn, id: DeviceId, fate: DeviceFate, now: Timestamp) -> QueryResult<()> {

@@ -72,6 +72,21 @@ async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()
     }
 }
 
+/// The audit entry for the recipient that would lose its user to this one, by the change of `cause`.
+async fn unlinking(
+    conn: &mut Conn,
+    recipient: &Recipient,
+    cause: &AuditEntry,
+) -> QueryResult<Option<AuditEntry>> {
+    let Some(user) = recipient.user_id else { return Ok(None) };
+    Ok(of_user(conn, user).await?.filter(|other| *other != recipient.id).map(|other| AuditEntry {
+        actor_id: cause.actor_id,
+        target: format!("recipient:{other}"),
+        detail: serde_json::json!({ "user_id": { "from": user, "to": null } }),
+        ..AuditEntry::new(&deskbell_domain::ManualClock::new(cause.at), &cause.actor, "recipient.update")
+    }))
+}
+
 /// Returns false if the number is taken.
 pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResult<bool> {
     leave_user_to(conn, recipient).await?;
@@ -211,8 +226,12 @@ pub(crate) async fn add_recipient(
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
         let was_told = settings::is_anybody_told(conn).await?;
+        let unlinking = unlinking(conn, recipient, entry).await?;
         let added = insert(conn, recipient).await?;
         if added {
+            if let Some(entry) = &unlinking {
+                audit::write_audit(conn, entry).await?;
+            }
             settings::tell_of_all_who_wait(conn, was_told, entry.at).await?;
             audit::write_audit(conn, entry).await?;
         }
@@ -251,6 +270,9 @@ pub(crate) async fn edit_locked_recipient(
     if recipient.user_id != before.user_id {
         // It was the choice of whoever had the alerts before.
         recipient.text_after_s = 0;
+    }
+    if let Some(entry) = unlinking(conn, &recipient, &entry).await? {
+        audit::write_audit(conn, &entry).await?;
     }
     update(conn, &before, &recipient).await?;
     settings::note_change(conn, now).await?;

@@ -16,6 +16,10 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<DeviceId>,
 ) -> Result<HttpResponse, Problem> {
-    state.store.remove_device(user.id, *id).await.map_err(store_problem)?;
+    let own = state.store.devices_of(user.id).await.map_err(store_problem)?;
+    if let Some(device) = own.iter().find(|device| device.id == *id) {
+        let entry = super::about_device(&state, &user, "device.remove", device);
+        state.store.remove_device(*id, &entry).await.map_err(store_problem)?;
+    }
     Ok(HttpResponse::NoContent().finish())
 }

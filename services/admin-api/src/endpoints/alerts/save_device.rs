@@ -62,7 +62,8 @@ pub(crate) async fn handle(
         shown_at: None,
         failing_since: None,
     };
-    let saved = state.store.save_device(user.id, &device).await.map_err(store_problem)?;
+    let entry = super::about_device(&state, &user, "device.add", &device);
+    let saved = state.store.save_device(user.id, &device, &entry).await.map_err(store_problem)?;
     let too_many =
         || Problem::conflict("too_many_devices", "you have ten devices already: remove one of them");
     Ok(Json(DeviceView::new(saved.ok_or_else(too_many)?, &user)))

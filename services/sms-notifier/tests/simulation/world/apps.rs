@@ -54,7 +54,7 @@ impl World {
             shown_at: None,
             failing_since: None,
         };
-        self.store.save_device(id, &device).await.unwrap();
+        self.store.save_device(id, &device, &entry()).await.unwrap();
         id
     }
 

@@ -52,6 +52,8 @@ const PEOPLE: Readonly<Record<string, Action>> = {
   ],
   "user.log_out": () => [say`logged out everywhere`],
   "user.log_out_browser": () => [say`logged out one browser`],
+  "device.add": ({ detail }) => [say`switched alerts on for their ${plain(detail.name)}`],
+  "device.remove": ({ detail }) => [say`switched alerts off for their ${plain(detail.name)}`],
   "passkey.add": ({ detail }) => [say`added the passkey ${quoted(detail.name)}`],
   "passkey.remove": ({ detail, names }) => {
     const name = names.get(`passkey:${detail.passkey}`);
