@@ -1,7 +1,17 @@
 /** Answers that are written without a network. */
 import { answer, choose, chosen, filesIn, PDF } from "./files.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { button, networkIsBack, openChat, row, said, storage, write, writeEarlier } from "./offline.ts";
+import {
+  button,
+  networkIsBack,
+  openChat,
+  row,
+  said,
+  storage,
+  toastsLoaded,
+  write,
+  writeEarlier,
+} from "./offline.ts";
 
 const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
 const ASKED = "Sam answered meanwhile: We come at 3.";
@@ -113,9 +123,11 @@ test("when Sam was faster that chat waits for one choice, over a reload too, and
   desk,
 }) => {
   const [ada, bob] = [desk.begins("Ada", "Hello?").id, desk.begins("Bob", "Hi").id];
+  const toasts = toastsLoaded(page);
   await openChat(page, server, ada);
   await row(page, "Bob").click();
   await expect(page.getByRole("log")).toContainText("Hi");
+  await toasts;
   server.die();
   await writeEarlier(page, "Soon");
   await row(page, "Ada").click();
@@ -186,6 +198,28 @@ for (const [actor, words] of [
     await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two"]);
     await expect.poll(() => filesIn(desk, id)).toEqual(["document here"]);
   });
+
+test("without a network, logging out is refused unasked; the login page tells of an answer that waits", async ({
+  page,
+  server,
+  desk,
+  context,
+}) => {
+  const toasts = toastsLoaded(page);
+  await openChat(page, server, desk.begins("Ada", "Hello?").id);
+  await page.route("**/messages", (route) => route.abort());
+  await write(page, "one");
+  await page.getByRole("button", { name: /Available: more/ }).click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await toasts;
+  await context.setOffline(true);
+  await page.getByRole("menuitem", { name: "Log out" }).click();
+  await expect(page.getByText("Logging out needs a network.").first()).toBeVisible();
+  await context.setOffline(false);
+  await page.route("**/api/v1/me", (route) => route.fulfill({ status: 401, json: { code: "unauthorized" } }));
+  await page.goto(`${server.url}/login`);
+  await expect(page.getByText("An answer on this device is not sent yet.")).toBeVisible();
+});
 
 test("an answer into a chat that was closed already goes unasked", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Hello?");

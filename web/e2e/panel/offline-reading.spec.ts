@@ -37,12 +37,14 @@ test("in a cellar the last chats are there, with their time, and can be answered
 }) => {
   const { id } = desk.begins("Ada", "Hello?");
   for (let count = 2; count <= 40; count += 1) desk.visitorSays(id, `Line ${count}`);
+  desk.change(id, { visitor_online: true });
   await keep(page, server, "Line 40");
   server.die();
   await page.reload();
   await expect(banner(page)).toBeVisible();
   await row(page, "Ada").click();
   await expect(page.getByRole("log")).toContainText("Line 40");
+  await expect(page.getByRole("region", { name: "Chat", exact: true })).not.toContainText("On the website");
   await write(page, "We come at 5.");
   await expect(page.getByText("Waits for a network")).toBeVisible();
   await page.getByRole("log").evaluate((log) => log.scrollTo(0, 0));

@@ -73,3 +73,9 @@ export async function logOut(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^Dana Whitfield.*more$/ }).click();
   await page.getByRole("menuitem", { name: "Log out" }).click();
 }
+
+/** They are loaded after the page. Without a worker, they stay missing if the network goes before. */
+export async function toastsLoaded(page: Page): Promise<void> {
+  const request = await page.waitForRequest(/toast-list-.*\.js$/);
+  await expect.poll(() => page.evaluate((url) => import(url).then(() => true), request.url())).toBe(true);
+}

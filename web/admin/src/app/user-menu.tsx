@@ -24,7 +24,8 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
     await (await offline()).logOut("/api/v1/session");
     await navigate({ to: "/login" });
   };
-  const askOrLogOut = async () => ((await offline()).hasUnsent() ? ask(true) : logOut());
+  // Without a network it is refused, so there is nothing to ask.
+  const askOrLogOut = async () => ((await offline()).hasUnsent() && navigator.onLine ? ask(true) : logOut());
   return (
     <>
       <MenuButton

@@ -4,7 +4,7 @@ import { toast } from "../ui/toast.tsx";
 import { SYNC_TAG, transact, type Unsent } from "./database.ts";
 import { toldOf } from "./words.ts";
 
-const SHOWN_MS = 30_000;
+const SHOWN_MS = 12_000;
 
 /** Copies them to where the worker can read them, until it is stopped by what it returns. */
 export function handOverAnswers(engine: Engine, userId: string): () => void {
@@ -49,13 +49,13 @@ async function askForSync(): Promise<void> {
 /** Tells once of the questions in chats that are not on the screen: their writer takes the answers for sent. */
 export function pointToQuestions(engine: Engine, open: (chat: string) => void): () => void {
   const told = new Set<string>();
-  let shown: { chat: string; takeAway: () => void } | undefined;
+  let shown: { count: number; takeAway: () => void } | undefined;
   const look = () => {
     const { outbox, lookingAt } = engine.state;
     const asked = outbox.filter(({ meanwhile, conversationId }) => meanwhile && conversationId !== lookingAt);
     const news = asked.find(({ clientId }) => !told.has(clientId));
     for (const { clientId, meanwhile } of outbox) meanwhile ? told.add(clientId) : told.delete(clientId);
-    if (news || !asked.some(({ conversationId }) => conversationId === shown?.chat)) {
+    if (news || asked.length !== shown?.count) {
       shown?.takeAway();
       shown = undefined;
     }
@@ -67,7 +67,7 @@ export function pointToQuestions(engine: Engine, open: (chat: string) => void): 
       action: { label: "Decide", run: () => open(chat) },
       timeoutMs: SHOWN_MS,
     });
-    shown = { chat, takeAway };
+    shown = { count: asked.length, takeAway };
   };
   const unfollow = engine.subscribe(look);
   return () => {

@@ -55,7 +55,7 @@ export function readPush(
 ): Alert & { badge: number | null; receipt: Receipt | null } {
   const push = fieldsOf(parsed(text));
   const { title, body, tag, lang, navigate, timestamp, app_badge } = fieldsOf(push.notification);
-  const { kind, chat: named } = fieldsOf(push.deskbell);
+  const { kind, own, chat: named } = fieldsOf(push.deskbell);
   const chat = idOf(named);
   const rings = kind !== "chat_taken";
   return {
@@ -68,7 +68,7 @@ export function readPush(
       timestamp: countOf(timestamp) ?? now,
       renotify: rings,
       ...(!rings && { silent: true }),
-      actions: chat && WAITS.includes(kind) ? BUTTONS : [],
+      actions: chat && WAITS.includes(kind) ? BUTTONS.filter(({ action }) => !own || action !== "take") : [],
       data: { path: pathOf(navigate) ?? (chat ? `/inbox/${chat}` : "/inbox"), chat, pushedAt: now },
     },
     badge: countOf(push.app_badge) ?? countOf(app_badge),

@@ -26,8 +26,8 @@ export default function AppCard() {
     document.getElementById("content")?.focus();
   };
   const install = useInstall(() => close(Date.now() + MONTH_MS));
-  const { here } = useHere(useMe().id);
-  const isWanted = !isClosed && platform() !== "computer" && here !== "off";
+  const { here, wish } = useHere(useMe().id);
+  const isWanted = !isClosed && platform() !== "computer" && (here !== "off" || wish?.wasLost === true);
   const { data: alerts } = useQuery({ ...alertsQuery, enabled: isWanted });
   if (!isWanted || !alerts?.public_key || thisDevice(alerts)) return null;
   const isTooOld = platform() === "iphone-too-old";

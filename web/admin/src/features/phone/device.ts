@@ -54,7 +54,7 @@ export function keepUp(userId: string): Promise<boolean> {
     const login = device ? "" : await thisLogin();
     const next = compare({ told: wish.told, endpoint, hasDevice: device !== undefined, login });
     if (next === "subscribe") await tell(userId, pushes, alerts.public_key);
-    if (next === "removed") keepWish(userId, { on: false });
+    if (next === "removed") keepWish(userId, { on: false, wasLost: true });
     return next === "removed";
   });
 }

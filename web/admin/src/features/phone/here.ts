@@ -7,6 +7,8 @@ export interface Wish {
   /** What the server was last told: under which login, and where the push service reaches this browser. */
   told?: { login: string; endpoint: string };
   heard?: boolean;
+  /** They are off, but not by a choice made here. */
+  wasLost?: boolean;
   /** The test alarm that is under way: when it is due by the server's clock, when it was asked for by ours. */
   test?: { dueAt: string; askedAt: number } | undefined;
 }

@@ -7,6 +7,7 @@ import { countsQuery } from "../../conversations/queries.ts";
 import { comeBack } from "../../ui/attention.ts";
 import { toast } from "../../ui/toast.tsx";
 import { keepUp } from "./device.ts";
+import { platform } from "./platform.ts";
 import { AlertQuestion } from "./question.tsx";
 
 export default function AlertKeeper() {
@@ -23,7 +24,8 @@ function useComparison(userId: string): void {
         title: "Alerts are off on this device",
         text: "It does not ring until you switch them on again.",
         action: { label: "Your phone", run: () => void router.navigate({ to: "/phone" }) },
-        timeoutMs: 0,
+        // On a phone, the card above the list stays.
+        ...(platform() === "computer" && { timeoutMs: 0 }),
       });
     const look = () => {
       if (document.visibilityState !== "visible") return;

@@ -28,7 +28,7 @@ export function PhonePage() {
   const { data: alerts, error } = useQuery({
     ...alertsQuery,
     retry: false,
-    refetchInterval: ({ state }) => (state.error ? TRY_AGAIN_MS : false),
+    refetchInterval: ({ state }) => (state.error || !state.data?.recipient?.verified ? TRY_AGAIN_MS : false),
   });
   return (
     <main className="page">
@@ -100,6 +100,11 @@ function Scan() {
       anchor="scan"
       text="This page opens there, and helps you put Deskbell on the home screen. Then it rings when a customer writes."
     >
+      {/^(localhost|127\.|\[::1\])/.test(location.hostname) && (
+        <Notice kind="warning">
+          This address works on this computer only. Open the panel at its public address first.
+        </Notice>
+      )}
       <QrCode text={phoneAddress()} label={`QR code of ${phoneAddress()}`} className={styles.qr} />
     </Section>
   );

@@ -4,6 +4,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useNavigate, useRouter, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
 import { Problem } from "../../api/problem.ts";
+import { Kept } from "../../app/kept.ts";
 import { queries } from "../../app/queries.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -48,6 +49,11 @@ export function LoginPage() {
       <form className={styles.form} {...form}>
         <img src="/icon.svg" alt="" width="40" height="40" />
         <h1>{step === "code" ? "One more step" : "Log in to Deskbell"}</h1>
+        {new Kept("deskbell:answer:", (answer) => answer).all().size > 0 && (
+          <Notice kind="warning">
+            An answer on this device is not sent yet. It goes when its writer logs in.
+          </Notice>
+        )}
         {trouble && <Notice kind="bad">{trouble}</Notice>}
         {step === "password" ? (
           <>

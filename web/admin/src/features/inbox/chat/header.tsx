@@ -70,6 +70,8 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
 
 /** What matters most comes first, since a phone cuts off the rest. */
 function State({ conversation }: { conversation: Conversation }) {
+  // Where the customer was when the network went says nothing any more.
+  const isCopy = useLive(({ asOf }) => asOf !== null);
   const now = useNow();
   const me = useMe();
   const { id, assignee, urgent_since } = conversation;
@@ -82,7 +84,7 @@ function State({ conversation }: { conversation: Conversation }) {
   const keeper = assignee?.id === me.id ? null : keeperOf(conversation);
   const words = [
     keeper && `With ${keeper}`,
-    whereabouts(conversation, now),
+    whereabouts({ ...conversation, visitor_online: conversation.visitor_online && !isCopy }, now),
     lookers && `${lookers} ${lookers.includes(" and ") ? "are" : "is"} looking too`,
   ];
   return (

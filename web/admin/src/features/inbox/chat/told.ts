@@ -42,6 +42,7 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
 /** How soon the first text was on a phone, unless it waited for the morning or some of these people were told only later. */
 function took(deliveries: readonly Delivery[], people: number): string {
   const texts = deliveries.filter((one) => hasLeft(one) && isText(one));
+  if (texts.some(({ text_after_s }) => text_after_s > 0)) return "";
   const first = texts.find(({ step }) => step === "delivered");
   if (texts.filter(({ event_id }) => event_id === first?.event_id).length < people) return "";
   const seconds = first && (Date.parse(first.updated_at) - Date.parse(first.created_at)) / 1_000;

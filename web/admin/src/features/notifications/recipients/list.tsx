@@ -117,8 +117,8 @@ export function Recipients({ settings, recipients, readOnly, onTest }: Props) {
         }}
       >
         <p>
-          No more texts go to <bdi>{asked.recipient?.name}</bdi>, and the links in texts already sent stop
-          working. “What was sent” keeps its rows.
+          No more texts {asked.recipient?.has_device && "or alerts "}go to <bdi>{asked.recipient?.name}</bdi>,
+          and the links in texts already sent stop working. “What was sent” keeps its rows.
         </p>
       </Confirm>
     </Section>
