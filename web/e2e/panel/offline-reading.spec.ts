@@ -63,6 +63,23 @@ test("in a cellar the last chats are there, with their time, and can be answered
   await expect(banner(page)).toBeHidden();
 });
 
+test("what only the server can do is dimmed until the network is back", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Ada", "Hello?");
+  await keep(page, server, "Hello?");
+  server.die();
+  await page.goto(`${server.url}/inbox/${id}`);
+  const buttons = ["Close", "Take it", "Give to…", "Edit the customer's details"].map((name) =>
+    button(page, name),
+  );
+  for (const one of buttons) await expect(one).toBeDisabled();
+  await button(page, "More").click();
+  await expect(page.getByRole("menuitem", { name: "Give to… No network" })).toBeDisabled();
+  await expect(page.getByRole("menuitem", { disabled: false })).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await networkIsBack(page, server);
+  for (const one of buttons) await expect(one).toBeEnabled();
+});
+
 test("on a network that hangs they are there too, and are not seen before the server has been heard", async ({
   page,
   server,

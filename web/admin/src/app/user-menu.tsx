@@ -8,6 +8,7 @@ import { Late, part } from "../ui/part.tsx";
 import { toastError, toastMissing } from "../ui/toast.tsx";
 import { useAvailability } from "./availability.ts";
 import type { Place } from "./navigation.ts";
+import { useOnlineEntry } from "./network.ts";
 import { useIsPhone } from "./screen.ts";
 import { useMe } from "./session.ts";
 import styles from "./sidebar.module.css";
@@ -18,6 +19,7 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
   const { name } = useMe();
   const [isAsked, ask] = useState(false);
   const { away, state, choices } = useAvailability();
+  const online = useOnlineEntry();
   const isPhone = useIsPhone();
   const navigate = useNavigate();
   const logOut = async () => {
@@ -36,7 +38,7 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
           isPhone
             ? withoutTab.map(({ to, label, icon }) => ({ icon, label, run: () => void navigate({ to }) }))
             : [],
-          choices,
+          choices.map((choice) => ({ ...choice, ...online })),
           [
             { icon: "person", label: "Your profile", run: () => void navigate({ to: "/profile" }) },
             {

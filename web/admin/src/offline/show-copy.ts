@@ -1,5 +1,6 @@
 /** While the line is cut, the copy fills what is empty. It never takes the place of what the server has said. */
 import type { Query } from "@tanstack/react-query";
+import { setLineCut } from "../app/network.ts";
 import { queries } from "../app/queries.ts";
 import { meQuery } from "../app/session.ts";
 import type { Filter } from "../conversations/lists.ts";
@@ -24,6 +25,7 @@ export function showCopy(engine: Engine): () => void {
   const cache = queries.getQueryCache();
   const show = () => {
     const { account } = copy();
+    setLineCut(line.isCut);
     if (!line.isCut || !account) return engine.state.asOf ? goOn(engine) : undefined;
     engine.dispatch({ type: "cut", asOf: asOf(account.keptAt, Date.now()) });
     cache.getAll().forEach(fillQuery);
@@ -39,6 +41,7 @@ export function showCopy(engine: Engine): () => void {
   ];
   show();
   return () => {
+    setLineCut(false);
     for (const stop of stops) stop();
   };
 }

@@ -1,6 +1,6 @@
 /** Says over everything else in Live Chat that it stands still: a dead list looks like a quiet day. */
 import { Link } from "@tanstack/react-router";
-import { useSyncExternalStore } from "react";
+import { useIsOffline } from "../../app/network.ts";
 import { useLive } from "../../live/provider.tsx";
 import styles from "./page.module.css";
 
@@ -9,7 +9,7 @@ const TROUBLE_FROM_FAILURE = 2;
 export function ConnectionNotice() {
   const cut = useLive(({ link, failures }) => link !== "live" && failures >= TROUBLE_FROM_FAILURE);
   // Where the network is gone, a socket may take minutes to find out.
-  const offline = useSyncExternalStore(followNetwork, () => !navigator.onLine);
+  const offline = useIsOffline();
   const asOf = useLive((state) => state.asOf);
   return (
     <div role="status" className={styles.notice}>
@@ -22,13 +22,4 @@ export function ConnectionNotice() {
       )}
     </div>
   );
-}
-
-function followNetwork(listener: () => void): () => void {
-  addEventListener("online", listener);
-  addEventListener("offline", listener);
-  return () => {
-    removeEventListener("online", listener);
-    removeEventListener("offline", listener);
-  };
 }

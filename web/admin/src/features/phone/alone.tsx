@@ -1,6 +1,8 @@
 /** When this person is left alone: for a while, or every night. */
+
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useAvailability } from "../../app/availability.ts";
+import { OnlineButton } from "../../app/online-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { Section } from "../../ui/section.tsx";
@@ -21,9 +23,9 @@ export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed:
         <p role="status">Now: {state}</p>
         <div className={styles.buttons}>
           {choices.map(({ label, run }) => (
-            <Button key={label} onClick={run}>
+            <OnlineButton key={label} onClick={run}>
               {label}
-            </Button>
+            </OnlineButton>
           ))}
         </div>
         {hours && <OwnHoursField hours={hours} pressed={pressed} ownLabel="My own" />}

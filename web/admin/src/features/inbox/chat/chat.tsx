@@ -4,6 +4,7 @@ import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-route
 import { lazy, useEffect, useEffectEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import type { Conversation } from "../../../api/types.ts";
+import { useIsOffline } from "../../../app/network.ts";
 import { useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { useAnswerField, useShortcuts } from "../../../app/shortcuts.ts";
@@ -14,7 +15,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Empty } from "../../../ui/empty.tsx";
 import { Late, part } from "../../../ui/part.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { toastMissing } from "../../../ui/toast.tsx";
+import { toast, toastMissing } from "../../../ui/toast.tsx";
 import { type Actions, useActions } from "../actions.ts";
 import { type Kind, useDraft, useKind } from "../drafts.ts";
 import { OverChat } from "../files/over-chat.tsx";
@@ -77,12 +78,14 @@ function Chat({ conversation }: { conversation: Conversation }) {
     if (conversation.waiting_since) return ask("close");
     actions.close(conversation);
   };
+  const isOffline = useIsOffline();
+  const online = (run: () => void) => (isOffline ? () => void toast({ title: "Needs a network" }) : run);
   useShortcuts({
     r: () => write("reply"),
     n: () => write("note"),
-    a: () => ask("give"),
-    t: () => actions.claim(conversation),
-    e: closeOrReopen,
+    a: online(() => ask("give")),
+    t: online(() => actions.claim(conversation)),
+    e: online(closeOrReopen),
     Escape: () => void navigate({ to: "/inbox", search: true }),
   });
   const shared = { conversation, actions, ask };

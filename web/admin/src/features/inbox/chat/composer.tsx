@@ -4,6 +4,7 @@ import { type KeyboardEvent, lazy, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
+import { useIsOffline } from "../../../app/network.ts";
 import { HAS_KEYBOARD, isTypingHeld, useAnswerField } from "../../../app/shortcuts.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
 import { useEngine } from "../../../live/provider.tsx";
@@ -46,6 +47,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const picker = useRef<HTMLInputElement>(null);
   const [isRecording, setRecording] = useState(false);
   const hasFiles = isReply && chosen.forAnswer.length > 0;
+  const isOffline = useIsOffline();
   const left = BODY_MAX - text.trim().length;
 
   const write = (next: string) => {
@@ -55,7 +57,10 @@ export function Composer({ conversation, kind, onKind }: Props) {
   };
   const replies = useQuickReplies(conversation, isReply ? text : null, write);
   const canSend =
-    left >= 0 && !replies.isSearching && !isRecording && (isReply ? chosen.isReady : !note.busy);
+    left >= 0 &&
+    !replies.isSearching &&
+    !isRecording &&
+    (isReply ? chosen.isReady : !note.busy && !isOffline);
   const send = () => {
     box.current?.focus();
     if (!canSend || (text.trim() === "" && !hasFiles)) return;

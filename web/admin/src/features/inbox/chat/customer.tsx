@@ -1,8 +1,10 @@
 /** Beside the chat: how the customer is reached, where they wrote from, their earlier chats, and who looks after them. */
+
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
+import { OnlineButton } from "../../../app/online-button.tsx";
 import { useMe } from "../../../app/session.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
@@ -41,14 +43,14 @@ export function Customer(chat: ChatProps) {
         {locale && !locale.startsWith("en") && (
           <Fact icon="chat" text={languageOf(locale)} hint="Their chat's language" />
         )}
-        <Button
+        <OnlineButton
           look="grey"
           className={styles.first}
           aria-label="Edit the customer's details"
           onClick={() => ask("contact")}
         >
           {phone ? "Edit" : "Add a number"}
-        </Button>
+        </OnlineButton>
       </section>
       <EarlierChats conversation={conversation} />
       <Keeper {...chat} />
@@ -149,14 +151,14 @@ function Keeper({ conversation, actions, ask }: ChatProps) {
         {keeper && <Avatar name={keeper} />}
         <bdi>{conversation.assignee?.id === me.id ? "You" : (keeper ?? "Nobody")}</bdi>
         {isOpen && !keeper && (
-          <Button look="quiet" small busy={actions.busy} onClick={take}>
+          <OnlineButton look="quiet" small busy={actions.busy} onClick={take}>
             Take it
-          </Button>
+          </OnlineButton>
         )}
         {isOpen && (
-          <Button look="quiet" onClick={() => ask("give")}>
+          <OnlineButton look="quiet" onClick={() => ask("give")}>
             Give to…
-          </Button>
+          </OnlineButton>
         )}
       </div>
     </section>

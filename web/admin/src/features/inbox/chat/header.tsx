@@ -1,12 +1,14 @@
 /** Who the chat is with, where they are, and what can be done with it. */
+
 import { Link } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
+import { OnlineButton } from "../../../app/online-button.tsx";
 import { useIsPhone, useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { Button, buttonClass } from "../../../ui/button.tsx";
+import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ago } from "../../../ui/when.ts";
 import { useNow } from "../clock.ts";
@@ -59,9 +61,9 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
         </a>
       )}
       {!isPhone && (
-        <Button look="grey" onClick={closeOrReopen}>
+        <OnlineButton look="grey" onClick={closeOrReopen}>
           {status !== "closed" ? "Close" : blocked ? "Unblock" : "Reopen"}
-        </Button>
+        </OnlineButton>
       )}
       <More {...props} />
     </header>

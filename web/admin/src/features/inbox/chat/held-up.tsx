@@ -1,8 +1,10 @@
 /** What is still to be done, as the last thing in the chat: an answer that did not get through or waits, and a reminder. */
+
 import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
+import { OnlineButton } from "../../../app/online-button.tsx";
 import { useMe } from "../../../app/session.ts";
-import { Button, buttonClass } from "../../../ui/button.tsx";
+import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { recipientsQuery } from "../../notifications/data.ts";
 import { isTexted } from "../../notifications/way.ts";
@@ -25,9 +27,9 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
           <small>
             It is night there: the text goes {reach.at ? `at ${time(reach.at)}` : "in the morning"}.
           </small>
-          <Button look="quiet" busy={actions.busy} onClick={() => actions.sendNow(conversation)}>
+          <OnlineButton look="quiet" busy={actions.busy} onClick={() => actions.sendNow(conversation)}>
             Send now
-          </Button>
+          </OnlineButton>
         </div>
       )}
       {trouble && (
@@ -41,9 +43,9 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
               {call ? "Call" : "Mail"}
             </a>
           )}
-          <Button look="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
+          <OnlineButton look="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
             Done
-          </Button>
+          </OnlineButton>
         </div>
       )}
     </>
@@ -68,9 +70,9 @@ function Reminder({ id }: { id: string }) {
           isTextedToo === false &&
           " Only here: none of the phones that get texts is marked as yours."}
       </small>
-      <Button look="quiet" onClick={() => set(null)}>
+      <OnlineButton look="quiet" onClick={() => set(null)}>
         {isDue ? "Dismiss" : "Cancel"}
-      </Button>
+      </OnlineButton>
     </div>
   );
 }

@@ -1,4 +1,5 @@
 /** What is done with a chat now and then, behind ⋯. */
+import { useOnlineEntry } from "../../../app/network.ts";
 import { useIsPhone, useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { buttonClass } from "../../../ui/button.tsx";
@@ -18,6 +19,7 @@ export function More({
   const isAdmin = useMe().role === "admin";
   const [isPhone, isWide] = [useIsPhone(), useIsWide()];
   const remind = useFollowUp(chat.id).set;
+  const online = useOnlineEntry();
   const isOpen = chat.status !== "closed";
   const again = chat.blocked ? "Unblock" : "Reopen the chat";
   return (
@@ -31,27 +33,42 @@ export function More({
             icon: isOpen ? "check" : "reopen",
             label: isOpen ? "Close the chat" : again,
             run: closeOrReopen,
+            ...online,
           },
           !isWide && { icon: "person", label: "Customer, earlier chats", run: () => ask("customer") },
-          isOpen && !keeperOf(chat) && { icon: "forward", label: "Take it", run: () => actions.claim(chat) },
-          isOpen && { icon: "people", label: "Give to…", run: () => ask("give") },
+          isOpen &&
+            !keeperOf(chat) && {
+              icon: "forward",
+              label: "Take it",
+              run: () => actions.claim(chat),
+              ...online,
+            },
+          isOpen && { icon: "people", label: "Give to…", run: () => ask("give"), ...online },
           !!chat.waiting_since && {
             icon: "archive",
             label: "No answer needed",
             run: () => actions.endWait(chat),
+            ...online,
           },
-          { icon: "clock", label: "Remind me in an hour", run: () => remind(inHours(1)) },
+          { icon: "clock", label: "Remind me in an hour", run: () => remind(inHours(1)), ...online },
           {
             icon: "sun",
             label: "Remind me tomorrow",
             hint: time(tomorrowMorning()),
             run: () => remind(tomorrowMorning()),
+            ...online,
           },
         ],
         [
-          !chat.blocked && { icon: "stop", label: "Block…", run: () => ask("block") },
-          { icon: "link", label: "Withdraw links in texts", run: () => actions.revokeLinks(chat) },
-          isAdmin && { icon: "trash", label: "Delete the chat…", danger: true, run: () => ask("delete") },
+          !chat.blocked && { icon: "stop", label: "Block…", run: () => ask("block"), ...online },
+          { icon: "link", label: "Withdraw links in texts", run: () => actions.revokeLinks(chat), ...online },
+          isAdmin && {
+            icon: "trash",
+            label: "Delete the chat…",
+            danger: true,
+            run: () => ask("delete"),
+            ...online,
+          },
         ],
       ]}
     >

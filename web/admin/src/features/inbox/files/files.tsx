@@ -1,7 +1,8 @@
 /** The photos, PDFs and voice messages of one message, each with its own state. */
-import { use, useSyncExternalStore } from "react";
+import { use } from "react";
 import type { Upload } from "../../../../../files/uploads.js";
 import type { ChatFile } from "../../../api/types.ts";
+import { useIsOffline, useOnlineEntry } from "../../../app/network.ts";
 import { useMe } from "../../../app/session.ts";
 import { isAwaited } from "../../../live/chats.ts";
 import { Button, buttonClass } from "../../../ui/button.tsx";
@@ -28,6 +29,7 @@ export function Files({ files, ours, ...origin }: Origin & { files: readonly Cha
   const kept = useKeptFiles();
   const open = use(OpenOverChat);
   const isAdmin = useMe().role === "admin";
+  const online = useOnlineEntry();
   return (
     <div className={styles.files} data-ours={ours ? "" : undefined}>
       {files.map((file) => {
@@ -47,7 +49,7 @@ export function Files({ files, ours, ...origin }: Origin & { files: readonly Cha
               <MenuButton
                 label={`Options of this ${noun}`}
                 className={`${buttonClass("icon")} ${styles.options}`}
-                entries={[[{ icon: "trash", label: `Remove ${noun}…`, danger: true, run }]]}
+                entries={[[{ icon: "trash", label: `Remove ${noun}…`, danger: true, run, ...online }]]}
               >
                 <Icon name="more" />
               </MenuButton>
@@ -125,7 +127,7 @@ function Absent({
 
 function Progress({ upload: { draft, state, code, chat } }: { upload: Upload }) {
   const kept = useKeptFiles();
-  const isOnline = useSyncExternalStore(watchNetwork, () => navigator.onLine);
+  const isOffline = useIsOffline();
   const noun = FILE_NOUNS[draft.kind];
   if (state === "sent") return null;
   if (state === "failed")
@@ -142,16 +144,7 @@ function Progress({ upload: { draft, state, code, chat } }: { upload: Upload }) 
         </span>
       </p>
     );
-  if (!isOnline) return <p className={styles.progress}>The {noun} goes when you are online again.</p>;
+  if (isOffline) return <p className={styles.progress}>The {noun} goes when you are online again.</p>;
   // Until then its message says how things stand.
   return chat ? <p className={styles.progress}>Sending {noun}…</p> : null;
-}
-
-function watchNetwork(changed: () => void): () => void {
-  addEventListener("online", changed);
-  addEventListener("offline", changed);
-  return () => {
-    removeEventListener("online", changed);
-    removeEventListener("offline", changed);
-  };
 }

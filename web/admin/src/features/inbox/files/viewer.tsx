@@ -1,6 +1,8 @@
 /** A photo over the panel, and the way to the chat's other photos. */
+
 import { Dialog } from "@base-ui/react/dialog";
 import { type KeyboardEvent, useEffect, useRef } from "react";
+import { OnlineButton } from "../../../app/online-button.tsx";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -62,9 +64,9 @@ export default function Viewer({ chat, id, open }: Props) {
             {photos.length > 1 && <IconButton icon="next" label="Next photo" onClick={() => go(1)} />}
             <span />
             {isAdmin && (
-              <Button look="grey" onClick={() => open({ removing: photo.file })}>
+              <OnlineButton look="grey" onClick={() => open({ removing: photo.file })}>
                 Remove photo…
-              </Button>
+              </OnlineButton>
             )}
             <Button onClick={() => void save(renew)}>Save</Button>
           </footer>
