@@ -31,7 +31,7 @@ function after(...events: LiveEvent[]) {
     state = next.state;
     for (const effect of next.effects) {
       if (effect.type === "post") posts.push(effect.pending);
-      if (effect.type === "keep")
+      if (effect.type === "keep" || effect.type === "keep_again")
         storage.set(effect.answer.clientId, JSON.parse(JSON.stringify(effect.answer)));
       if (effect.type === "drop") storage.delete(effect.clientId);
     }
@@ -89,6 +89,17 @@ describe("an answer that waits", () => {
   test("leaves the next one to be checked when it is deleted", () => {
     const { posts } = after(...asked, { type: "discarded", clientId: "a" });
     expect(posts.slice(1).map((one) => [one.body, one.seenSeq, isLate(one, NOW)])).toEqual([["b", 2, true]]);
+  });
+
+  test.each([undefined, "Waits for the server"])("waits in all tabs at once, for the reason %s", (reason) => {
+    const refusal = { kind: "passing", retryAfterMs: 0, ...(reason && { reason }) } as const;
+    const heard = [after(written("a")), after(written("a"), { type: "not_stored", clientId: "a", refusal })]
+      .flatMap(({ kept }) => kept)
+      .map((answer): LiveEvent => ({ type: "written_elsewhere", answer }));
+    expect(waitingIn(after(...heard.slice(0, 1)).state, "c")).toEqual([]);
+    expect(waitingIn(after(...heard).state, "c")).toMatchObject([
+      { phase: "elsewhere", reason: reason ?? null },
+    ]);
   });
 
   test("is asked about and decided in all tabs", () => {

@@ -111,7 +111,8 @@ test("two tabs with the same unsent answer make one message", async ({ page, ser
   for (const tab of [other, page]) await openChat(tab, server, id);
   server.die();
   await write(page, "one");
-  await expect(other.getByText("Waits for a network")).toBeVisible();
+  // Sooner than that tab tries it itself.
+  await expect(other.getByText("Waits for a network")).toBeVisible({ timeout: 9_000 });
   await Promise.all([page, other].map((tab) => networkIsBack(tab, server)));
   for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Sent");
   expect(said(desk, id)).toEqual(["Hello?", "one"]);

@@ -121,7 +121,11 @@ export class Engine {
       case "post":
         return void this.#post(effect);
       case "keep":
-        return this.ports.memory.keep(effect.answer.clientId, effect.answer);
+      case "keep_again":
+        // What was taken back or logged out meanwhile stays gone.
+        if (effect.type === "keep" || this.ports.memory.all().has(effect.answer.clientId))
+          this.ports.memory.keep(effect.answer.clientId, effect.answer);
+        return;
       case "drop":
         return this.ports.memory.drop(effect.clientId);
       case "timer":

@@ -17,8 +17,19 @@ export const RESEND = "resend";
 export const ADOPT = "adopt";
 
 export function pendingFrom(stored: Stored): Pending {
-  return { ...stored, phase: stored.meanwhile ? "overtaken" : "queued", attempts: 0, reason: null };
+  const { meanwhile, heldBy } = stored;
+  const phase = meanwhile ? "overtaken" : "queued";
+  return {
+    ...stored,
+    meanwhile,
+    heldBy,
+    phase,
+    attempts: heldBy === undefined ? 0 : 1,
+    reason: heldBy || null,
+  };
 }
+
+const storedOf = ({ phase: _, attempts: __, reason: ___, ...answer }: Pending): Stored => answer;
 
 /** The answers of a chat that are held up: by the network, the server or a question. */
 export function waitingIn({ outbox, asOf }: LiveState, chat: string): readonly Pending[] {
@@ -47,7 +58,14 @@ export function insist(step: Step, clientId: string): void {
   const upTo = step.state.outbox.find((one) => one.clientId === clientId)?.meanwhile?.upTo;
   if (upTo === undefined) return;
   const lateAt = step.now + LATE_AFTER_MS;
-  const own = { meanwhile: undefined, phase: "queued", attempts: 0, wasClosed: true, lateAt } as const;
+  const own = {
+    meanwhile: undefined,
+    heldBy: undefined,
+    phase: "queued",
+    attempts: 0,
+    wasClosed: true,
+    lateAt,
+  } as const;
   rewrite(step, clientId, own, (seenSeq) => ({ seenSeq: Math.max(seenSeq, upTo) }));
   pump(step);
 }
@@ -63,8 +81,7 @@ function rewrite(
   step.state.outbox = step.state.outbox.map((one) => {
     if (one.conversationId !== chat || one.seenSeq === undefined) return one;
     const next = { ...one, ...all(one.seenSeq), ...(one.clientId === clientId && own) };
-    const { phase: _, attempts: __, reason: ___, ...answer } = next;
-    step.effects.push({ type: "keep", answer });
+    step.effects.push({ type: "keep", answer: storedOf(next) });
     return next;
   });
 }
@@ -79,7 +96,10 @@ export function hearOf(step: Step, answer: Stored): void {
   const { clientId, meanwhile } = answer;
   const phase = meanwhile ? "overtaken" : "elsewhere";
   enqueue(step, pendingFrom(answer));
-  amend(step, (one) => one.clientId === clientId && one.phase !== "refused", { ...answer, meanwhile, phase });
+  amend(step, (one) => one.clientId === clientId && one.phase !== "refused", {
+    ...pendingFrom(answer),
+    phase,
+  });
   step.effects.push({ type: "timer", name: ADOPT, ms: ADOPT_AFTER_MS });
 }
 
@@ -146,8 +166,12 @@ export function unsettled(step: Step, clientId: string, refusal: Refusal): void 
   }
   const attempts = pending.attempts + 1;
   const givenUp = attempts >= ATTEMPTS_MAX;
+  const heldBy = refusal.reason ?? "";
+  if (heldBy !== pending.heldBy)
+    step.effects.push({ type: "keep_again", answer: { ...storedOf(pending), heldBy } });
   amend(step, (one) => one === pending, {
     attempts,
+    heldBy,
     phase: givenUp ? "unsent" : "queued",
     reason: refusal.reason ?? null,
   });

@@ -36,6 +36,8 @@ export interface Stored {
   wasClosed?: boolean;
   /** From then on it goes only if nothing has happened after `seenSeq`. */
   lateAt?: number;
+  /** It did not get through, as other tabs have to say too: the server's reason, or empty for want of a network. */
+  heldBy?: string | undefined;
   /** Its writer is asked what to do. */
   meanwhile?: Meanwhile | undefined;
 }
@@ -134,7 +136,7 @@ export type LiveEvent =
 export type Effect =
   | { type: "connect" }
   | { type: "disconnect" }
-  | { type: "keep"; answer: Stored }
+  | { type: "keep" | "keep_again"; answer: Stored }
   | { type: "drop"; clientId: string }
   | { type: "send"; frame: ClientFrame }
   | { type: "load"; conversationId: string; afterSeq: number; limit: number }
