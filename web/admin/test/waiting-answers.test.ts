@@ -4,6 +4,7 @@ import { waitingIn } from "../src/live/outbox.ts";
 import { isLate, type LiveEvent, NOTHING, type Stored } from "../src/live/state.ts";
 import { step } from "../src/live/step.ts";
 import { asOf, listOf } from "../src/offline/from-copy.ts";
+import { endOf, newest } from "../src/offline/to-copy.ts";
 
 const NOW = 1_000_000;
 const SAM = { by: "Sam", said: "We come at 3.", upTo: 3 };
@@ -144,4 +145,12 @@ describe("a kept chat", () => {
     const days = [4, 3, 2].map((day) => asOf(on(day), on(4)).replace(/\d.*/, ""));
     expect(days).toEqual(["at ", "yesterday at ", "on Monday at "]);
   });
+});
+
+test("the copy does not go back for an answer that is late, or a chat that lags", () => {
+  const chat = (last_seq: number) => ({ id: "c", last_seq }) as Conversation;
+  expect([newest([chat(2)], [chat(1)]), newest([chat(2)], [chat(3)])]).toEqual([[chat(2)], [chat(3)]]);
+  const thread = after(opened, loaded).state.threads.c;
+  expect(endOf([message(1)], thread)).toEqual(end.messages);
+  expect(endOf([message(3)], thread)).toEqual([message(3)]);
 });

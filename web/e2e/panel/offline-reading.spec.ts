@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import { answer, choose, chosen, PDF, photo, send } from "./files.ts";
-import { expect, expectAccessible, test } from "./fixtures.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
 import { search } from "./live-chat.ts";
 import {
   button,
@@ -61,6 +61,34 @@ test("in a cellar the last chats are there, with their time, and can be answered
   await page.getByRole("link", { name: "Live Chat" }).click();
   await expect(row(page, "Bob")).toBeVisible();
   await expect(banner(page)).toBeHidden();
+});
+
+test("what came just before the network went is there, also of chats that were not open", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const [ada, bob] = [desk.begins("Ada", "Hello?").id, desk.begins("Bob", "Hi").id];
+  await keep(page, server, "Hello?");
+  await expect.poll(() => storage(page)).toContain('"body":"Hi","created_at"');
+  await row(page, "Ada").click();
+  await expect.poll(() => desk.live.received.map(({ type }) => type)).toContain("follow");
+  await page.context().route("**/api/v1/conversations**", (route) => route.abort());
+  desk.visitorSays(ada, "The gate code is 4711");
+  desk.visitorSays(bob, "Come to the back door");
+  desk.begins("Cy", "My boiler is cold");
+  await expect.poll(() => storage(page)).toContain("My boiler is cold");
+  server.die();
+  await page.reload();
+  await expect(page.getByRole("log")).toContainText("The gate code is 4711");
+  await expect(chatOf(page)).not.toContainText("Last message");
+  for (const [name, words] of [
+    ["Bob", "Come to the back door"],
+    ["Cy", "My boiler is cold"],
+  ] as const) {
+    await row(page, name).click();
+    await expect(chatOf(page)).toContainText(`Last message: ${words}`);
+  }
 });
 
 test("what only the server can do is dimmed until the network is back", async ({ page, server, desk }) => {

@@ -20,7 +20,10 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
   const [engine] = useState(() => {
     const engine: Engine = new Engine(
       browserPorts(userId, (news) => {
-        if (news.type === "changed") announce(news.conversation, { queries, router, engine, userId });
+        if (news.type === "changed") {
+          announce(news.conversation, { queries, router, engine, userId });
+          void offline().then(({ hearOfChat }) => hearOfChat(news.conversation), console.info);
+        }
         spread(news, { queries, router, userId });
       }),
     );

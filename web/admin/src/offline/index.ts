@@ -8,6 +8,7 @@ import { showCopy } from "./show-copy.ts";
 
 export { forgetChat, forgetCopy } from "./copy.ts";
 export { hasUnsent, logOut } from "./log-out.ts";
+export { hearOfChat } from "./remember.ts";
 export { sendChecked } from "./send.ts";
 export { openApp } from "./show-copy.ts";
 
@@ -21,6 +22,6 @@ export async function attend(
   await copyOf(userId);
   if (signal.aborted) return;
   const stops = [handOverAnswers(engine, userId), pointToQuestions(engine, open)];
-  if (isInstalled()) stops.push(showCopy(engine), keepFresh(userId));
+  if (isInstalled()) stops.push(showCopy(engine), keepFresh(engine, userId));
   for (const stop of stops) signal.addEventListener("abort", stop);
 }

@@ -4,25 +4,35 @@ import type { Conversation } from "../api/types.ts";
 import { queries } from "../app/queries.ts";
 import { meQuery } from "../app/session.ts";
 import { settingsQuery } from "../features/notifications/data.ts";
+import type { Engine } from "../live/engine.ts";
 import { type Copy, copy } from "./copy.ts";
 import type { KeptChat } from "./database.ts";
 import { line } from "./line.ts";
+import { followNews, remember } from "./remember.ts";
+import { CHATS_MAX, endOf, MESSAGES_MAX, newest } from "./to-copy.ts";
 
-const CHATS_MAX = 50;
-const MESSAGES_MAX = 30;
 /** After news, and without any. */
 const AFTER_MS = { news: 5_000, quiet: 120_000 };
 const TIMEOUT_MS = 60_000;
 
+interface Run {
+  engine: Engine;
+  userId: string;
+  /** What was heard since the lists were asked for: their answer may be older. */
+  heard: Map<string, Conversation>;
+  stopped: AbortSignal;
+}
+
 /** Until it is stopped by what it returns. */
-export function keepFresh(userId: string): () => void {
+export function keepFresh(engine: Engine, userId: string): () => void {
   const stopped = new AbortController();
+  const heard: Run["heard"] = new Map();
   let [isBusy, hasNews, lastAt] = [false, true, 0];
   const run = async () => {
     if (isBusy || line.isCut) return;
     [isBusy, hasNews] = [true, false];
     // What has failed is made up for the next time.
-    await refresh(copy(), userId, stopped.signal).catch(() => undefined);
+    await refresh(copy(), { engine, userId, heard, stopped: stopped.signal }).catch(() => undefined);
     [isBusy, lastAt] = [false, Date.now()];
   };
   const runIfDue = () => Date.now() - lastAt >= AFTER_MS[hasNews ? "news" : "quiet"] && void run();
@@ -32,6 +42,12 @@ export function keepFresh(userId: string): () => void {
     known.set(query, query.state.data);
     hasNews = true;
   });
+  const unhear = followNews(engine, (news) => {
+    for (const one of news) heard.set(one.id, one);
+    const into = copy();
+    const kept = [...into.chats.values()].map(({ conversation }) => conversation);
+    if (into.account?.me.id === userId) void remember(into, newest(kept, news), engine.state);
+  });
   // The phone goes into the pocket.
   document.addEventListener("visibilitychange", () => hasNews && void run(), { signal: stopped.signal });
   const timer = setInterval(runIfDue, 1_000);
@@ -40,25 +56,24 @@ export function keepFresh(userId: string): () => void {
     stopped.abort();
     clearInterval(timer);
     unfollow();
+    unhear();
   };
 }
 
-async function refresh(into: Copy, userId: string, stopped: AbortSignal): Promise<void> {
+async function refresh(into: Copy, { engine, userId, heard, stopped }: Run): Promise<void> {
   const startedAt = Date.now();
-  const latest = await readLatest();
+  heard.clear();
+  const read = await readLists();
   const me = queries.getQueryData(meQuery.queryKey);
   if (stopped.aborted || me?.id !== userId) return;
   const country = queries.getQueryData(settingsQuery.queryKey)?.country ?? into.account?.country ?? null;
   await into.keepAccount({ me, country, keptAt: into.account?.keptAt ?? startedAt });
-  for (const id of into.chats.keys()) if (!latest.some((one) => one.id === id)) await into.drop(id);
-  const chats = latest.map((conversation) => ({
-    conversation,
-    messages: into.chats.get(conversation.id)?.messages ?? [],
-  }));
-  await into.keep(chats);
-  for (const { conversation } of chats.filter(lags)) {
+  await remember(into, newest(read, heard.values()), engine.state);
+  for (const { conversation } of [...into.chats.values()].filter(lags)) {
     stopped.throwIfAborted();
-    await into.keep([{ conversation, messages: await readEnd(conversation) }]);
+    const read = await readEnd(conversation);
+    const kept = into.chats.get(conversation.id);
+    if (kept) await into.keep([{ ...kept, messages: endOf(read, engine.state.threads[conversation.id]) }]);
   }
   await into.keepAccount({ me, country, keptAt: startedAt });
 }
@@ -67,7 +82,7 @@ function lags({ conversation, messages }: KeptChat): boolean {
   return (messages.at(-1)?.seq ?? 0) !== conversation.last_seq;
 }
 
-async function readLatest(): Promise<Conversation[]> {
+async function readLists(): Promise<Conversation[]> {
   const read = (needs_answer: boolean) =>
     the(
       api.GET("/api/v1/conversations", {
@@ -76,10 +91,7 @@ async function readLatest(): Promise<Conversation[]> {
       }),
     );
   const lists = await Promise.all([read(true), read(false)]);
-  return lists
-    .flatMap(({ conversations }) => conversations)
-    .sort((one, other) => Date.parse(other.last_message_at) - Date.parse(one.last_message_at))
-    .slice(0, CHATS_MAX);
+  return lists.flatMap(({ conversations }) => conversations);
 }
 
 async function readEnd({ id, last_seq }: Conversation) {

@@ -4,6 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
 import { OnlineButton } from "../../../app/online-button.tsx";
 import { useMe } from "../../../app/session.ts";
+import { useLive } from "../../../live/provider.tsx";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { recipientsQuery } from "../../notifications/data.ts";
@@ -21,6 +22,7 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
   const trouble = notReached(conversation);
   return (
     <>
+      <LastWords conversation={conversation} />
       <Reminder id={conversation.id} />
       {reach.state === "night" && (
         <div className={styles.line} role="status">
@@ -49,6 +51,21 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
         </div>
       )}
     </>
+  );
+}
+
+/** Of a chat that was not open, the socket tells only how the last message begins. */
+function LastWords({ conversation: { id, last_seq, preview } }: { conversation: Conversation }) {
+  const isMissing = useLive(
+    ({ asOf, threads }) => asOf !== null && (threads[id]?.messages.at(-1)?.seq ?? 0) < last_seq,
+  );
+  if (!isMissing || !preview) return null;
+  return (
+    <p className={styles.line} role="status">
+      <small>
+        Last message: <q dir="auto">{preview.body}</q> More needs a network.
+      </small>
+    </p>
   );
 }
 
