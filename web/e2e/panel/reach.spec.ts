@@ -81,6 +81,24 @@ test("a customer who was not reached is to be called, until that is done", async
   await expect(chatOf(page)).toContainText("has left the website. (415) 555-0101 gets no texts.");
 });
 
+test("a customer who is back has their words in the list, and is not called unreached", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const id = answered(desk, { reach: NO_TEXTS, waiting_since: ago(4) });
+  await page.goto(`${server.url}/inbox/${id}`);
+  const row = page.getByRole("link", { name: /^Boris/ });
+  await expect(row).toContainText("Not reached: call");
+  desk.change(id, { visitor_online: true, visitor_left_at: null });
+  await expect(chatOf(page)).toContainText("On the website");
+  await expect(chatOf(page).getByRole("alert")).toContainText("Answer not seen");
+  await expect(chatOf(page)).not.toContainText("Not reached");
+  desk.visitorSays(id, "Anybody there?");
+  desk.change(id, { visitor_online: false });
+  await expect(row).toContainText(/Anybody there\?.*Not reached/);
+});
+
 for (const width of [360, 1440])
   test(`details are corrected at ${width} px, and the rest stays`, async ({ page, server, desk }) => {
     const id = answered(desk, { name: null });

@@ -6,7 +6,7 @@ import { hasSound } from "../app/sound.ts";
 import { flat, needsLook } from "../conversations/lists.ts";
 import { nameOf } from "../conversations/name.ts";
 import { listQuery } from "../conversations/queries.ts";
-import { handedTo, notReached } from "../features/inbox/words.ts";
+import { handedTo, insteadOfPreview } from "../features/inbox/words.ts";
 import { toast } from "../ui/toast.tsx";
 import { playChime } from "./chime.ts";
 import type { Engine } from "./engine.ts";
@@ -41,7 +41,7 @@ export function announce(chat: Conversation, world: World): void {
     ring(
       chat,
       `${id}:${waiting_since}:${seen_by_agent}`,
-      notReached(chat) ?? chat.preview?.body ?? "",
+      insteadOfPreview(chat) ?? chat.preview?.body ?? "",
       world,
     );
 }

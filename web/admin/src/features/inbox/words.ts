@@ -12,11 +12,16 @@ export function handedTo(userId: string, { assignee, hand_over }: Conversation):
   return assignee?.id === userId ? hand_over : undefined;
 }
 
-/** What a list says instead of an answer that never got to the customer, until somebody has seen to it. */
-export function notReached({ reach, waiting_since, phone_uri }: Conversation): string | null {
+/** What is said of an answer that never got to the customer, until somebody has seen to it. On the website it still may. */
+export function notReached({ reach, waiting_since, phone_uri, visitor_online }: Conversation): string | null {
   if (reach.state !== "not_reached" || !waiting_since) return null;
+  if (visitor_online) return "Answer not seen";
   return phone_uri ? "Not reached: call" : "Not reached";
 }
+
+/** That stands in place of the answer, never of what the customer has written since. */
+export const insteadOfPreview = (chat: Conversation) =>
+  chat.preview?.author === "visitor" ? null : notReached(chat);
 
 /** How the next answer goes if it is not read. `by` alone may tell of the last one. */
 export function nextWay({ reach }: Conversation): "text" | "mail" | null {
@@ -25,7 +30,7 @@ export function nextWay({ reach }: Conversation): "text" | "mail" | null {
 }
 
 /** How far the latest answer has come, while the customer has not seen it. */
-export function progressOf({ reach, visitor_left_at }: Conversation): string {
+export function progressOf({ reach, visitor_left_at, visitor_online }: Conversation): string {
   const at = reach.at ? ` ${time(reach.at)}` : "";
   const way = reach.by ?? "text";
   switch (reach.state) {
@@ -44,7 +49,7 @@ export function progressOf({ reach, visitor_left_at }: Conversation): string {
     case "simulated":
       return "No text was really sent";
     case "not_reached":
-      return "Not reached";
+      return visitor_online ? "Not seen" : "Not reached";
     default:
       return visitor_left_at ? "Not seen" : "Sent";
   }

@@ -23,11 +23,13 @@ export function CloseDialog({ conversation, actions, onClose }: Props) {
     >
       <p>
         <bdi>{nameOf(conversation)}</bdi>
-        {notReached(conversation) ? " has not got your answer." : " still waits"}
-        {preview?.author === "visitor" && (
+        {notReached(conversation) ? " has not got your answer" : " still waits"}
+        {preview?.author === "visitor" ? (
           <>
             : <q dir="auto">{preview.body}</q>
           </>
+        ) : (
+          "."
         )}
       </p>
       <p>They will read “This chat was ended”, and nobody is reminded of them any more.</p>

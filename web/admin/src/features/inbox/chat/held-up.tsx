@@ -35,7 +35,11 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
         </div>
       )}
       {trouble && (
-        <div className={styles.notReached} role="alert">
+        <div
+          className={styles.notReached}
+          role="alert"
+          data-online={conversation.visitor_online || undefined}
+        >
           <p>
             <b>{trouble}</b> <small>{reach.why}</small>
           </p>

@@ -14,7 +14,7 @@ import { useHasDraft } from "../drafts.ts";
 import { useHasChosen } from "../files/use-kept-files.ts";
 import { useFollowUp } from "../follow-up.ts";
 import { due, waited, when } from "../time.ts";
-import { handedTo, keeperOf, notReached } from "../words.ts";
+import { handedTo, insteadOfPreview, keeperOf, notReached } from "../words.ts";
 import styles from "./chat-row.module.css";
 import { rowOf } from "./use-way-back.ts";
 
@@ -66,7 +66,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
       </span>
     );
   if (isWriting) return <span className={styles.preview}>Writing…</span>;
-  const trouble = notReached(conversation);
+  const trouble = insteadOfPreview(conversation);
   if (trouble) return <span className={styles.notReached}>{trouble}</span>;
   return (
     <span className={styles.preview} dir="auto">
@@ -106,8 +106,10 @@ function Marks({ conversation }: { conversation: Conversation }) {
     state.outbox.some((one) => one.conversationId === id && one.phase === "refused"),
   );
   const waiting = useLive((state) => waitingIn(state, id).length);
+  const trouble = !insteadOfPreview(conversation) && notReached(conversation)?.split(":")[0];
   return (
     <>
+      {trouble && <Badge tone="bad">{trouble}</Badge>}
       {unsent && <Badge tone="bad">Not sent</Badge>}
       {waiting > 0 && (
         <Badge tone="notice">{waiting > 1 ? `${waiting} answers wait` : "1 answer waits"}</Badge>
