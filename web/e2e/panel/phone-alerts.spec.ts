@@ -1,6 +1,6 @@
 /** Switching alerts on, the test alarm, and how a device stays one of the server's. */
 import { randomUUID } from "node:crypto";
-import type { Page } from "@playwright/test";
+import { devices, type Page } from "@playwright/test";
 import { alertsOf, newKey } from "../fake/admin/alerts.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { deliverPush, loseSubscription } from "../push.ts";
@@ -113,3 +113,26 @@ test("a phone that blocks alerts is no device any more, and is told where to all
   await expect(page.getByText("App info → Notifications")).toBeVisible();
   await expect.poll(() => alertsOf(desk).devices).toEqual([]);
 });
+
+test("nothing is said to ring while texts and alerts are switched off", async ({ page, server, desk }) => {
+  await switchOn(page, server);
+  await expect(page.getByText("All of them ring.")).toBeVisible();
+  officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
+  await page.reload();
+  await expect(page.getByRole("heading", { name: "Alerts are set up, but do not ring" })).toBeVisible();
+  await expect(page.getByText("None of them rings now.")).toBeVisible();
+});
+
+for (const [name, userAgent] of [
+  ["phone", ANDROID.userAgent],
+  ["device", devices["Desktop Chrome"].userAgent],
+] as const)
+  test.describe(() => {
+    test.use({ userAgent, isMobile: name === "phone", hasTouch: name === "phone" });
+    test(`the list says when the push service refuses this ${name}`, async ({ page, server, desk }) => {
+      await switchOn(page, server);
+      for (const device of alertsOf(desk).devices) device.failing_since = new Date().toISOString();
+      await page.goto(`${server.url}/inbox`);
+      await expect(page.getByText(`Alerts do not reach this ${name}`).first()).toBeVisible();
+    });
+  });

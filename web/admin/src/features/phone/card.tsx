@@ -1,4 +1,5 @@
-/** Above the list of chats on a phone, until it is closed: the way to the app, and in the app the way to alerts. */
+/** Above the list of chats on a phone, until it is closed: the way to the app, and in the app the way to alerts.
+ * That alerts do not arrive stands there for as long as it is so. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
@@ -28,7 +29,9 @@ export default function AppCard() {
   const install = useInstall(() => close(Date.now() + MONTH_MS));
   const { here, wish } = useHere(useMe().id);
   const isWanted = !isClosed && platform() !== "computer" && (here !== "off" || wish?.wasLost === true);
-  const { data: alerts } = useQuery({ ...alertsQuery, enabled: isWanted });
+  const { data: alerts } = useQuery({ ...alertsQuery, enabled: isWanted || wish?.on === true });
+  if (alerts?.public_key && thisDevice(alerts)?.failing_since && platform() !== "computer")
+    return <Refused />;
   if (!isWanted || !alerts?.public_key || thisDevice(alerts)) return null;
   const isTooOld = platform() === "iphone-too-old";
   const isApp = !isTooOld && (place === "app" || install.isAccepted);
@@ -52,6 +55,19 @@ export default function AppCard() {
         {!isApp && install.ask && <Button onClick={install.ask}>Install</Button>}
       </div>
       <IconButton icon="close" label="Do not show this again" onClick={() => close(FOR_GOOD)} />
+    </section>
+  );
+}
+
+function Refused() {
+  return (
+    <section className={styles.card} aria-label="Deskbell as an app">
+      <div className={styles.words}>
+        <b>Alerts do not reach this phone.</b>
+        <Link to="/phone" className={buttonClass("plain")}>
+          See what to do
+        </Link>
+      </div>
     </section>
   );
 }

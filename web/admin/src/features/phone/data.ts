@@ -1,8 +1,9 @@
 /** What the server knows of this person's alerts. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { queryOptions, useMutation } from "@tanstack/react-query";
+import { queryOptions, useMutation, useQuery } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import { queries } from "../../app/queries.ts";
+import { settingsQuery } from "../notifications/data.ts";
 
 export type Alerts = Schemas["Alerts"];
 export type Device = Alerts["devices"][number];
@@ -17,6 +18,11 @@ export const alertsQuery = queryOptions({
 export const readAlertsAgain = () => queries.invalidateQueries({ queryKey: alertsQuery.queryKey });
 
 export const thisDevice = ({ devices }: Alerts) => devices.find(({ current }) => current);
+
+/** Whether none of this person's devices rings, however well it is set up. */
+export function useIsSilent({ recipient }: Alerts): boolean {
+  return useQuery(settingsQuery).data?.enabled === false || !recipient?.verified;
+}
 
 export function useEditAlerts() {
   return useMutation({

@@ -5,23 +5,28 @@ import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { when } from "../notifications/log/when.ts";
-import type { Device } from "./data.ts";
+import { type Alerts, type Device, useIsSilent } from "./data.ts";
 import { remove, switchOff } from "./device.ts";
 import styles from "./page.module.css";
 
-export function Devices({ devices }: { devices: readonly Device[] }) {
+export function Devices({ alerts }: { alerts: Alerts }) {
+  const { devices } = alerts;
+  const isSilent = useIsSilent(alerts);
   const { id } = useMe();
   const removing = useMutation({
     mutationFn: (device: Device) => (device.current ? switchOff(id, device) : remove(device)),
     onError: (error) => toastError("The device was not removed", error),
   });
   if (devices.length === 0) return null;
+  const failing = devices.filter(({ failing_since }) => failing_since).length;
+  const ringing =
+    isSilent || failing === devices.length
+      ? "None of them rings now"
+      : failing > 0
+        ? "Not all of them ring"
+        : "All of them ring";
   return (
-    <Section
-      title="Your devices"
-      anchor="devices"
-      text="All of them ring. Logging out on one ends its alerts."
-    >
+    <Section title="Your devices" anchor="devices" text={`${ringing}. Logging out on one ends its alerts.`}>
       <ul className="lines">
         {devices.map((device) => (
           <li key={device.id} className="flush">

@@ -1,4 +1,5 @@
 /** What alerts need on every page: the comparison with the server, the way from a tap to its chat, and the question. */
+import { useQuery } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { queries } from "../../app/queries.ts";
@@ -6,12 +7,15 @@ import { useMe } from "../../app/session.ts";
 import { countsQuery } from "../../conversations/queries.ts";
 import { comeBack } from "../../ui/attention.ts";
 import { toast } from "../../ui/toast.tsx";
+import { alertsQuery, thisDevice } from "./data.ts";
 import { keepUp } from "./device.ts";
+import { useHere } from "./here.ts";
 import { platform } from "./platform.ts";
 import { AlertQuestion } from "./question.tsx";
 
 export default function AlertKeeper() {
   useComparison(useMe().id);
+  useRefusal(useMe().id);
   useTaps();
   return <AlertQuestion />;
 }
@@ -48,6 +52,23 @@ function useComparison(userId: string): void {
       removeEventListener("online", look);
     };
   }, [router, userId]);
+}
+
+/** On a phone, the card above the list says it. */
+function useRefusal(userId: string): void {
+  const router = useRouter();
+  const enabled = useHere(userId).wish?.on === true && platform() === "computer";
+  const { data: alerts } = useQuery({ ...alertsQuery, enabled });
+  const isRefused = enabled && Boolean(alerts?.public_key && thisDevice(alerts)?.failing_since);
+  useEffect(() => {
+    if (!isRefused) return;
+    return toast({
+      title: "Alerts do not reach this device",
+      text: "Switch them off and on again.",
+      action: { label: "Your phone", run: () => void router.navigate({ to: "/phone" }) },
+      timeoutMs: 0,
+    });
+  }, [router, isRefused]);
 }
 
 function useTaps(): void {

@@ -55,7 +55,7 @@ function Settings({ alerts }: { alerts: Alerts }) {
         <div>
           {alerts.public_key && platform() === "computer" && <Scan />}
           <Steps alerts={alerts} />
-          {alerts.public_key && <Devices devices={alerts.devices} />}
+          {alerts.public_key && <Devices alerts={alerts} />}
           <LeftAlone hours={alerts.recipient ? hours : null} pressed={errorOf("hours") !== undefined} />
         </div>
         <Limits number={alerts.company_number} />

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { isFocusLost } from "../inbox/focus.ts";
-import { type Alerts, thisDevice } from "./data.ts";
+import { type Alerts, thisDevice, useIsSilent } from "./data.ts";
 import { switchOff, switchOn } from "./device.ts";
 import { type Here, useHere } from "./here.ts";
 import { type Install, InstallHelp, useInstall } from "./install.tsx";
@@ -104,6 +104,7 @@ function HomeScreen({ standing, install, skip }: { standing: Standing; install: 
 
 function Switching({ standing, alerts, here }: { standing: Standing; alerts: Alerts; here: Here }) {
   const { id } = useMe();
+  const isSilent = useIsSilent(alerts) || Boolean(thisDevice(alerts)?.failing_since);
   const on = useMutation({ mutationFn: (asking: Promise<void>) => asking });
   const off = useMutation({
     mutationFn: () => switchOff(id, thisDevice(alerts)),
@@ -117,7 +118,8 @@ function Switching({ standing, alerts, here }: { standing: Standing; alerts: Ale
     </Button>
   );
   if (standing === "done") {
-    const title = alerts.public_key ? "Alerts are on" : "Alerts are on while Deskbell is open";
+    const words = isSilent ? "Alerts are set up, but do not ring" : "Alerts are on";
+    const title = alerts.public_key ? words : "Alerts are on while Deskbell is open";
     return <Step title={title} standing="done" beside={beside} />;
   }
   return (
