@@ -37,8 +37,28 @@ describe("the outcome", () => {
   const failed = { step: "failed" } as const;
   const stopped = to("Ben", { step: "not_sent", reason: "recipient_disabled" });
   const cases: [string, LogEvent, number][] = [
-    ["Lena and Sam, in 9 s", [to("Sam", { updated_at: "2026-11-23T14:02:09Z" }), to("Lena"), stopped], 0],
-    ["Lena and 2 more, in 3 s", [to("Lena"), to("Sam"), to("Ben")], 0],
+    [
+      "Lena and Sam, the first in 3 s",
+      [to("Sam", { updated_at: "2026-11-23T14:02:09Z" }), to("Lena"), stopped],
+      0,
+    ],
+    [
+      "Sam and Lena, the first in 1 s",
+      [
+        to("Lena"),
+        to("Sam", { provider: "push", shown_at: "2026-11-23T14:02:01Z", updated_at: "2026-11-23T14:02:30Z" }),
+      ],
+      0,
+    ],
+    [
+      "Sam, in 63 s",
+      [
+        to("Sam", { provider: "push", step: "sent" }),
+        to("Sam", { due_at: "2026-11-23T14:03:00Z", updated_at: "2026-11-23T14:03:03Z" }),
+      ],
+      0,
+    ],
+    ["Lena and 2 more, the first in 3 s", [to("Lena"), to("Sam"), to("Ben")], 0],
     ["Lena, in 3 s", [to("Lena"), to("Lena", { provider: "mail", step: "sent" })], 0],
     ["Lena, in 3 s · sent to Sam", [to("Sam", { step: "sent" }), to("Lena")], 0],
     ["Lena, in 3 s · still to go to Sam", [to("Sam", { step: "queued" }), to("Lena")], 0],

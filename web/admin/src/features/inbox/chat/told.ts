@@ -43,7 +43,9 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
 function took(deliveries: readonly Delivery[], people: number): string {
   const texts = deliveries.filter((one) => hasLeft(one) && isText(one));
   if (texts.some(({ text_after_s }) => text_after_s > 0)) return "";
-  const first = texts.find(({ step }) => step === "delivered");
+  const first = texts
+    .filter(({ step }) => step === "delivered")
+    .sort((a, b) => Date.parse(a.updated_at) - Date.parse(b.updated_at))[0];
   if (texts.filter(({ event_id }) => event_id === first?.event_id).length < people) return "";
   const seconds = first && (Date.parse(first.updated_at) - Date.parse(first.created_at)) / 1_000;
   return seconds !== undefined && seconds < 60 ? ` in ${Math.max(1, Math.round(seconds))} s` : "";

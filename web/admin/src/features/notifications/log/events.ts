@@ -2,9 +2,9 @@
 import { KINDS } from "../kinds.ts";
 import type { Delivery, Step } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { isForCustomer, isMail, isPush } from "../way.ts";
+import { arrivedAt, isForCustomer, isMail, isPush } from "../way.ts";
 import { STEP_WORDS, STEPS } from "../words.ts";
-import { secondsTaken, took, when } from "./when.ts";
+import { took, when } from "./when.ts";
 
 export type LogEvent = readonly [Delivery, ...Delivery[]];
 
@@ -100,7 +100,7 @@ function namesOf([first, ...more]: LogEvent): string {
 function furthestOf(event: LogEvent): Delivery[] {
   const rank = (one: Delivery) => (goesOut(one) ? 0 : STEPS.length) + STEPS.indexOf(one.step);
   return decisive(event)
-    .toSorted((a, b) => rank(a) - rank(b) || Date.parse(a.updated_at) - Date.parse(b.updated_at))
+    .toSorted((a, b) => rank(a) - rank(b) || Date.parse(arrivedAt(a)) - Date.parse(arrivedAt(b)))
     .filter(
       (one, index, all) => all.findIndex((other) => other.recipient?.id === one.recipient?.id) === index,
     );
@@ -117,14 +117,18 @@ function furthestWords(event: LogEvent, now: number): string {
     return first ? [words([first, ...more])] : [];
   };
   return [
-    ...at(["delivered"], deliveredWords),
+    ...at(["delivered"], (some) => deliveredWords(some, event)),
     ...at(["sent"], (some) => `${some.every(isMail) ? "mailed" : "sent"} to ${namesOf(some)}`),
     ...at(["sending", "queued"], (some) => `still to go to ${namesOf(some)}`),
   ].join(" · ");
 }
 
-/** In the time that the slowest took. */
-function deliveredWords(some: LogEvent): string {
-  const slowest = some.reduce((a, b) => (secondsTaken(b) > secondsTaken(a) ? b : a));
-  return `${isForCustomer(slowest) ? "delivered" : `${namesOf(some)},`}${some.every(isPush) ? " by app" : ""} in ${took(slowest, "short")}`;
+/** With the time until the first person was told. A text that waited behind an alert has taken that time too. */
+function deliveredWords(some: LogEvent, event: LogEvent): string {
+  const [first] = some;
+  const { due_at } = event.find((one) => isPush(one) && one.recipient?.id === first.recipient?.id) ?? first;
+  const who = isForCustomer(first) ? "delivered" : `${namesOf(some)},`;
+  const way = some.every(isPush) ? " by app" : "";
+  const which = some.length > 1 ? `${way && ","} the first` : "";
+  return `${who}${way}${which} in ${took({ ...first, due_at }, "short")}`;
 }
