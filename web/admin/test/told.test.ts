@@ -13,7 +13,9 @@ function line(...notices: string[]): string {
 }
 
 test("each person stands once, and nobody is said to be texted who was not", () => {
-  expect(line("Sam failed", "Sam delivered", "Sam sent mail", "Ana not_sent")).toBe("Texted Sam · 1 not");
+  expect(line("Sam failed", "Sam delivered", "Sam sent mail", "Ana not_sent")).toBe(
+    "Texted Sam · 1 person not told",
+  );
   expect(line("Sam failed", "Sam sent mail", "Ana queued")).toBe("Mailed Sam · A notice waits for Ana");
   expect(line("Sam simulated", "Ana unknown")).toBe("Perhaps reached Ana · Not really sent to Sam");
   expect(line("A sent", "B sent", "C sent", "D sent")).toBe("Texted A, B and 2 others");

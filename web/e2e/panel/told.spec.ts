@@ -31,7 +31,7 @@ test("an emergency that has rung again and again opens on the customer's words",
   }
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log.locator("summary")).toHaveText(/^Texted Sam and Ana in \d+ s · 3 not$/);
+  await expect(log.locator("summary")).toHaveText(/^Texted Sam and Ana in \d+ s · 3 people not told$/);
   await expect(log.getByText("I smell gas")).toBeInViewport({ ratio: 1 });
   await expect(log.getByText("A2P 10DLC").first()).toBeHidden();
   await expect(page.getByRole("textbox", { name: "Answer" }), "no keyboard covers them").not.toBeFocused();

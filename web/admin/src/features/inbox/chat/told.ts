@@ -1,4 +1,4 @@
-/** Notices in a few words: "Texted Sam and Ana in 3 s · 3 not". Pure. */
+/** Notices in a few words: "Texted Sam and Ana in 3 s · 3 people not told". Pure. */
 import type { Delivery } from "../../../api/types.ts";
 import { isMail, isPush, isText } from "../../notifications/way.ts";
 
@@ -36,7 +36,11 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
   const hasFailed = rest.some((one) => one.step === "failed" && !isPush(one));
   if (parts.length === 0)
     return { told: "Nobody was texted", others: hasFailed ? "it failed" : "", hasFailed };
-  return { told: parts.join(" · "), others: count > 0 ? `${count} not` : "", hasFailed };
+  return {
+    told: parts.join(" · "),
+    others: count > 0 ? `${count} ${count > 1 ? "people" : "person"} not told` : "",
+    hasFailed,
+  };
 }
 
 /** How soon the first text was on a phone, unless it waited for the morning or some of these people were told only later. */
