@@ -51,6 +51,8 @@ test.describe("on Android", () => {
     await page.goto(server.url);
     await card(page).getByRole("link", { name: "Set up alerts" }).click();
     await expect(page.getByRole("heading", { name: "On your home screen" })).toBeVisible();
+    await page.getByRole("link", { name: "Back to all chats" }).click();
+    await expect(card(page)).toBeVisible();
   });
 });
 

@@ -66,6 +66,7 @@ test("an account, a phone, a test and the website", async ({ page, server, desk 
   await expect(page.getByText("This works on this computer only.")).toBeVisible();
   await expect(page.getByText("<script").first()).toBeVisible();
   await expectAccessibleEverywhere(page);
+  await expect(page.getByRole("link", { name: "put it on your phone" })).toHaveAttribute("href", "/phone");
   await page.getByRole("button", { name: "Go to Live Chat" }).click();
   await expect(page).toHaveURL(/\/inbox$/);
 });

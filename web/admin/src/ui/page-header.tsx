@@ -6,14 +6,17 @@ import { usePageTitle } from "./page-title.ts";
 interface Props {
   title: string;
   text?: ReactNode;
+  /** The way back, before the title. */
+  back?: ReactNode;
   actions?: ReactNode;
 }
 
-export function PageHeader({ title, text, actions }: Props) {
+export function PageHeader({ title, text, back, actions }: Props) {
   usePageTitle(title);
   return (
     <header className={styles.header}>
-      <div>
+      {back && <span className={styles.back}>{back}</span>}
+      <div className={styles.words}>
         <h1>{title}</h1>
         {text && <p className={styles.text}>{text}</p>}
       </div>

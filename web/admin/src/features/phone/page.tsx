@@ -1,7 +1,11 @@
 /** Your phone: the panel as an app that rings, the text behind its alerts, and when to be left alone. */
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { useIsPhone } from "../../app/screen.ts";
+import { buttonClass } from "../../ui/button.tsx";
 import { useForm } from "../../ui/form.ts";
+import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
@@ -30,9 +34,14 @@ export function PhonePage() {
     retry: false,
     refetchInterval: ({ state }) => (state.error || !state.data?.recipient?.verified ? TRY_AGAIN_MS : false),
   });
+  const back = useIsPhone() && (
+    <Link to="/inbox" className={buttonClass("icon")} aria-label="Back to all chats">
+      <Icon name="back" />
+    </Link>
+  );
   return (
     <main className="page">
-      <PageHeader title="Your phone" />
+      <PageHeader title="Your phone" back={back} />
       {error && <Notice kind="bad">{error.message}</Notice>}
       {alerts ? (
         <Settings key={alerts.recipient?.id} alerts={alerts} />

@@ -1,5 +1,6 @@
 /** The snippet, and whether it was seen to work. */
 import { useSuspenseQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";
 import { useDraft } from "../website/draft.ts";
 import { InstallSteps } from "../website/install-steps.tsx";
@@ -14,6 +15,10 @@ export function Website({ onDone }: { onDone: () => void }) {
     <>
       <Installed site={site} allow={allow} />
       <InstallSteps />
+      <p className={styles.app}>
+        Deskbell is also an app that rings when a customer writes:{" "}
+        <Link to="/phone">put it on your phone</Link>.
+      </p>
       <div className={styles.actions}>
         <Button look="primary" onClick={onDone}>
           Go to Live Chat
