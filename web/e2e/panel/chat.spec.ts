@@ -226,15 +226,17 @@ test("a note is saved once when the answer to it was lost, and can be changed th
   const { id } = desk.begins("Maria", "Hello?");
   const notes = () =>
     (desk.happenings.get(id) ?? []).flatMap((one) => (one.type === "note" ? [one.note.body] : []));
+  let lost = 0;
+  // Not `times`: that ends all interception just when the page asks for the toasts' program.
+  await page.route("**/notes", async (route) => {
+    lost += 1;
+    if (lost > 2) return route.continue();
+    await route.fetch();
+    await route.abort();
+  });
   await page.goto(`${server.url}/inbox/${id}`);
-  await page.route(
-    "**/notes",
-    async (route) => {
-      await route.fetch();
-      await route.abort();
-    },
-    { times: 2 },
-  );
+  // It comes late, and pushes the note's button aside.
+  await expect(page.getByRole("button", { name: "Photo or PDF" })).toBeVisible();
   const writeNote = noteButton(page);
   const save = page.getByRole("button", { name: "Save note" });
   await writeNote.click();

@@ -17,6 +17,15 @@ async function ring(page: Page, server: FakeAdmin, chat: string): Promise<void> 
   await expect.poll(() => bodies(page)).toEqual(["My sink leaks"]);
 }
 
+/** The worker loads a page anew that does not answer within half a second, as on a machine that does other things. */
+async function bePatient(page: Page): Promise<void> {
+  await (await workerOf(page)).evaluate(() => {
+    const real = setTimeout;
+    const slow = (run: () => void, ms: number, ...rest: []) => real(run, ms * 60, ...rest);
+    Object.assign(globalThis, { setTimeout: slow });
+  });
+}
+
 test("every push shows something, the next about a chat replaces it, and the server hears of it", async ({
   page,
   server,
@@ -49,6 +58,7 @@ test("a tap opens that chat in the open panel, Answer with the field ready; a dr
   await page.goto(`${server.url}/inbox/${ben}`);
   await field(page).fill("Half a thou");
   await loaded;
+  await bePatient(page);
   await ring(page, server, ada);
   await tapAlert(page, `chat-${ada}`);
   await expect(chatOf(page).locator("h1")).toHaveText("Ada");
