@@ -119,7 +119,7 @@ test("nothing is said to ring while texts and alerts are switched off", async ({
   await expect(page.getByText("All of them ring.")).toBeVisible();
   officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
   await page.reload();
-  await expect(page.getByRole("heading", { name: "Alerts are set up, but do not ring" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Alerts do not ring" })).toBeVisible();
   await expect(page.getByText("None of them rings now.")).toBeVisible();
 });
 

@@ -118,7 +118,7 @@ function Switching({ standing, alerts, here }: { standing: Standing; alerts: Ale
     </Button>
   );
   if (standing === "done") {
-    const words = isSilent ? "Alerts are set up, but do not ring" : "Alerts are on";
+    const words = isSilent ? "Alerts do not ring" : "Alerts are on";
     const title = alerts.public_key ? words : "Alerts are on while Deskbell is open";
     return <Step title={title} standing="done" beside={beside} />;
   }
