@@ -7,6 +7,7 @@ import { Problem } from "./api/problem.ts";
 import { leaveKeysToInputMethods } from "./app/composing.ts";
 import { watchExpiry } from "./app/expiry.ts";
 import { keepInstallOffer } from "./app/install.ts";
+import { watchNetwork } from "./app/network.ts";
 import { queries } from "./app/queries.ts";
 import { router } from "./app/router.tsx";
 import { followTheme } from "./app/theme.ts";
@@ -21,6 +22,7 @@ surviveTranslation();
 leaveKeysToInputMethods();
 followTheme();
 keepInstallOffer();
+watchNetwork();
 watchExpiry(router, queries);
 if (import.meta.env.PROD) followUpdates();
 

@@ -8,8 +8,10 @@ function tell(): void {
   for (const listener of listeners) listener();
 }
 
-addEventListener("online", tell);
-addEventListener("offline", tell);
+export function watchNetwork(): void {
+  addEventListener("online", tell);
+  addEventListener("offline", tell);
+}
 
 /** The installed app also knows of a network that is there and carries nothing. */
 export function setLineCut(isCut: boolean): void {

@@ -2,7 +2,7 @@
 
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useAvailability } from "../../app/availability.ts";
-import { OnlineButton } from "../../app/online-button.tsx";
+import { useIsOffline } from "../../app/network.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { Section } from "../../ui/section.tsx";
@@ -17,15 +17,16 @@ const MEANING =
 /** `hours`: null for somebody without a number. */
 export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed: boolean }) {
   const { state, choices } = useAvailability();
+  const isOffline = useIsOffline();
   return (
     <Section title="When I want to be left alone" anchor="alone" text={MEANING}>
       <div className={styles.stack}>
         <p role="status">Now: {state}</p>
         <div className={styles.buttons}>
           {choices.map(({ label, run }) => (
-            <OnlineButton key={label} onClick={run}>
+            <Button key={label} disabled={isOffline} onClick={run}>
               {label}
-            </OnlineButton>
+            </Button>
           ))}
         </div>
         {hours && <OwnHoursField hours={hours} pressed={pressed} ownLabel="My own" />}

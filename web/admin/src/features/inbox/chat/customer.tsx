@@ -4,7 +4,6 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
-import { OnlineButton } from "../../../app/online-button.tsx";
 import { useMe } from "../../../app/session.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
@@ -16,6 +15,7 @@ import { day } from "../time.ts";
 import { keeperOf, pageName, webAddress } from "../words.ts";
 import styles from "./customer.module.css";
 import type { ChatProps } from "./dialogs.tsx";
+import { OnlineButton } from "./online-button.tsx";
 
 const EARLIER_SHOWN = 4;
 

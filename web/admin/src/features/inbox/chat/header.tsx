@@ -3,7 +3,6 @@
 import { Link } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
-import { OnlineButton } from "../../../app/online-button.tsx";
 import { useIsPhone, useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
@@ -18,6 +17,7 @@ import { keeperOf } from "../words.ts";
 import type { ChatProps } from "./dialogs.tsx";
 import styles from "./header.module.css";
 import { More } from "./more.tsx";
+import { OnlineButton } from "./online-button.tsx";
 
 export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const { conversation, ask, closeOrReopen } = props;

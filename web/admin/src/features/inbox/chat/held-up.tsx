@@ -2,7 +2,6 @@
 
 import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
-import { OnlineButton } from "../../../app/online-button.tsx";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { buttonClass } from "../../../ui/button.tsx";
@@ -15,6 +14,7 @@ import { useFollowUp } from "../follow-up.ts";
 import { coming, time } from "../time.ts";
 import { notReached } from "../words.ts";
 import styles from "./held-up.module.css";
+import { OnlineButton } from "./online-button.tsx";
 
 export function HeldUp({ conversation }: { conversation: Conversation }) {
   const actions = useActions();

@@ -2,7 +2,7 @@
 
 import { Dialog } from "@base-ui/react/dialog";
 import { type KeyboardEvent, useEffect, useRef } from "react";
-import { OnlineButton } from "../../../app/online-button.tsx";
+import { useIsOffline } from "../../../app/network.ts";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -30,6 +30,7 @@ export default function Viewer({ chat, id, open }: Props) {
   const photo = photos[index];
   const renew = useRenew(photo?.stored, id);
   const isAdmin = useMe().role === "admin";
+  const isOffline = useIsOffline();
   const popup = useRef<HTMLDivElement>(null);
   // Somebody else has removed it.
   useEffect(() => {
@@ -64,9 +65,9 @@ export default function Viewer({ chat, id, open }: Props) {
             {photos.length > 1 && <IconButton icon="next" label="Next photo" onClick={() => go(1)} />}
             <span />
             {isAdmin && (
-              <OnlineButton look="grey" onClick={() => open({ removing: photo.file })}>
+              <Button look="grey" disabled={isOffline} onClick={() => open({ removing: photo.file })}>
                 Remove photo…
-              </OnlineButton>
+              </Button>
             )}
             <Button onClick={() => void save(renew)}>Save</Button>
           </footer>
