@@ -46,7 +46,10 @@ async fn recipients(store: &Store) -> StoreResult<Check> {
     let reachable = recipients.iter().filter(|person| person.is_texted() && !person.is_lost()).count();
     let lost: Vec<&str> =
         recipients.iter().filter(|person| person.is_lost()).map(|person| person.name.as_str()).collect();
+    let is_on = store.settings().await?.settings.enabled;
     Ok(match reachable {
+        1.. if !is_on => Check::warning(RECIPIENTS, "nobody is told of chats: texts and alerts are switched off")
+            .with_remedy("Switch them on in the panel, under Mobile Notifications."),
         0 if !recipients.is_empty() => Check::failed(RECIPIENTS, "nobody on the list can be texted")
             .with_remedy("See in the panel, under Mobile Notifications, why, and what to do about it."),
         0 => Check::failed(RECIPIENTS, "nobody can be texted").with_remedy(

@@ -194,6 +194,10 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     assert_eq!(check("Recipients").await["status"], "ok");
     let sms = agent.get("/api/v1/health").await.ok(200)["words"][2].clone();
     assert!(sms["title"].as_str().unwrap().starts_with("Nobody's phone rings"), "there is no account: {sms}");
+    let mut settings = admin.get("/api/v1/notifications/settings").await.ok(200);
+    settings["enabled"] = false.into();
+    admin.put("/api/v1/notifications/settings", settings).await.ok(200);
+    assert_eq!(check("Recipients").await["status"], "warning");
 }
 
 on_each_database! {
