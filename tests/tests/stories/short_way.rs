@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use deskbell_e2e::{Database, Deployment, Mode, Opening, SOON, Setup, eventually};
+use deskbell_e2e::{Database, Deployment, Mode, Opening, SOON, Service, Setup, eventually};
 use deskbell_testkit::{PostgresServer, shared};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
@@ -28,7 +28,9 @@ async fn a_lone_notice_waits_for_few_round_trips_and_flushes() {
         .iter()
         .fold(Setup::ordinary(), |setup, name| setup.with(&format!("DESKBELL__{name}"), "10000"));
     let setup = setup.with("TWILIO_API_BASE_URL", &twilio.url).on(&relay.url, &broker.url());
-    let deskbell = Deployment::start(Mode::Services, setup).await;
+    let mut deskbell = Deployment::start(Mode::Services, setup).await;
+    // It is not on the way, and its polls would be counted.
+    deskbell.terminate(Service::AdminApi);
     let rows = Database::Postgres(database.url().to_owned());
 
     let mut counted = Vec::new();
