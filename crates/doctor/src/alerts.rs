@@ -15,7 +15,7 @@ impl Doctor {
             Ok(failing) => failing,
             Err(error) => return Check::warning(ALERTS, format!("not known ({error})")),
         };
-        let Some((device, name)) = failing.first() else {
+        let Some((device, _, name)) = failing.first() else {
             return Check::ok(ALERTS, "no push service refuses them");
         };
         let more = if failing.len() > 1 { format!(" and {} more", failing.len() - 1) } else { String::new() };

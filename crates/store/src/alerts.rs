@@ -22,14 +22,14 @@ methods! {
     pub change save_device(user: UserId, device: &Device, entry: &AuditEntry) -> Option<Device> = devices::save;
     pub change remove_device(id: DeviceId, entry: &AuditEntry) -> () = devices::remove;
     pub change note_device(id: DeviceId, fate: DeviceFate, now: Timestamp) -> () = devices::note;
-    /// Each with the name of its recipient.
-    pub read failing_devices() -> Vec<(Device, String)> = devices::failing;
+    /// Each with its recipient, and their name.
+    pub read failing_devices() -> Vec<(Device, RecipientId, String)> = devices::failing;
     pub change forget_failing_devices(before: Timestamp) -> usize = devices::forget_failing;
     /// `None` if the recipient is gone or has no user, or there is no key.
     pub read alerted(recipient: RecipientId) -> Option<Alerted> = devices::alerted;
 
-    /// Plans an alert that has no event.
-    pub change plan_alert(alert: &Delivery) -> () = pushes::plan;
+    /// Plans a test alarm or a test call, which have no event.
+    pub change plan_test(alert: &Delivery) -> () = pushes::plan;
     /// Passes over a device or an alert that is not the user's.
     pub change note_shown(user: UserId, device: DeviceId, alert: DeliveryId, now: Timestamp) -> () = pushes::note_shown;
     /// Takes back the texts that wait for this person, unless the chat has a message after `seq`.

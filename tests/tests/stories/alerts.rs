@@ -67,10 +67,10 @@ async fn the_text_goes_at_once_whatever_keeps_the_alert_from_being_taken(deskbel
         deskbell.website.begin(Opening::saying("Hello")).await;
         texts += 1;
         deskbell.texts(OWNER, texts).await;
-        assert_eq!(
-            health().await.contains("refuses this server's alerts"),
-            matches!(status, Some(413 | 403))
-        );
+        let is_refused = matches!(status, Some(413 | 403));
+        assert_eq!(health().await.contains("refuses this server's alerts"), is_refused);
+        let listed = app.user.get("/api/v1/notifications/recipients").await;
+        assert_eq!(listed["recipients"][0]["alerts_fail"], is_refused);
         deskbell.twilio.answer_pushes(app.device, Some(201));
         deskbell.settled().await;
     }

@@ -8,8 +8,6 @@ use deskbell_domain::{RecipientId, Timestamp, UserId};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::user::Names;
-
 /// Someone whose phone is texted.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Recipient)]
@@ -40,19 +38,16 @@ pub(crate) struct RecipientView {
     texts_fail: bool,
     /// Whether their user has alerts switched on somewhere.
     has_device: bool,
+    /// In the list: whether the push service refuses the alerts to one of those devices.
+    pub(crate) alerts_fail: bool,
     /// How long an ordinary text waits for them to look at its alert.
     text_after_s: i32,
-    /// Until when they do not want to be asked, as they said in the panel. Their ordinary notices rest, unless nobody else would be told.
-    away_until: Option<Timestamp>,
+    /// Until when they are away, if they are now: see `GET /api/v1/duty`.
+    pub(crate) away_until: Option<Timestamp>,
     created_at: Timestamp,
 }
 
 impl RecipientView {
-    pub(crate) fn with_absence(self, names: &Names) -> Self {
-        let away_until = self.user_id.and_then(|user| names.away_until(user));
-        Self { away_until, ..self }
-    }
-
     pub(crate) fn masked(recipient: Recipient) -> Self {
         let phone = recipient.phone.masked();
         let email = recipient.email.as_deref().map(masked_address);
@@ -78,6 +73,7 @@ impl From<Recipient> for RecipientView {
             disabled_reason: recipient.disabled_reason,
             texts_fail: recipient.texts_fail,
             has_device: recipient.has_device,
+            alerts_fail: false,
             text_after_s: recipient.text_after_s,
             away_until: None,
             created_at: recipient.created_at,

@@ -131,7 +131,10 @@ impl Devices {
         let answer = service.push(&to.key, device, &message, self.clock.now()).await;
         let fate = match &answer {
             Answer::Accepted if device.failing_since.is_some() => DeviceFate::Reached,
-            Answer::Gone => DeviceFate::Gone,
+            Answer::Gone => {
+                tracing::info!(device.id = %device.id, "a device is removed: its push service knows it no more");
+                DeviceFate::Gone
+            }
             Answer::Refused(refusal) => {
                 tracing::warn!(device.id = %device.id, refusal, "an alert was refused: see Health");
                 DeviceFate::Refused

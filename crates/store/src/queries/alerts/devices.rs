@@ -107,11 +107,11 @@ pub(crate) async fn note(conn: &mut Conn, id: DeviceId, fate: DeviceFate, now: T
     diesel::update(changed).set(devices::failing_since.eq(since)).execute(conn).await.map(drop)
 }
 
-pub(crate) async fn failing(conn: &mut Conn) -> QueryResult<Vec<(Device, String)>> {
+pub(crate) async fn failing(conn: &mut Conn) -> QueryResult<Vec<(Device, RecipientId, String)>> {
     let owner = schema::recipients::table.on(schema::recipients::user_id.eq(devices::user_id.nullable()));
     let failing = devices::table.inner_join(owner).filter(devices::failing_since.is_not_null());
     let listed = failing.order(devices::id).limit(FAILING_LISTED_MAX);
-    listed.select((columns(), schema::recipients::name)).load(conn).await
+    listed.select((columns(), schema::recipients::id, schema::recipients::name)).load(conn).await
 }
 
 pub(crate) async fn forget_failing(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {

@@ -13,7 +13,6 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
-use crate::view::user::Names;
 
 /// All recipients.
 #[derive(Default, Serialize, ToSchema)]
@@ -38,10 +37,16 @@ pub(crate) struct Recipients {
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Recipients>, Problem> {
     let recipients = state.store.recipients().await.map_err(store_problem)?;
-    let names = Names::read(&state.store).await?;
-    let recipients = recipients.into_iter().map(|recipient| match user.role {
-        UserRole::Admin => RecipientView::from(recipient).with_absence(&names),
-        UserRole::Agent => RecipientView::masked(recipient).with_absence(&names),
+    let failing = state.store.failing_devices().await.map_err(store_problem)?;
+    let recipients = recipients.into_iter().map(|recipient| {
+        let away_until = recipient.away_until(state.now());
+        let alerts_fail = failing.iter().any(|(_, owner, _)| *owner == recipient.id);
+        let mut view = match user.role {
+            UserRole::Admin => RecipientView::from(recipient),
+            UserRole::Agent => RecipientView::masked(recipient),
+        };
+        (view.away_until, view.alerts_fail) = (away_until, alerts_fail);
+        view
     });
     Ok(Json(Recipients {
         recipients: recipients.collect(),
