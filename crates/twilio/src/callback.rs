@@ -1,4 +1,4 @@
-//! Parses Twilio's webhooks: status callbacks and inbound SMS.
+//! Parses Twilio's webhooks: status callbacks, keys pressed in calls, and inbound SMS.
 //!
 //! The caller must first check the [signature](crate::signature) over the same parameters. Unknown fields are
 //! ignored, because Twilio adds fields without notice.
@@ -6,6 +6,7 @@
 use std::collections::HashMap;
 use std::fmt;
 
+use crate::call::CallStatus;
 use crate::message::MessageStatus;
 
 /// Twilio's limit on attachments per message.
@@ -63,6 +64,28 @@ impl fmt::Debug for StatusCallback {
             .field("status", &self.status)
             .field("error_code", &self.error_code)
             .finish_non_exhaustive()
+    }
+}
+
+/// The end of a call, or a key that was pressed during it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CallCallback {
+    pub call_sid: String,
+    pub status: CallStatus,
+    /// Only in the request to the action of a `<Gather>`.
+    pub digits: Option<String>,
+}
+
+impl CallCallback {
+    /// Fails if the call's id or status is missing.
+    pub fn parse(params: &[(String, String)]) -> Result<Self, CallbackError> {
+        let fields = Fields::new(params);
+        let required = |field| fields.get(field).ok_or(CallbackError { field });
+        Ok(Self {
+            call_sid: required("CallSid")?.to_owned(),
+            status: required("CallStatus")?.into(),
+            digits: fields.owned("Digits"),
+        })
     }
 }
 

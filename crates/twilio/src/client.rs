@@ -1,5 +1,6 @@
-//! The HTTP client for the Messages API. It never retries, and reports each request's exact outcome.
+//! The HTTP client for messages and calls. It never retries, and reports each request's exact outcome.
 
+mod calls;
 mod credentials;
 mod media;
 mod outcome;
@@ -7,6 +8,7 @@ mod reading;
 mod request;
 mod transport;
 
+pub use calls::NewCall;
 pub use credentials::{Auth, Credentials};
 pub use media::Media;
 pub use outcome::{ReadError, SendError};
@@ -26,7 +28,7 @@ pub struct ClientSettings {
     pub credentials: Credentials,
 }
 
-/// A client for the messages of one account. Cheap to clone.
+/// A client for the messages and calls of one account. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Client {
     http: reqwest::Client,

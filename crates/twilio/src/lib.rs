@@ -1,18 +1,21 @@
-//! A client for Twilio's Messages API, built so that no message is sent twice.
+//! A client for Twilio's messages and calls, built so that none goes out twice.
 //!
 //! It covers request outcomes ([`SendError`]), webhook signatures ([`signature`]), webhook parsing
-//! ([`callback`]) and error codes ([`explain`]). Retries, backoff, scheduling and storage belong to the delivery
-//! state machine.
+//! ([`callback`]), what a call says ([`twiml`]) and error codes ([`explain`]). Retries, backoff, scheduling and
+//! storage belong to the delivery state machine.
 
+mod call;
 pub mod callback;
 mod client;
 mod errors;
 mod message;
 mod number;
 pub mod signature;
+pub mod twiml;
 
+pub use call::{Call, CallStatus};
 pub use client::{
-    Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, Media, NewMessage, ReadError,
+    Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, Media, NewCall, NewMessage, ReadError,
     SendError, Sender, http_client,
 };
 pub use errors::{ErrorClass, Explanation, LOOK_UP_CODE, Phase, explain, explain_in, known, repeat_after};

@@ -15,4 +15,6 @@ pub struct IncomingNumber {
 pub struct Capabilities {
     #[serde(default, alias = "SMS")]
     pub sms: bool,
+    #[serde(default)]
+    pub voice: bool,
 }

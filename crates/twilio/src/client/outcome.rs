@@ -6,9 +6,9 @@ use jiff::fmt::rfc2822::DateTimeParser;
 use reqwest::header::{DATE, HeaderMap, RETRY_AFTER};
 use reqwest::{Response, StatusCode};
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use crate::errors::{ErrorClass, Phase, explain_in};
-use crate::message::Message;
 
 /// Size limit for a response about one message.
 pub(super) const BODY_BYTES_MAX: usize = 64 * 1024;
@@ -16,7 +16,7 @@ pub(super) const BODY_BYTES_MAX: usize = 64 * 1024;
 /// Longer `Retry-After` values are capped to this.
 const RETRY_AFTER_MAX: Duration = Duration::from_hours(1);
 
-/// Why a message was not, or may not have been, accepted.
+/// Why a message or call was not, or may not have been, accepted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SendError {
     /// No byte of the request was sent: DNS, connection or TLS failure. Safe to retry.
@@ -88,7 +88,9 @@ pub(super) struct ApiError {
     message: Option<String>,
 }
 
-pub(super) async fn parse_create_response(sent: reqwest::Result<Response>) -> Result<Message, SendError> {
+pub(super) async fn parse_create_response<T: DeserializeOwned>(
+    sent: reqwest::Result<Response>,
+) -> Result<T, SendError> {
     let response = sent.map_err(|error| {
         let reason = describe(&error);
         if error.is_connect() || error.is_builder() {
@@ -108,11 +110,12 @@ pub(super) async fn parse_create_response(sent: reqwest::Result<Response>) -> Re
     }
 }
 
-fn accepted(status: StatusCode, body: Result<Vec<u8>, String>) -> Result<Message, SendError> {
+fn accepted<T: DeserializeOwned>(status: StatusCode, body: Result<Vec<u8>, String>) -> Result<T, SendError> {
     let ambiguous =
         |why: String| SendError::Ambiguous { reason: format!("HTTP {}, but {why}", status.as_u16()) };
     let body = body.map_err(ambiguous)?;
-    serde_json::from_slice(&body).map_err(|error| ambiguous(format!("the body is no message: {error}")))
+    serde_json::from_slice(&body)
+        .map_err(|error| ambiguous(format!("the body is no message or call: {error}")))
 }
 
 fn rate_limited(retry_after: Option<Duration>, error: &ApiError) -> SendError {

@@ -1,0 +1,76 @@
+//! Phone calls that carry their words with them, so that Twilio fetches nothing.
+
+use std::fmt;
+
+use serde::Deserialize;
+use url::Url;
+
+use super::Client;
+use super::outcome::{self, ReadError, SendError};
+use crate::call::Call;
+
+/// How long it rings: most voicemails answer later.
+const TIMEOUT_S: u32 = 25;
+/// How long it may last once it is picked up.
+const TIME_LIMIT_S: u32 = 120;
+
+#[derive(Clone, PartialEq, Eq)]
+pub struct NewCall {
+    /// E.164.
+    pub to: String,
+    /// E.164.
+    pub from: String,
+    /// See [`crate::twiml::announce`].
+    pub twiml: String,
+    /// Requested once, when the call has ended.
+    pub status_callback: Option<Url>,
+}
+
+impl NewCall {
+    fn to_form(&self) -> Vec<(&'static str, String)> {
+        let mut form = vec![
+            ("To", self.to.clone()),
+            ("From", self.from.clone()),
+            ("Twiml", self.twiml.clone()),
+            ("Timeout", TIMEOUT_S.to_string()),
+            ("TimeLimit", TIME_LIMIT_S.to_string()),
+        ];
+        form.extend(self.status_callback.as_ref().map(|url| ("StatusCallback", url.to_string())));
+        form
+    }
+}
+
+impl fmt::Debug for NewCall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("NewCall")
+            .field("status_callback", &self.status_callback.is_some())
+            .finish_non_exhaustive()
+    }
+}
+
+#[derive(Deserialize)]
+struct CallPage {
+    calls: Vec<Call>,
+}
+
+impl Client {
+    /// The request is written at most once, as by [`Client::create_message`].
+    pub async fn create_call(&self, call: &NewCall) -> Result<Call, SendError> {
+        let request = self.http.post(self.account_url("/Calls.json")).form(&call.to_form());
+        outcome::parse_create_response(self.authorized(request).send().await).await
+    }
+
+    /// An unknown id is [`ReadError::Api`] with status 404.
+    pub async fn fetch_call(&self, sid: &str) -> Result<Call, ReadError> {
+        let segment: String = form_urlencoded::byte_serialize(sid.as_bytes()).collect();
+        self.read(self.account_url(&format!("/Calls/{segment}.json"))).await
+    }
+
+    /// The first page, which has at most 50 calls.
+    pub async fn list_calls(&self, from: &str, to: &str) -> Result<Vec<Call>, ReadError> {
+        let mut url = self.account_url("/Calls.json");
+        url.query_pairs_mut().append_pair("From", from).append_pair("To", to);
+        let page: CallPage = self.read(url).await?;
+        Ok(page.calls)
+    }
+}

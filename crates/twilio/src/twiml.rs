@@ -1,0 +1,110 @@
+//! What a call says, in Twilio's markup.
+
+mod voices;
+
+use url::Url;
+
+/// Twilio's limit for the parameter `Twiml` is 4,000 characters. Counting bytes keeps below it however those are counted.
+const BYTES_MAX: usize = 4_000;
+const PART_CHARS_MAX: usize = 1_000;
+const CUT_STEP_CHARS: usize = 20;
+
+#[derive(Clone, Copy)]
+pub struct Speech<'a> {
+    pub words: &'a str,
+    /// A BCP 47 tag. Without one, or without a voice for it, the words are read as English.
+    pub locale: Option<&'a str>,
+}
+
+/// Says all parts twice, and hangs up. With an action, a key ends the speech at any time and is posted there.
+///
+/// If the whole is too long for Twilio, the longest parts lose their ends.
+pub fn announce(parts: &[Speech<'_>], action: Option<&Url>) -> String {
+    let mut chars_max = PART_CHARS_MAX;
+    loop {
+        let twiml = announcement(parts, action, chars_max);
+        if twiml.len() <= BYTES_MAX || chars_max == 0 {
+            return twiml;
+        }
+        chars_max = chars_max.saturating_sub(CUT_STEP_CHARS);
+    }
+}
+
+/// Says the words once in English, and hangs up.
+pub fn say(words: &str) -> String {
+    response(&spoken(Speech { words, locale: None }, PART_CHARS_MAX))
+}
+
+fn announcement(parts: &[Speech<'_>], action: Option<&Url>, chars_max: usize) -> String {
+    let round: String = parts.iter().map(|part| spoken(*part, chars_max)).collect();
+    let rounds = format!(r#"{round}<Pause length="1"/>{round}"#);
+    let Some(action) = action else { return response(&rounds) };
+    let action = escape(action.as_str()).replace('"', "&quot;");
+    response(&format!(
+        r#"<Gather numDigits="1" actionOnEmptyResult="false" action="{action}">{rounds}</Gather>"#
+    ))
+}
+
+fn response(verbs: &str) -> String {
+    format!(r#"<?xml version="1.0" encoding="UTF-8"?><Response>{verbs}<Hangup/></Response>"#)
+}
+
+/// Empty if there is nothing to say.
+fn spoken(speech: Speech<'_>, chars_max: usize) -> String {
+    let words: String = speech.words.chars().filter(|c| is_allowed_in_xml(*c)).take(chars_max).collect();
+    if words.trim().is_empty() {
+        return String::new();
+    }
+    let words = escape(&words);
+    match speech.locale.and_then(voices::find) {
+        Some((language, voice)) => format!(r#"<Say language="{language}" voice="{voice}">{words}</Say>"#),
+        None => format!(r#"<Say language="en-US">{words}</Say>"#),
+    }
+}
+
+/// <https://www.w3.org/TR/xml/#charsets>
+fn is_allowed_in_xml(c: char) -> bool {
+    matches!(c, '\t' | '\n' | '\r' | ' '..='\u{FFFD}' | '\u{10000}'..)
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn english(words: &str) -> Speech<'_> {
+        Speech { words, locale: None }
+    }
+
+    #[test]
+    fn everything_is_said_twice_while_a_key_counts() {
+        let parts = [english("Urgent."), english(" "), Speech { words: "Hilfe", locale: Some("de-CH") }];
+        let action: Url = "https://chat.example/key?a=1&b=2".parse().unwrap();
+        let round =
+            r#"<Say language="en-US">Urgent.</Say><Say language="de-DE" voice="Polly.Marlene">Hilfe</Say>"#;
+        let rounds = format!(r#"{round}<Pause length="1"/>{round}"#);
+        let gather = r#"<Gather numDigits="1" actionOnEmptyResult="false" action="https://chat.example/key?a=1&amp;b=2">"#;
+        let with_key = format!("<Response>{gather}{rounds}</Gather><Hangup/></Response>");
+        assert!(announce(&parts, Some(&action)).ends_with(&with_key));
+        assert!(announce(&parts, None).ends_with(&format!("<Response>{rounds}<Hangup/></Response>")));
+    }
+
+    #[test]
+    fn words_stay_text() {
+        let twiml = say("</Say><Dial>1\u{0}\u{1b}\u{FFFF} & 😀");
+        assert!(twiml.contains(">&lt;/Say&gt;&lt;Dial&gt;1 &amp; 😀</Say>"), "{twiml}");
+    }
+
+    #[test]
+    fn only_what_is_too_long_for_twilio_is_cut() {
+        for (length, is_whole) in [(200, true), (5_000, false)] {
+            let twiml = announce(&[english(&"&".repeat(length)), english("Press 1 to take it.")], None);
+            assert!(twiml.len() <= BYTES_MAX);
+            assert_eq!(twiml.matches("&amp;").count() == 2 * length, is_whole);
+            assert_eq!(twiml.matches(">Press 1 to take it.<").count(), 2);
+        }
+    }
+}
