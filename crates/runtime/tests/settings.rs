@@ -322,6 +322,33 @@ fn a_sender_is_taken_as_people_write_it() {
 }
 
 #[test]
+fn calls_come_from_their_own_number_or_else_from_a_sender_that_is_one() {
+    let with = |sender: &str, own: &str| {
+        load(&[
+            ("TWILIO_ACCOUNT_SID", ACCOUNT),
+            ("TWILIO_AUTH_TOKEN", "token"),
+            ("TWILIO_PHONE_NUMBER", sender),
+            ("TWILIO_CALL_NUMBER", own),
+        ])
+    };
+    for (sender, own, expected) in [
+        ("+14155550100", "", Some("+14155550100")),
+        ("+14155550100", "+1 (415) 555-2671", Some("+14155552671")),
+        ("MillerPlumb", "+14155552671", Some("+14155552671")),
+        ("MillerPlumb", "", None),
+        ("24365", "", None),
+    ] {
+        let SmsProviderSettings::Twilio(account) = with(sender, own).unwrap().sms_provider().unwrap() else {
+            panic!("the account is complete")
+        };
+        assert_eq!(account.call_number.as_deref(), expected, "{sender} and {own}");
+    }
+    for own in ["24365", "MillerPlumb"] {
+        assert!(refusal(with("+14155550100", own)).contains("TWILIO_CALL_NUMBER"), "{own}");
+    }
+}
+
+#[test]
 fn the_country_is_that_of_the_owner_unless_it_is_set() {
     let country =
         |variables: &[(&str, &str)]| load(variables).unwrap().notifications.default_country().to_string();

@@ -15,6 +15,7 @@ pub const SHORT_NAMES: &[(&str, &str)] = &[
     ("TWILIO_AUTH_TOKEN", "twilio.auth_token"),
     ("TWILIO_PHONE_NUMBER", "twilio.phone_number"),
     ("TWILIO_CHAT_NUMBERS", "twilio.chat_numbers"),
+    ("TWILIO_CALL_NUMBER", "twilio.call_number"),
     ("TWILIO_MESSAGING_SERVICE_SID", "twilio.messaging_service_sid"),
     ("TWILIO_API_KEY_SID", "twilio.api_key_sid"),
     ("TWILIO_API_KEY_SECRET", "twilio.api_key_secret"),

@@ -59,6 +59,8 @@ pub struct TwilioAccount {
     pub sender: SmsSender,
     /// Additional numbers in E.164 form, excluding the sender's.
     pub chat_numbers: Vec<String>,
+    /// Where calls come from, in E.164 form: `TWILIO_CALL_NUMBER`, or else the sender if that is such a number.
+    pub call_number: Option<String>,
     pub api_base_url: Url,
     /// For a whole request.
     pub request_timeout: Duration,
@@ -99,6 +101,14 @@ impl SmsSender {
             Some(Self::SenderId(text.to_owned()))
         } else {
             None
+        }
+    }
+
+    /// `None` for a short code too.
+    fn full_number(&self) -> Option<String> {
+        match self {
+            Self::PhoneNumber(number) if number.starts_with('+') => Some(number.clone()),
+            Self::PhoneNumber(_) | Self::SenderId(_) | Self::MessagingService(_) => None,
         }
     }
 }
@@ -180,6 +190,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
         auth_token,
         api_key,
         chat_numbers: chat_numbers(settings, &sender)?,
+        call_number: call_number(settings, &sender)?,
         sender,
         api_base_url: twilio.api_base_url.clone(),
         request_timeout: twilio.request_timeout(),
@@ -203,6 +214,15 @@ fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, 
         }
     }
     Ok(numbers)
+}
+
+fn call_number(settings: &Settings, sender: &SmsSender) -> Result<Option<String>, Missing> {
+    let Some(written) = &settings.twilio.call_number else { return Ok(sender.full_number()) };
+    let read = SmsSender::read(written, settings.notifications.chosen_country());
+    match read.as_ref().and_then(SmsSender::full_number) {
+        Some(number) => Ok(Some(number)),
+        None => missing("twilio.call_number", "expected a Twilio number with + and country code"),
+    }
 }
 
 fn missing<T>(key: &'static str, detail: &'static str) -> Result<T, Missing> {

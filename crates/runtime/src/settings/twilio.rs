@@ -23,6 +23,8 @@ pub struct TwilioSettings {
     /// Additional numbers, so that each chat gets its own thread on a recipient's phone.
     #[serde(deserialize_with = "values::list")]
     pub chat_numbers: Vec<String>,
+    /// Where calls come from, if not from `phone_number`.
+    pub call_number: Option<String>,
     /// A Messaging Service to send through instead of one number: `MG` and 32 hexadecimal digits.
     pub messaging_service_sid: Option<String>,
     /// An API key to send with instead of the token: `SK` and 32 hexadecimal digits.
