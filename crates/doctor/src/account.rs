@@ -10,7 +10,7 @@ const ACCOUNT: &str = "Twilio account";
 const CALLBACKS: &str = "Twilio callbacks";
 pub(crate) const SENDER: &str = "Twilio sender";
 
-fn client(account: &TwilioAccount) -> Result<Client, BuildError> {
+pub(crate) fn client(account: &TwilioAccount) -> Result<Client, BuildError> {
     let auth = account.api_key.as_ref().map_or_else(
         || Auth::AuthToken(account.auth_token.clone()),
         |key| Auth::ApiKey { sid: key.sid.clone(), secret: key.secret.clone() },

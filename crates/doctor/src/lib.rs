@@ -7,6 +7,7 @@ mod account;
 mod addresses;
 mod alerts;
 mod backups;
+mod calls;
 mod content;
 mod customers;
 mod files;
@@ -128,6 +129,7 @@ impl Doctor {
         checks.push(self.broker(bus).await);
         checks.extend(self.settings());
         checks.extend(self.sms().await);
+        checks.extend(self.calls(store).await);
         checks.extend(self.mail().await);
         checks.push(self.alerts(store).await);
         checks.extend(self.content(store, now).await);

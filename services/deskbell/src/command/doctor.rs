@@ -47,6 +47,9 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
         checks.extend(doctor.try_addresses().await);
     }
     checks.extend(doctor.sms().await);
+    if let Ok(store) = &store {
+        checks.extend(doctor.calls(store).await);
+    }
     checks.extend(doctor.mail().await);
     if let Ok(store) = &store {
         checks.push(doctor.alerts(store).await);

@@ -1,0 +1,98 @@
+//! Checks whether phones can be called about urgent chats.
+
+use deskbell_runtime::settings::{SmsProviderSettings, TwilioAccount};
+use deskbell_store::Store;
+use deskbell_twilio::Capabilities;
+
+use crate::{Check, Doctor, account};
+
+const CALLS: &str = "Calls";
+const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a number of your Twilio account that can make calls.";
+const UNSEEN: &str = "Not visible from here: a trial account calls verified numbers only, and each country has to be \
+                      allowed in Twilio's console, under Voice, Geo permissions.";
+
+/// What Twilio says of the number that calls come from.
+#[derive(Clone, Copy, Debug)]
+enum Number {
+    Owned(Capabilities),
+    Foreign,
+    /// An API key may be allowed to call but not to list numbers.
+    Unknown,
+}
+
+impl Doctor {
+    /// `None` if nobody is to be called, or if this process cannot know the account.
+    pub async fn calls(&self, store: &Store) -> Option<Check> {
+        store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
+        match self.sms.as_ref().ok()? {
+            SmsProviderSettings::DryRun { .. } if !self.knows_account => None,
+            SmsProviderSettings::DryRun { reason } => Some(
+                Check::warning(CALLS, format!("with these settings nobody is called: {reason}"))
+                    .with_remedy("Calls need a Twilio account that sends texts. Set one, or switch calls off in the panel."),
+            ),
+            SmsProviderSettings::Twilio(account) => {
+                let Some(from) = &account.call_number else {
+                    return Some(Check::failed(CALLS, "there is no number to call from").with_remedy(SET_NUMBER));
+                };
+                Some(judge(from, look_up(account, from).await, self.public.notifier_url.is_some()))
+            }
+        }
+    }
+}
+
+async fn look_up(account: &TwilioAccount, from: &str) -> Number {
+    let Ok(client) = account::client(account) else { return Number::Unknown };
+    match client.find_number(from).await {
+        Ok(Some(found)) => Number::Owned(found.capabilities),
+        Ok(None) => Number::Foreign,
+        Err(_) => Number::Unknown,
+    }
+}
+
+fn judge(from: &str, number: Number, hears_keys: bool) -> Check {
+    match number {
+        Number::Owned(capabilities) if !capabilities.voice => {
+            Check::failed(CALLS, format!("{from} cannot make calls")).with_remedy(SET_NUMBER)
+        }
+        Number::Foreign => Check::warning(
+            CALLS,
+            format!(
+                "{from} is not among the account's numbers, so it calls only if it is a verified caller ID"
+            ),
+        )
+        .with_remedy(SET_NUMBER),
+        Number::Owned(_) | Number::Unknown if !hears_keys => {
+            Check::warning(CALLS, format!("they come from {from}, but nobody can press 1 to take a chat"))
+                .with_remedy(format!(
+                    "Set PUBLIC_NOTIFIER_URL to where Twilio reaches sms-notifier. {UNSEEN}"
+                ))
+        }
+        Number::Unknown => {
+            Check::warning(CALLS, format!("Twilio does not say whether {from} can make calls"))
+                .with_remedy(format!("Look in Twilio's console, under Phone Numbers. {UNSEEN}"))
+        }
+        Number::Owned(_) => Check::ok(CALLS, format!("they come from {from}")).with_remedy(UNSEEN),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Status;
+
+    #[test]
+    fn it_names_what_keeps_a_call_from_working() {
+        let owned = |voice| Number::Owned(Capabilities { sms: true, voice });
+        for (number, hears_keys, status, remedy) in [
+            (owned(true), true, Status::Ok, "Geo permissions"),
+            (owned(true), false, Status::Warning, "PUBLIC_NOTIFIER_URL"),
+            (owned(false), false, Status::Failed, "TWILIO_CALL_NUMBER"),
+            (Number::Foreign, true, Status::Warning, "TWILIO_CALL_NUMBER"),
+            (Number::Unknown, true, Status::Warning, "Phone Numbers"),
+        ] {
+            let check = judge("+14155550100", number, hears_keys);
+            assert_eq!(check.status, status, "{number:?}");
+            assert!(check.remedy.unwrap().contains(remedy), "{number:?}");
+        }
+    }
+}
