@@ -1,5 +1,6 @@
 //! Twilio's REST API: authentication, routes and errors.
 
+mod calls;
 mod create;
 mod read;
 
@@ -95,8 +96,12 @@ pub(crate) async fn answer(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>)
             answer: "pending".to_owned(),
         });
         let fault = match (method, call.resource) {
-            ("POST", "/Messages.json") => state.faults.strike(Operation::Create, call.param("To")),
-            ("GET", "/Messages.json") => state.faults.strike(Operation::List, call.param("To")),
+            ("POST", "/Messages.json" | "/Calls.json") => {
+                state.faults.strike(Operation::Create, call.param("To"))
+            }
+            ("GET", "/Messages.json" | "/Calls.json") => {
+                state.faults.strike(Operation::List, call.param("To"))
+            }
             _ => None,
         };
         (index, fault)
@@ -123,10 +128,15 @@ async fn route(sim: &Arc<Sim>, call: &Call<'_>, request: &Request<Bytes>) -> Res
     authenticate(sim, call.account, request)?;
     let content = match (request.method().as_str(), call.resource) {
         ("POST", "/Messages.json") => return create::create(sim, call).await,
+        ("POST", "/Calls.json") => return calls::create(sim, call),
         (method, resource) if resource.contains("/Media") => {
             return crate::media::api(&mut sim.state(), method, resource).ok_or(ApiError::NOT_FOUND);
         }
         ("GET", "/Messages.json") => read::list(&sim.state(), call)?,
+        ("GET", "/Calls.json") => calls::list(&sim.state(), call)?,
+        ("GET", resource) if resource.starts_with("/Calls/") => {
+            calls::fetch(&sim.state(), call).ok_or(ApiError::NOT_FOUND)?
+        }
         ("GET", "/IncomingPhoneNumbers.json") => read::numbers(&sim.state(), call),
         ("GET", ".json") => read::account(call),
         ("GET", _) => read::message(&sim.state(), call).ok_or(ApiError::NOT_FOUND)?,

@@ -6,6 +6,7 @@ use hyper::{Request, StatusCode};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
+use crate::call::{self, SimCall};
 use crate::message::AcceptedMessage;
 use crate::server::{Reply, has_content_type, json_reply, reply};
 use crate::sim::Sim;
@@ -25,6 +26,14 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
         ("GET", ["messages"]) => {
             let messages: Vec<_> = sim.state().messages.iter().map(AcceptedMessage::from).collect();
             json!({ "messages": messages })
+        }
+        ("GET", ["calls"]) => {
+            let calls: Vec<_> = sim.state().calls.iter().map(SimCall::from).collect();
+            json!({ "calls": calls })
+        }
+        ("POST", ["calls", sid]) => {
+            let call = call::pick_up(sim, sid, parse(request)?).await;
+            json!(call.map_err(|error| (StatusCode::BAD_REQUEST, error.to_owned()))?)
         }
         ("POST", ["inbound"]) => {
             let receipt = inbound::receive(sim, parse(request)?).await;

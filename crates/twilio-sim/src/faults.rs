@@ -39,6 +39,7 @@ pub enum FaultKind {
     ApiError,
 }
 
+/// On messages and calls alike.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
     Create,
@@ -64,7 +65,7 @@ pub struct FaultSpec {
 }
 
 impl FaultSpec {
-    /// Strikes every request to create a message.
+    /// Strikes every request to create a message or a call.
     pub fn new(kind: FaultKind) -> Self {
         Self {
             kind,

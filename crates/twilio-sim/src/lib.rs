@@ -1,10 +1,11 @@
 //! A stand-in for Twilio, for tests and for trying Deskbell without an account.
 //!
-//! It serves the part of the Messages API that `deskbell-twilio` uses, posts signed webhooks, fails in scripted ways
-//! and shows the phones on a web page. It texts nobody, and stays on loopback unless told otherwise. Everything is
-//! kept in memory until it stops. It also stands in for the push service of a browser.
+//! It serves the part of Twilio's API that `deskbell-twilio` uses, posts signed webhooks, fails in scripted ways
+//! and shows the phones on a web page. It texts and calls nobody, and stays on loopback unless told otherwise.
+//! Everything is kept in memory until it stops. It also stands in for the push service of a browser.
 
 mod api;
+mod call;
 mod control;
 mod faults;
 mod inbound;
@@ -15,8 +16,10 @@ mod push;
 mod server;
 mod settings;
 mod sim;
+mod twiml;
 mod webhooks;
 
+pub use call::{PickUp, SimCall};
 pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
 pub use media::NewMedia;

@@ -1,5 +1,7 @@
 //! The page that shows the phones. It is rendered here; a small script refreshes it and sends answers.
 
+mod calls;
+
 use std::fmt::Write as _;
 
 use hyper::StatusCode;
@@ -55,7 +57,8 @@ fn fragment(sim: &Sim) -> String {
     let first = state.messages.iter().map(|message| ends(message).1).find(|company| company.starts_with('+'));
     let first = escape(first.unwrap_or_default());
     let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
-    if phones.is_empty() {
+    calls::push_latest(&mut html, &state.calls);
+    if phones.is_empty() && state.calls.is_empty() {
         html.push_str("<p class=\"none\">No SMS yet. The first one will appear here by itself.</p>");
     }
     for phone in &phones {

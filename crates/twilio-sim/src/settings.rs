@@ -68,7 +68,7 @@ pub struct Behaviour {
     pub callbacks: CallbackMode,
     /// The delay of [`CallbackMode::Late`].
     pub late_ms: u64,
-    /// How long a new outbound message is missing from lists.
+    /// How long a new outbound message or call is missing from lists.
     pub list_visibility_delay_ms: u64,
     /// The webhook for inbound messages.
     pub inbound_url: Option<String>,
@@ -90,7 +90,7 @@ impl Default for Behaviour {
     }
 }
 
-/// What happens to status callbacks on their way.
+/// What happens to status callbacks on their way. That of a call can only be lost or duplicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CallbackMode {

@@ -12,6 +12,7 @@ use secrecy::SecretString;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
+use crate::call::{self, PhoneCall, PickUp, SimCall};
 use crate::faults::{FaultSpec, Faults};
 use crate::inbound::{self, InboundReceipt, NewInbound};
 use crate::message::{AcceptedMessage, Direction, Message};
@@ -47,6 +48,7 @@ pub(crate) struct State {
     /// Pairs of a phone and the number or Messaging Service to which it has sent STOP.
     pub opt_outs: HashSet<(String, String)>,
     pub messages: Vec<Message>,
+    pub calls: Vec<PhoneCall>,
     pub requests: Vec<RequestRecord>,
     pub callbacks: Vec<CallbackRecord>,
     pub devices: Vec<Device>,
@@ -61,6 +63,7 @@ impl State {
             rules: HashMap::new(),
             opt_outs: HashSet::new(),
             messages: Vec::new(),
+            calls: Vec::new(),
             requests: Vec::new(),
             callbacks: Vec::new(),
             devices: Vec::new(),
@@ -139,6 +142,15 @@ impl SimHandle {
     /// Includes inbound messages.
     pub fn messages(&self) -> Vec<AcceptedMessage> {
         self.sim.state().messages.iter().map(AcceptedMessage::from).collect()
+    }
+
+    pub fn calls(&self) -> Vec<SimCall> {
+        self.sim.state().calls.iter().map(SimCall::from).collect()
+    }
+
+    /// Returns once the webhooks have answered or failed. Panics if there is no such call, or if it is over.
+    pub async fn pick_up(&self, sid: &str, how: PickUp) {
+        call::pick_up(&self.sim, sid, how).await.expect("the call can be picked up");
     }
 
     pub fn requests(&self) -> Vec<RequestRecord> {

@@ -23,20 +23,25 @@ pub(crate) struct Form(Vec<(String, String)>);
 
 impl Form {
     /// The fields that every webhook has.
-    pub fn about(message: &Message) -> Self {
+    pub fn new(account_sid: &str, from: &str, to: &str) -> Self {
         let mut form = Self(Vec::new());
-        form.add("AccountSid", &message.account_sid);
+        form.add("AccountSid", account_sid);
         form.add("ApiVersion", api::VERSION);
-        form.add("MessageSid", &message.sid);
-        form.add("SmsSid", &message.sid);
-        form.add("From", &message.from);
-        form.add("To", &message.to);
-        if let Some(sid) = &message.service_sid {
-            form.add("MessagingServiceSid", sid);
-        }
+        form.add("From", from);
+        form.add("To", to);
         // Twilio adds fields without notice and sends empty ones; the signature covers both.
         form.add("SimFutureField", "x y&z=1");
         form.add("FromCity", "");
+        form
+    }
+
+    pub fn about(message: &Message) -> Self {
+        let mut form = Self::new(&message.account_sid, &message.from, &message.to);
+        form.add("MessageSid", &message.sid);
+        form.add("SmsSid", &message.sid);
+        if let Some(sid) = &message.service_sid {
+            form.add("MessagingServiceSid", sid);
+        }
         form
     }
 

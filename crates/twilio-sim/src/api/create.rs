@@ -62,7 +62,7 @@ fn accept(state: &mut State, call: &Call<'_>) -> Result<(Message, CallbackMode),
     Ok((message, mode))
 }
 
-fn require(holds: bool, code: u32, message: &'static str) -> Result<(), ApiError> {
+pub(super) fn require(holds: bool, code: u32, message: &'static str) -> Result<(), ApiError> {
     if holds { Ok(()) } else { Err(ApiError::bad(code, message)) }
 }
 
@@ -79,7 +79,7 @@ fn is_validity(text: &str) -> bool {
 }
 
 /// Twilio refuses host names with an underscore.
-fn is_callback_url(text: &str) -> bool {
+pub(super) fn is_callback_url(text: &str) -> bool {
     text.parse().is_ok_and(|url: Url| {
         matches!(url.scheme(), "http" | "https") && url.host_str().is_some_and(|host| !host.contains('_'))
     })

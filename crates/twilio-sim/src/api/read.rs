@@ -8,7 +8,9 @@ use super::{ApiError, Call, FOREIGN_NUMBER, ROOT, is_phone_number};
 use crate::message::{Message, Step, strftime};
 use crate::sim::State;
 
-const INVALID_PARAMETER: ApiError = ApiError::bad(20422, "Invalid Parameter");
+pub(super) const INVALID_PARAMETER: ApiError = ApiError::bad(20422, "Invalid Parameter");
+
+pub(super) const DATE_FORMAT: &str = "%a, %d %b %Y %H:%M:%S +0000";
 
 /// Any other is refused, so that a filter which the stand-in lacks cannot seem to work.
 const LIST_PARAMS: [&str; 5] = ["To", "From", "DateSent>", "PageSize", "PageToken"];
@@ -21,8 +23,9 @@ pub(super) fn numbers(state: &State, call: &Call<'_>) -> Value {
     let sms_url = state.behaviour.inbound_url.as_deref().unwrap_or_default();
     let owned =
         call.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != FOREIGN_NUMBER);
+    let capabilities = json!({ "sms": true, "voice": true });
     let found = owned
-        .map(|number| json!({ "phone_number": number, "sms_url": sms_url, "capabilities": { "sms": true } }));
+        .map(|number| json!({ "phone_number": number, "sms_url": sms_url, "capabilities": capabilities }));
     json!({ "incoming_phone_numbers": found.as_slice() })
 }
 
@@ -74,7 +77,7 @@ fn current_view(message: &Message) -> Value {
 }
 
 pub(super) fn view(message: &Message, step: &Step, sent_at: Option<Timestamp>) -> Value {
-    let date = |at| strftime(at, "%a, %d %b %Y %H:%M:%S +0000");
+    let date = |at| strftime(at, DATE_FORMAT);
     // A Messaging Service picks the sender and counts the segments only when it queues the message.
     let is_queued = step.status != MessageStatus::Accepted;
     let segments = if is_queued { message.segments() } else { 0 };

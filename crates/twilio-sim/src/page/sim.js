@@ -1,10 +1,10 @@
-// Keeps the phones up to date and sends answers. What somebody is typing is never touched.
+// Keeps the phones up to date, sends answers and picks up calls. What somebody is typing is never touched.
 "use strict";
 
 const POLL_MS = 1000;
 
 const another = document.querySelector("#another form");
-const threadOf = ({ dataset }) => `${dataset.number} ${dataset.company}`;
+const threadOf = ({ dataset }) => dataset.call ?? `${dataset.number} ${dataset.company}`;
 
 async function refresh() {
   const answer = await fetch("/phones");
@@ -62,6 +62,19 @@ async function send(form) {
 document.addEventListener("submit", (event) => {
   event.preventDefault();
   send(event.target).catch(() => {});
+});
+
+async function pickUp(button) {
+  await fetch(`/control/calls/${button.closest(".call").dataset.call}`, {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: button.value,
+  });
+  await refresh();
+}
+
+document.addEventListener("click", ({ target }) => {
+  if (target.matches(".call button")) pickUp(target).catch(() => {});
 });
 
 async function poll() {

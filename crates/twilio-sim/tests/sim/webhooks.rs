@@ -16,21 +16,21 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use crate::setup::{DEADLINE, FROM, OTHER, TO, TOKEN, client, inbound, send, start_with, text};
 
 /// Signatures are made for this address; `callback_target` takes the posts to the receiver.
-const PUBLIC: &str = "https://chat.localhost";
+pub const PUBLIC: &str = "https://chat.localhost";
 
-struct Post {
-    is_genuine: bool,
-    params: Vec<(String, String)>,
+pub struct Post {
+    pub is_genuine: bool,
+    pub params: Vec<(String, String)>,
 }
 
-struct Stage {
-    sim: SimHandle,
+pub struct Stage {
+    pub sim: SimHandle,
     posts: UnboundedReceiver<Post>,
 }
 
 impl Stage {
     /// The receiver answers every post with `twiml`.
-    async fn start(twiml: &'static str) -> Self {
+    pub async fn start(twiml: &'static str) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let sim = start_with(|settings| {
             settings.callback_target = format!("http://{}", listener.local_addr().unwrap()).parse().ok();
@@ -52,7 +52,7 @@ impl Stage {
         client(&self.sim).create_message(&NewMessage { status_callback, ..text(to, "Hi") }).await.unwrap();
     }
 
-    async fn next(&mut self) -> Post {
+    pub async fn next(&mut self) -> Post {
         tokio::time::timeout(DEADLINE, self.posts.recv()).await.unwrap().unwrap()
     }
 

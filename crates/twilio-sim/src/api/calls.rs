@@ -1,0 +1,95 @@
+//! Creating and reading phone calls. Broken TwiML is refused at once, where Twilio would fail during the call.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_twilio::CallStatus;
+use hyper::StatusCode;
+use serde_json::{Value, json};
+use tokio::time::Instant;
+
+use super::create::{is_callback_url, require};
+use super::read::{DATE_FORMAT, INVALID_PARAMETER};
+use super::{ApiError, Call, FOREIGN_NUMBER, is_phone_number};
+use crate::call::{PhoneCall, watch};
+use crate::message::strftime;
+use crate::server::{Reply, json_reply};
+use crate::sim::{Sim, State};
+use crate::twiml::Script;
+
+const PAGE_SIZE: usize = 50;
+
+pub(super) fn create(sim: &Arc<Sim>, request: &Call<'_>) -> Result<Reply, ApiError> {
+    let timeout = seconds(request, "Timeout", 60, 600)?;
+    let time_limit = seconds(request, "TimeLimit", 14_400, 14_400)?;
+    let mut state = sim.state();
+    let call = accept(&mut state, request)?;
+    let content = view(&PhoneCall { status: CallStatus::Queued, ..call.clone() });
+    state.calls.push(call);
+    watch(sim, state.calls.len() - 1, timeout, time_limit);
+    Ok(json_reply(StatusCode::CREATED, &content))
+}
+
+fn seconds(request: &Call<'_>, name: &str, default: u64, max: u64) -> Result<Duration, ApiError> {
+    let seconds = request.param(name).map_or(Some(default), |text| text.parse().ok());
+    seconds.filter(|seconds| (1..=max).contains(seconds)).map(Duration::from_secs).ok_or(INVALID_PARAMETER)
+}
+
+fn accept(state: &mut State, request: &Call<'_>) -> Result<PhoneCall, ApiError> {
+    let to = request.param("To").ok_or(ApiError::bad(21201, "No 'To' number is specified."))?;
+    require(is_phone_number(to), 21211, "The 'To' number is not a valid phone number.")?;
+    let from = request.param("From").ok_or(ApiError::bad(21213, "A 'From' number is required."))?;
+    require(is_phone_number(from), 21212, "The 'From' number is not a valid phone number.")?;
+    require(from != FOREIGN_NUMBER, 21210, "The 'From' number is not verified for this account.")?;
+    let twiml = request.param("Twiml").ok_or(ApiError::bad(21205, "The 'Twiml' parameter is required."))?;
+    require(twiml.chars().count() <= 4_000, 32018, "The TwiML exceeds the 4000 character limit.")?;
+    let script = Script::read(twiml, None).ok_or(ApiError::bad(12100, "The TwiML cannot be parsed."))?;
+    let status_callback = request.param("StatusCallback");
+    require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
+    Ok(PhoneCall {
+        sid: state.new_sid().replace("SM", "CA"),
+        account_sid: request.account.to_owned(),
+        from: from.to_owned(),
+        to: to.to_owned(),
+        status: CallStatus::Ringing,
+        said: script.said,
+        replies: Vec::new(),
+        action: script.action,
+        status_callback: status_callback.map(str::to_owned),
+        created_at: SystemClock.now(),
+        listed_from: Instant::now() + Duration::from_millis(state.behaviour.list_visibility_delay_ms),
+    })
+}
+
+pub(super) fn fetch(state: &State, request: &Call<'_>) -> Option<Value> {
+    let sid = request.resource.strip_prefix("/Calls/")?.strip_suffix(".json")?;
+    state.calls.iter().rfind(|call| call.sid == sid && call.account_sid == request.account).map(view)
+}
+
+/// Newest first, and only the first page. A filter that the stand-in lacks is refused.
+pub(super) fn list(state: &State, request: &Call<'_>) -> Result<Value, ApiError> {
+    if request.params.keys().any(|name| name != "To" && name != "From") {
+        return Err(INVALID_PARAMETER);
+    }
+    let matching = state.calls.iter().rev().filter(|call| {
+        call.account_sid == request.account
+            && request.param("To").is_none_or(|to| to == call.to)
+            && request.param("From").is_none_or(|from| from == call.from)
+            && call.listed_from <= Instant::now()
+    });
+    let calls: Vec<Value> = matching.take(PAGE_SIZE).map(view).collect();
+    Ok(json!({ "calls": calls, "page_size": PAGE_SIZE }))
+}
+
+fn view(call: &PhoneCall) -> Value {
+    json!({
+        "sid": call.sid,
+        "account_sid": call.account_sid,
+        "direction": "outbound-api",
+        "from": call.from,
+        "to": call.to,
+        "status": call.status.as_str(),
+        "date_created": strftime(call.created_at, DATE_FORMAT),
+    })
+}

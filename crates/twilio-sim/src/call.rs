@@ -1,0 +1,169 @@
+//! A phone call, and what happens when somebody picks it up or nobody does.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_twilio::CallStatus::{self, Busy, Completed, InProgress, NoAnswer, Ringing};
+use serde::{Deserialize, Serialize};
+use tokio::time::Instant;
+use url::Url;
+
+use crate::settings::CallbackMode;
+use crate::sim::{CallbackRecord, Sim};
+use crate::twiml::Script;
+use crate::webhooks::Form;
+
+/// Said before hanging up, if the action fails or answers with no TwiML.
+const APPLICATION_ERROR: &str = "An application error has occurred.";
+
+#[derive(Clone)]
+pub(crate) struct PhoneCall {
+    pub sid: String,
+    pub account_sid: String,
+    pub from: String,
+    pub to: String,
+    pub status: CallStatus,
+    pub said: String,
+    pub replies: Vec<String>,
+    /// Where the next key is posted.
+    pub action: Option<Url>,
+    pub status_callback: Option<String>,
+    pub created_at: Timestamp,
+    pub listed_from: Instant,
+}
+
+impl PhoneCall {
+    pub fn is_over(&self) -> bool {
+        !matches!(self.status, Ringing | InProgress)
+    }
+
+    fn form(&self) -> Form {
+        let mut form = Form::new(&self.account_sid, &self.from, &self.to);
+        form.add("CallSid", &self.sid);
+        form.add("CallStatus", self.status.as_str());
+        form.add("Direction", "outbound-api");
+        form
+    }
+}
+
+/// A call as tests and `/control/calls` see it.
+#[derive(Clone, Debug, Serialize)]
+pub struct SimCall {
+    pub sid: String,
+    pub to: String,
+    pub from: String,
+    pub status: String,
+    /// The words of one round, joined by spaces.
+    pub said: String,
+    /// What was said after each key.
+    pub replies: Vec<String>,
+}
+
+impl From<&PhoneCall> for SimCall {
+    fn from(call: &PhoneCall) -> Self {
+        Self {
+            sid: call.sid.clone(),
+            to: call.to.clone(),
+            from: call.from.clone(),
+            status: call.status.as_str().to_owned(),
+            said: call.said.clone(),
+            replies: call.replies.clone(),
+        }
+    }
+}
+
+/// In a call that is already in progress, all but a key hang up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PickUp {
+    Press(char),
+    Voicemail,
+    RingOut,
+    Busy,
+}
+
+/// Ends the call if it still rings after `timeout`, or still lasts `time_limit` later.
+pub(crate) fn watch(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit: Duration) {
+    let shared = Arc::clone(sim);
+    sim.spawn(async move {
+        tokio::time::sleep(timeout).await;
+        end(&shared, index, Ringing, NoAnswer).await;
+        tokio::time::sleep(time_limit).await;
+        end(&shared, index, InProgress, Completed).await;
+    });
+}
+
+pub(crate) async fn pick_up(sim: &Sim, sid: &str, how: PickUp) -> Result<SimCall, &'static str> {
+    let (index, status) = {
+        let state = sim.state();
+        let index = state.calls.iter().position(|call| call.sid == sid && !call.is_over());
+        let index = index.ok_or("there is no such call, or it is over")?;
+        (index, state.calls[index].status.clone())
+    };
+    match how {
+        PickUp::Press(key @ ('0'..='9' | '*' | '#')) => press(sim, index, key).await,
+        PickUp::Press(_) => return Err("a phone has the keys 0 to 9, * and #"),
+        PickUp::RingOut if status == Ringing => end(sim, index, status, NoAnswer).await,
+        PickUp::Busy if status == Ringing => end(sim, index, status, Busy).await,
+        PickUp::Voicemail | PickUp::RingOut | PickUp::Busy => end(sim, index, status, Completed).await,
+    }
+    Ok(SimCall::from(&sim.state().calls[index]))
+}
+
+async fn press(sim: &Sim, index: usize, key: char) {
+    let (action, mut form) = {
+        let mut state = sim.state();
+        let call = &mut state.calls[index];
+        if call.is_over() {
+            return;
+        }
+        call.status = InProgress;
+        (call.action.take(), call.form())
+    };
+    if let Some(action) = action {
+        form.add("Digits", key);
+        let Script { said, action } = ask(sim, &action, &form).await;
+        let mut state = sim.state();
+        let call = &mut state.calls[index];
+        call.replies.push(said);
+        call.action = action;
+        if call.action.is_some() {
+            return;
+        }
+    }
+    end(sim, index, InProgress, Completed).await;
+}
+
+async fn ask(sim: &Sim, action: &Url, form: &Form) -> Script {
+    let script = match sim.webhooks.post(action.as_str(), form, false).await {
+        Some((200..=299, twiml)) => Script::read(&twiml, Some(action)),
+        _ => None,
+    };
+    script.unwrap_or_else(|| Script { said: APPLICATION_ERROR.to_owned(), action: None })
+}
+
+/// Does nothing unless the call still has the status `from`.
+async fn end(sim: &Sim, index: usize, from: CallStatus, to: CallStatus) {
+    let (call, mode) = {
+        let mut state = sim.state();
+        if state.calls[index].status != from {
+            return;
+        }
+        state.calls[index].status = to;
+        let call = state.calls[index].clone();
+        let mode = state.rules.get(&call.to).and_then(|rule| rule.callbacks);
+        (call, mode.unwrap_or(state.behaviour.callbacks))
+    };
+    let Some(url) = &call.status_callback else { return };
+    let times = match mode {
+        CallbackMode::Lost => 0,
+        CallbackMode::Duplicated => 2,
+        _ => 1,
+    };
+    let form = call.form();
+    for _ in 0..times {
+        let answer = sim.webhooks.post(url, &form, false).await.map(|(status, _)| status);
+        sim.state().callbacks.push(CallbackRecord { forged: false, answer });
+    }
+}

@@ -1,0 +1,127 @@
+//! Reads the TwiML of a call. Verbs that the stand-in lacks are refused, so that they cannot seem to work.
+
+use url::Url;
+
+const ENTITIES: [(&str, char); 5] =
+    [("amp;", '&'), ("lt;", '<'), ("gt;", '>'), ("quot;", '"'), ("apos;", '\'')];
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Script {
+    /// The words up to the first pause after them.
+    pub said: String,
+    /// Where a key is posted.
+    pub action: Option<Url>,
+}
+
+impl Script {
+    /// `source` is the address that answered with the document. `None` if the document is not valid.
+    pub fn read(twiml: &str, source: Option<&Url>) -> Option<Self> {
+        let mut rest = twiml.trim();
+        if rest.starts_with("<?xml ") {
+            rest = rest.split_once("?>")?.1;
+        }
+        let mut reader = Reader { source, ..Reader::default() };
+        while !rest.is_empty() {
+            let (text, markup) = rest.split_once('<')?;
+            let (tag, after) = markup.split_once('>')?;
+            reader.text(text)?;
+            reader.tag(tag)?;
+            rest = after;
+        }
+        (reader.has_begun && reader.open.is_empty())
+            .then(|| Self { said: reader.said.join(" "), action: reader.action })
+    }
+}
+
+#[derive(Default)]
+struct Reader<'a> {
+    source: Option<&'a Url>,
+    open: Vec<&'a str>,
+    has_begun: bool,
+    is_round_over: bool,
+    said: Vec<String>,
+    action: Option<Url>,
+}
+
+impl<'a> Reader<'a> {
+    fn text(&mut self, text: &str) -> Option<()> {
+        if self.open.last() != Some(&"Say") {
+            return text.trim().is_empty().then_some(());
+        }
+        let words = unescape(text)?;
+        if !self.is_round_over {
+            self.said.push(words);
+        }
+        Some(())
+    }
+
+    fn tag(&mut self, tag: &'a str) -> Option<()> {
+        if let Some(name) = tag.strip_prefix('/') {
+            return (self.open.pop() == Some(name)).then_some(());
+        }
+        let inside = tag.trim_end_matches('/');
+        let (name, attributes) = inside.split_once(' ').unwrap_or((inside, ""));
+        let attributes = read_attributes(attributes)?;
+        match (self.open.last().copied(), name) {
+            (None, "Response") if !self.has_begun => self.has_begun = true,
+            (Some("Response"), "Gather") => {
+                let action = attributes.iter().find(|(name, _)| *name == "action");
+                let action = action.map_or("", |(_, value)| value.as_str());
+                self.action = Some(Url::options().base_url(self.source).parse(action).ok()?);
+            }
+            (Some("Response" | "Gather"), "Pause") => self.is_round_over = !self.said.is_empty(),
+            (Some("Response" | "Gather"), "Say") | (Some("Response"), "Hangup") => {}
+            _ => return None,
+        }
+        if !tag.ends_with('/') {
+            self.open.push(name);
+        }
+        Some(())
+    }
+}
+
+fn read_attributes(mut rest: &str) -> Option<Vec<(&str, String)>> {
+    let mut attributes = Vec::new();
+    while !rest.trim().is_empty() {
+        let (name, quoted) = rest.split_once("=\"")?;
+        let (value, after) = quoted.split_once('"')?;
+        attributes.push((name.trim(), unescape(value)?));
+        rest = after;
+    }
+    Some(attributes)
+}
+
+/// `None` if the text has a bare `&`, or a character that XML forbids.
+fn unescape(text: &str) -> Option<String> {
+    let mut pieces = text.split('&');
+    let mut plain = pieces.next()?.to_owned();
+    for piece in pieces {
+        let (meant, after) =
+            ENTITIES.iter().find_map(|(name, meant)| Some((*meant, piece.strip_prefix(*name)?)))?;
+        plain.push(meant);
+        plain.push_str(after);
+    }
+    let is_allowed = |c: char| matches!(c, '\t' | '\n' | '\r' | ' '..='\u{FFFD}' | '\u{10000}'..);
+    plain.chars().all(is_allowed).then_some(plain)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_twilio_could_not_run_is_refused() {
+        assert_eq!(Script::read("<Response/>", None), Some(Script::default()));
+        for twiml in [
+            "",
+            "<Say>Hi</Say>",
+            "<Response><Say>Hi</Response>",
+            "<Response><Say>A & B</Say></Response>",
+            "<Response><Say>\u{1b}</Say></Response>",
+            "<Response><Gather><Hangup/></Gather></Response>",
+            "<Response><Gather action=\"/key\"/></Response>",
+        ] {
+            assert_eq!(Script::read(twiml, None), None, "{twiml}");
+        }
+    }
+}
