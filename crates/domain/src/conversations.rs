@@ -1,5 +1,6 @@
 //! A customer's conversation with the company: its states, and what the words in it mean.
 
+pub mod auto_answer;
 pub mod body;
 pub mod files;
 pub mod quick_reply;

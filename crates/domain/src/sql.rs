@@ -103,6 +103,7 @@ macro_rules! enums {
 
 enums! {
     conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
+    conversations::auto_answer::AutoKind
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     people::recipient::DisabledReason people::recipient::RecipientRole people::user::UserRole
 }

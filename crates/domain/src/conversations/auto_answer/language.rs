@@ -1,0 +1,120 @@
+//! The standard texts, and how each language names a day and a time.
+
+use super::AutoKind;
+
+pub(super) struct Language {
+    pub(super) tag: &'static str,
+    closed: &'static str,
+    urgent: &'static str,
+    late: &'static str,
+    /// Ends each of the three.
+    call: &'static str,
+    pub(super) today: &'static str,
+    pub(super) tomorrow: &'static str,
+    /// From Monday.
+    pub(super) weekdays: [&'static str; 7],
+    /// For `strftime`, as is `time`.
+    pub(super) date: &'static str,
+    /// `None` follows the clock of the company's country.
+    pub(super) time: Option<&'static str>,
+}
+
+pub fn language_tags() -> [&'static str; 6] {
+    LANGUAGES.each_ref().map(|language| language.tag)
+}
+
+impl Language {
+    /// The first of these BCP 47 tags that has texts, or else English.
+    pub(super) fn of(locales: [Option<&str>; 2]) -> &'static Self {
+        let known = |locale: &str| {
+            let tag = locale.split(['-', '_']).next()?;
+            LANGUAGES.iter().find(|language| language.tag.eq_ignore_ascii_case(tag))
+        };
+        locales.into_iter().flatten().find_map(known).unwrap_or(&LANGUAGES[0])
+    }
+
+    pub(super) fn standard(&self, kind: AutoKind) -> String {
+        let words = match kind {
+            AutoKind::Closed => self.closed,
+            AutoKind::Urgent => self.urgent,
+            AutoKind::Late => self.late,
+        };
+        format!("{words} {}", self.call)
+    }
+}
+
+#[rustfmt::skip]
+static LANGUAGES: [Language; 6] = [
+    Language {
+        tag: "en",
+        closed: "We are closed now and open again {opens}. Your message is here and will be answered then.",
+        urgent: "We are being texted now, day or night.",
+        late: "Nobody could answer yet, sorry. Your message is not lost, and you need not keep this page open.",
+        call: "If it cannot wait, call {phone}.",
+        today: "today",
+        tomorrow: "tomorrow",
+        weekdays: ["on Monday", "on Tuesday", "on Wednesday", "on Thursday", "on Friday", "on Saturday", "on Sunday"],
+        date: "on %-d %B",
+        time: None,
+    },
+    Language {
+        tag: "es",
+        closed: "Ahora estamos cerrados y volvemos a abrir {opens}. Tu mensaje ha llegado y lo responderemos entonces.",
+        urgent: "Nos están avisando ahora mismo, sea de día o de noche.",
+        late: "Lo sentimos, nadie ha podido responder todavía. Tu mensaje no se ha perdido y no hace falta que dejes esta página abierta.",
+        call: "Si no puede esperar, llama al {phone}.",
+        today: "hoy",
+        tomorrow: "mañana",
+        weekdays: ["el lunes", "el martes", "el miércoles", "el jueves", "el viernes", "el sábado", "el domingo"],
+        date: "el %-d/%-m",
+        time: Some("a las %H:%M"),
+    },
+    Language {
+        tag: "fr",
+        closed: "Nous sommes fermés et rouvrons {opens}. Votre message est bien arrivé et nous y répondrons à ce moment-là.",
+        urgent: "Nous sommes prévenus en ce moment même, de jour comme de nuit.",
+        late: "Désolés, personne n’a encore pu répondre. Votre message n’est pas perdu et vous n’avez pas besoin de garder cette page ouverte.",
+        call: "Si cela ne peut pas attendre, appelez le {phone}.",
+        today: "aujourd’hui",
+        tomorrow: "demain",
+        weekdays: ["lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche"],
+        date: "le %d/%m",
+        time: Some("à %-H h %M"),
+    },
+    Language {
+        tag: "de",
+        closed: "Wir haben gerade geschlossen und öffnen wieder {opens}. Ihre Nachricht ist angekommen und wird dann beantwortet.",
+        urgent: "Wir werden gerade benachrichtigt, bei Tag und Nacht.",
+        late: "Leider konnte noch niemand antworten. Ihre Nachricht geht nicht verloren, und Sie müssen diese Seite nicht geöffnet lassen.",
+        call: "Wenn es nicht warten kann, rufen Sie {phone} an.",
+        today: "heute",
+        tomorrow: "morgen",
+        weekdays: ["am Montag", "am Dienstag", "am Mittwoch", "am Donnerstag", "am Freitag", "am Samstag", "am Sonntag"],
+        date: "am %-d.%-m.",
+        time: Some("um %-H:%M Uhr"),
+    },
+    Language {
+        tag: "pt",
+        closed: "Estamos fechados agora e voltamos a abrir {opens}. Sua mensagem chegou e será respondida então.",
+        urgent: "Estamos sendo avisados agora, de dia ou de noite.",
+        late: "Desculpe, ninguém pôde responder ainda. Sua mensagem não se perdeu e você não precisa manter esta página aberta.",
+        call: "Se não puder esperar, ligue para {phone}.",
+        today: "hoje",
+        tomorrow: "amanhã",
+        weekdays: ["na segunda-feira", "na terça-feira", "na quarta-feira", "na quinta-feira", "na sexta-feira", "no sábado", "no domingo"],
+        date: "em %d/%m",
+        time: Some("às %H:%M"),
+    },
+    Language {
+        tag: "ar",
+        closed: "نحن مغلقون الآن ونفتح من جديد {opens}. وصلت رسالتك وسنرد عليها حينها.",
+        urgent: "يجري تنبيهنا الآن، ليلًا أو نهارًا.",
+        late: "عذرًا، لم يتمكن أحد من الرد بعد. رسالتك محفوظة ولا حاجة لإبقاء هذه الصفحة مفتوحة.",
+        call: "إذا كان الأمر لا يحتمل الانتظار، فاتصل على {phone}.",
+        today: "اليوم",
+        tomorrow: "غدًا",
+        weekdays: ["يوم الاثنين", "يوم الثلاثاء", "يوم الأربعاء", "يوم الخميس", "يوم الجمعة", "يوم السبت", "يوم الأحد"],
+        date: "يوم %-d/%-m",
+        time: Some("الساعة %H:%M"),
+    },
+];
