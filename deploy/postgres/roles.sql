@@ -39,7 +39,7 @@ GRANT SELECT, INSERT, UPDATE (beat_at) ON heartbeats TO chat_api, admin_api, sms
 -- in an agent's name, nor change a visitor's token.
 GRANT SELECT, INSERT, UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, closed_at, unassigned_due_at, unassigned_repeat,
-    seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone
+    seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone, auto_due_at
 ) ON conversations TO chat_api;
 GRANT SELECT, INSERT (
     conversation_id, seq, id, author, client_message_id, body, created_at, via, files
@@ -102,6 +102,7 @@ GRANT DELETE, SELECT (
     unassigned_due_at, unassigned_repeat, seen_by_agent, known_email, known_phone, added_due_at, unreached_seq,
     name, email, phone, is_blocked, hand_over_id, handed_over_by
 ) ON conversations TO admin_api;
+GRANT SELECT (auto_due_at), UPDATE (auto_due_at) ON conversations TO admin_api;
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
 GRANT UPDATE (files) ON messages TO admin_api;

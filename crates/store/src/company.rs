@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::company::site::SiteSettings;
+use deskbell_domain::conversations::auto_answer::{AutoAnswers, AutoRules};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 
 use crate::backend::methods;
@@ -15,6 +17,14 @@ use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
 
 methods! {
     in company:
+
+    /// With the version of the automatic answers, which is 0 until they are changed.
+    pub read auto_rules(default_country: Country) -> (AutoRules, i64) = auto_rules::read;
+    /// Returns the new version, or `None` if `version` is stale.
+    pub change change_auto_answers(answers: &AutoAnswers, version: i64, entry: &AuditEntry) -> Option<i64>
+        = auto_rules::change;
+    /// Does nothing if some are stored.
+    pub change seed_auto_answers(answers: &AutoAnswers, now: Timestamp) -> () = auto_rules::seed;
 
     pub read quick_replies() -> VersionedReplies = quick_replies::read;
     pub change change_quick_replies(replies: &QuickReplies, version: i64, entry: &AuditEntry) -> Option<i64>

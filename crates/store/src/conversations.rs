@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::auto_answer::AutoRules;
 use deskbell_domain::conversations::search::Hit;
 use deskbell_domain::notices::network::{DailySecret, EmergencyShare};
 use deskbell_domain::people::token::TokenHash;
@@ -15,7 +16,8 @@ use crate::ingest::{Batch, Committed};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{
     AddedPlan, Assignee, Changed, Contact, Conversation, ConversationChange, ConversationCounts,
-    ConversationFilter, FollowUp, HandOver, MessagePage, NewEmergency, NewReply, Preview, Replied, WaitPlan,
+    ConversationFilter, FollowUp, HandOver, Message, MessagePage, NewEmergency, NewReply, Preview, Replied,
+    WaitPlan,
 };
 use crate::model::event::OutboxEvent;
 use crate::model::live::{FirstAnswer, LiveView};
@@ -30,6 +32,12 @@ const VIEWS_MAX: usize = 5_000;
 
 methods! {
     in conversations:
+
+    /// The latest first: what is long overdue will not be said anyway.
+    pub read auto_answers_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = auto_answers::due;
+    /// Stores the automatic answer that is due, if any, and the time of the next look.
+    pub change answer_automatically(id: ConversationId, rules: &AutoRules, clock: &dyn Clock) -> Option<Message>
+        = auto_answers::look;
 
     /// Each with the time it was blocked, newest first.
     pub read blocked_numbers() -> Vec<(String, Timestamp)> = blocking::numbers;

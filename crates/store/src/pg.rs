@@ -91,7 +91,7 @@ pub(crate) fn containing(letters: &[Vec<char>]) -> String {
 
 /// SQL before and after the search text. Matches conversations with all its words, the last one as a prefix.
 pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = Some((
-    "conversations.id IN (SELECT conversation_id FROM messages WHERE to_tsvector('simple', body) \
+    "conversations.id IN (SELECT conversation_id FROM messages WHERE auto IS NULL AND to_tsvector('simple', body) \
      @@ to_tsquery('simple', nullif(plainto_tsquery('simple', ",
     ")::text, '') || ':*'))",
 ));

@@ -43,6 +43,7 @@ diesel::table! {
         is_blocked -> Bool,
         hand_over_id -> Nullable<Id>,
         handed_over_by -> Nullable<Id>,
+        auto_due_at -> Nullable<Instant>,
     }
 }
 
@@ -60,6 +61,7 @@ diesel::table! {
         recipient_id -> Nullable<Id>,
         via -> Nullable<Text>,
         files -> Nullable<Text>,
+        auto -> Nullable<Text>,
     }
 }
 

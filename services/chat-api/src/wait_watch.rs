@@ -90,7 +90,7 @@ pub fn look_at(
 
 /// Like `look_at`, for messages added since the last notice.
 fn look_at_added(
-    AddedMessages { waiting, told_seq, is_reminder_due }: &AddedMessages,
+    AddedMessages { waiting, told_unread, is_reminder_due, .. }: &AddedMessages,
     settings: &NotificationSettings,
     clock: &dyn Clock,
     now: Timestamp,
@@ -99,7 +99,7 @@ fn look_at_added(
     let Some(wait) = wait_of(waiting, first) else { return Default::default() };
     let words = AddedWords {
         since: first.created_at.min(now),
-        told_unread: u32::try_from(told_seq - waiting.conversation.seen_by_agent).unwrap_or(0),
+        told_unread: *told_unread,
         is_reminder_due: *is_reminder_due,
     };
     let look = wait.look_at_added(words, settings, now);

@@ -71,7 +71,7 @@ impl Room {
         self.last_seq = Some(message.seq);
         self.tell(message.seq, RoomEvent::Message(message), encoder);
         // An answer implies that the agent has seen earlier messages, and any message reopens the conversation.
-        if message.author == Author::Agent {
+        if message.author == Author::Agent && message.auto.is_none() {
             self.advance_seen(Author::Agent, message.seq, encoder);
         }
         if self.state.closed {

@@ -71,6 +71,7 @@ fn message(seq: i64) -> Message {
         created_at: Timestamp::default(),
         recipient_id: None,
         by_text: None,
+        auto: None,
     }
 }
 

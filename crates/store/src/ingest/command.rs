@@ -2,6 +2,7 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
+use deskbell_domain::conversations::auto_answer;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::reminders::{rings_as_urgent, stays_urgent};
@@ -135,6 +136,7 @@ pub(crate) struct ConversationState {
     pub(crate) last_message_at: Timestamp,
     pub(crate) unassigned_due_at: Option<Timestamp>,
     pub(crate) added_due_at: Option<Timestamp>,
+    pub(crate) auto_due_at: Option<Timestamp>,
     pub(crate) is_blocked: bool,
 }
 
@@ -207,14 +209,16 @@ fn decide_append(
         created_at: command.now,
         recipient_id: None,
         by_text: command.by_text,
+        auto: None,
     };
     state.last_message_at = state.last_message_at.max(command.now);
     // An emergency that nobody has taken is still reported.
     let is_over = command.is_over && state.status == ConversationStatus::Open;
     state.urgent_since = state.urgent_since.filter(|_| !is_over);
     let added_before = state.added_due_at;
+    let auto_due_at = auto_due_at(command.by_text, command.now);
     if command.needs_answer && !state.is_blocked {
-        wait(state, command.now);
+        wait(state, command.now, auto_due_at);
     }
     plan.created_at = plan.created_at.max(command.now);
     if let Some(event) =
@@ -222,6 +226,7 @@ fn decide_append(
     {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
+        state.auto_due_at = auto_due_at.or(state.auto_due_at);
         // This message gets a notice of its own.
         state.added_due_at = added_before;
         plan.events.push(event.into_event(message.seq));
@@ -231,8 +236,13 @@ fn decide_append(
     Ok(Ingested::Created(message))
 }
 
+/// Automatic answers stand only in the window, so a message by SMS causes none.
+fn auto_due_at(by_text: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp> {
+    by_text.is_none().then(|| now.plus(auto_answer::PAUSE))
+}
+
 /// Starts a wait, or schedules a check of the running one. Reopens a closed conversation.
-fn wait(state: &mut ConversationState, now: Timestamp) {
+fn wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Timestamp>) {
     if state.status == ConversationStatus::Closed {
         state.status = ConversationStatus::Waiting;
         // Discard the wait and urgency from before it was closed.
@@ -242,6 +252,7 @@ fn wait(state: &mut ConversationState, now: Timestamp) {
         state.urgent_since = state.urgent_since.filter(|rang_at| stays_urgent(*rang_at, now));
         state.waiting_since = Some(now);
         state.unassigned_due_at = Some(now);
+        state.auto_due_at = auto_due_at;
     } else if state.status == ConversationStatus::Open || state.unassigned_due_at.is_none() {
         // The chat is taken or no reminder is due, so the added message may need its own notice.
         state.added_due_at.get_or_insert(now);
@@ -251,6 +262,10 @@ fn wait(state: &mut ConversationState, now: Timestamp) {
 impl StartConversation {
     pub(crate) fn by_text(&self) -> Option<TextPrivacy> {
         (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
+    }
+
+    pub(crate) fn auto_due_at(&self) -> Option<Timestamp> {
+        auto_due_at(self.by_text(), self.now)
     }
 
     pub(crate) fn first_message(&self) -> Message {
@@ -266,6 +281,7 @@ impl StartConversation {
             created_at: self.now,
             recipient_id: None,
             by_text: self.by_text(),
+            auto: None,
         }
     }
 }

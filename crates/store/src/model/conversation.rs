@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::auto_answer::AutoKind;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
 use deskbell_domain::notices::network::NetworkShare;
@@ -94,6 +95,8 @@ pub struct AddedMessages {
     pub waiting: WaitingCustomer,
     /// The last message covered by a notice; 0 if only the first was.
     pub told_seq: i64,
+    /// How many messages up to that one are unread, without automatic answers.
+    pub told_unread: u32,
     pub is_reminder_due: bool,
 }
 
@@ -139,6 +142,8 @@ pub struct Message {
     /// Only [`Store::messages`](crate::Store::messages) looks up whether they have come.
     #[diesel(deserialize_as = Option<String>)]
     pub files: Attachments,
+    /// Set for an automatic answer. Its author is the agent, whom open windows know, but it answers nothing.
+    pub auto: Option<AutoKind>,
 }
 
 impl Message {

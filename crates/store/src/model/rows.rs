@@ -72,6 +72,7 @@ row! {
         urgent_since: Option<Timestamp>,
         unassigned_due_at: Option<Timestamp>,
         unassigned_repeat: i32,
+        auto_due_at: Option<Timestamp>,
     }
 }
 
@@ -94,6 +95,7 @@ impl<'a> ConversationInsert<'a> {
             urgent_since: start.urgent.then_some(start.now),
             unassigned_due_at: start.unassigned_due_at,
             unassigned_repeat: 0,
+            auto_due_at: start.auto_due_at(),
         }
     }
 }
@@ -110,6 +112,7 @@ row! {
         urgent_since: Option<Timestamp>,
         unassigned_due_at: Option<Timestamp>,
         added_due_at: Option<Timestamp>,
+        auto_due_at: Option<Timestamp>,
         closed_at: Option<Timestamp>,
     }
 }
@@ -125,6 +128,7 @@ impl ConversationUpdate {
             urgent_since: state.urgent_since,
             unassigned_due_at: state.unassigned_due_at,
             added_due_at: state.added_due_at,
+            auto_due_at: state.auto_due_at,
             closed_at: None,
         }
     }

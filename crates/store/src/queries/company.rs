@@ -2,6 +2,7 @@
 
 use super::*;
 
+pub(crate) mod auto_rules;
 pub(crate) mod quick_replies;
 pub(crate) mod settings;
 pub(crate) mod site;

@@ -2,6 +2,7 @@
 
 use super::*;
 
+pub(crate) mod auto_answers;
 pub(crate) mod blocking;
 pub(crate) mod change;
 pub(crate) mod contacts;

@@ -144,6 +144,8 @@ async fn chat_api_sees_no_numbers_of_recipients_and_of_users_no_more_than_names(
         "DELETE FROM conversations",
         "INSERT INTO messages (conversation_id, seq, id, author, author_id, client_message_id, body, created_at) \
          SELECT id, 9, id, 'agent', id, id, '', now() FROM conversations",
+        "INSERT INTO messages (conversation_id, seq, id, author, auto, client_message_id, body, created_at) \
+         SELECT id, 9, id, 'agent', 'closed', id, '', now() FROM conversations",
     ];
     refused(&database().await, "chat_api", &statements).await;
 }

@@ -7,6 +7,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
+use super::conversations::auto_answers;
 use super::events::insert_deliveries;
 use super::notices::deliveries::of_known_kinds;
 use super::notices::transitions::write_deliveries;
@@ -45,6 +46,7 @@ pub(crate) async fn note_looked(
     if waiting.is_empty() {
         return Ok(());
     }
+    let seq = auto_answers::pass_over(conn, chat, seq).await?;
     let whole = conversations::table.find(chat).filter(conversations::last_seq.le(seq));
     if whole.count().get_result::<i64>(conn).await? == 0 {
         return Ok(());

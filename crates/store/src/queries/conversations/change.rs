@@ -10,7 +10,7 @@ use diesel_async::RunQueryDsl;
 use super::company::settings;
 use super::people::{recipients, users};
 use super::reaching::unreached;
-use super::{Conn, audit, blocking, conversation};
+use super::{Conn, audit, auto_answers, blocking, conversation};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Assignee, Changed, ConversationChange};
 use crate::schema::conversations as table;
@@ -31,7 +31,7 @@ pub(crate) async fn change(
     }
     if let Some(seen) = seen(change)
         && held.is_answer_due
-        && held.last_seq > seen
+        && held.last_seq > auto_answers::pass_over(conn, id, seen).await?
     {
         return Ok(Changed::Unread);
     }
@@ -278,6 +278,7 @@ pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
             dsl::added_due_at.eq(None::<Timestamp>),
             dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
+            dsl::auto_due_at.eq(None::<Timestamp>),
             dsl::closed_at.eq(Some(now)),
             no_hand_over(),
         ))

@@ -110,6 +110,7 @@ async fn is_overtaken(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResu
     let closed = conversations::table.find(reply.conversation_id).filter(conversations::status.eq("closed"));
     let of_others = messages::table
         .filter(messages::conversation_id.eq(reply.conversation_id).and(messages::seq.gt(seen)))
+        .filter(messages::auto.is_null())
         .filter(messages::author_id.is_null().or(messages::author_id.ne(reply.author_id)));
     Ok(closed.count().get_result::<i64>(conn).await? + of_others.count().get_result::<i64>(conn).await? > 0)
 }
@@ -175,6 +176,7 @@ async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             conversations::unassigned_due_at.eq(None::<Timestamp>),
             conversations::unassigned_repeat.eq(0),
             conversations::added_due_at.eq(None::<Timestamp>),
+            conversations::auto_due_at.eq(None::<Timestamp>),
             conversations::closed_at.eq(None::<Timestamp>),
             conversations::seen_by_agent.eq(seq),
             conversations::unreached_seq.eq(0),

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::auto_answer::A_DAY_MAX;
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
@@ -184,7 +185,7 @@ pub(crate) async fn find_all(conn: &mut Conn, ids: &[ConversationId]) -> QueryRe
         .await
 }
 
-/// The start of each conversation's last message.
+/// The start of the last message that a person wrote in each conversation. Later rows replace earlier ones.
 pub(crate) async fn previews(
     conn: &mut Conn,
     ids: &[ConversationId],
@@ -193,7 +194,9 @@ pub(crate) async fn previews(
     let rows: Vec<Row> = messages::table
         .inner_join(conversations::table)
         .filter(conversations::id.eq_any(ids))
-        .filter(messages::seq.eq(conversations::last_seq))
+        .filter(messages::seq.ge(conversations::last_seq - i64::from(A_DAY_MAX)))
+        .filter(messages::auto.is_null())
+        .order(messages::seq)
         .select((
             messages::conversation_id,
             messages::author,

@@ -99,6 +99,7 @@ pub(crate) async fn mark_seen(
                 .await?
         }
         Author::Agent => {
+            let seq = super::auto_answers::pass_over(conn, id, seq).await?;
             diesel::update(there.filter(conversations::seen_by_agent.lt(seq)))
                 .set(conversations::seen_by_agent.eq(seq))
                 .execute(conn)

@@ -69,7 +69,7 @@ impl SearchIn {
             }
             Self::Notes => of_chat("notes WHERE"),
             Self::LatestMessages => {
-                of_chat(&format!("messages WHERE conversation_id IN ({LATEST_CHATS}) AND"))
+                of_chat(&format!("messages WHERE conversation_id IN ({LATEST_CHATS}) AND auto IS NULL AND"))
             }
             Self::WordIndex => {
                 let (before, behind) = WORD_INDEX_SQL?;
@@ -96,7 +96,10 @@ pub(crate) async fn hit(conn: &mut Conn, id: ConversationId, text: &str) -> Quer
     let whole = Search::new(text);
     let word = whole.longest_word().filter(|_| WORD_INDEX_SQL.is_some());
     for search in std::iter::once(whole).chain(word) {
-        let message = messages::table.filter(messages::conversation_id.eq(id)).into_boxed();
+        let message = messages::table
+            .filter(messages::conversation_id.eq(id))
+            .filter(messages::auto.is_null())
+            .into_boxed();
         let message =
             message.filter(contains::<messages::table>("body", &search, PLAIN)).order(messages::seq.desc());
         if let Some(body) = message.select(messages::body).first::<String>(conn).await.optional()? {

@@ -10,7 +10,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::notices::due;
-use super::{Conn, events};
+use super::{Conn, auto_answers, events};
 use crate::model::conversation::{
     AddedMessages, AddedPlan, Conversation, Message, WaitPlan, WaitingCustomer,
 };
@@ -79,10 +79,11 @@ pub(crate) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
         .await
 }
 
-async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+pub(crate) async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Agent.as_str()))
+        .filter(messages::auto.is_null())
         .order(messages::seq.desc())
         .select(Message::as_select())
         .first(conn)
@@ -136,8 +137,10 @@ pub(crate) async fn look_at_added(
             let last_answer = last_answer(conn, id).await?;
             let known = told_seq.max(conversation.seen_by_agent).max(FIRST_SEQ);
             let unanswered = said_after(conn, id, known, conversation.waiting_since).await?;
+            let told_unread = unread_up_to(conn, &conversation, told_seq).await?;
             let waiting = WaitingCustomer { conversation, last_answer, unanswered };
-            let added = AddedMessages { waiting, told_seq, is_reminder_due: reminder_at.is_some() };
+            let added =
+                AddedMessages { waiting, told_seq, told_unread, is_reminder_due: reminder_at.is_some() };
             let (event, look) = plan(&added);
             let reminder_at = [reminder_at, look.remind_at].into_iter().flatten().min();
             diesel::update(conversations::table.filter(conversations::id.eq(id)))
@@ -155,6 +158,12 @@ pub(crate) async fn look_at_added(
         Ok(raised)
     })
     .await
+}
+
+async fn unread_up_to(conn: &mut Conn, chat: &Conversation, seq: i64) -> QueryResult<u32> {
+    let automatic = auto_answers::between(conn, chat.id, chat.seen_by_agent, seq).await?.len();
+    let all = u32::try_from(seq - chat.seen_by_agent).unwrap_or(0);
+    Ok(all.saturating_sub(u32::try_from(automatic).unwrap_or(u32::MAX)))
 }
 
 /// Writes the event and marks all messages so far as notified.

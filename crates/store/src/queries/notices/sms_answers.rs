@@ -272,6 +272,7 @@ async fn send(
 async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(id))
+        .filter(messages::auto.is_null())
         .order(messages::seq.desc())
         .select(Message::as_select())
         .first(conn)

@@ -132,6 +132,7 @@ async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(seq))
         .filter(messages::author.eq(Author::Agent.as_str()))
+        .filter(messages::auto.is_null())
         .order(messages::seq)
         .limit(ANSWERS_MAX)
         .select(Message::as_select())

@@ -1,0 +1,150 @@
+//! Automatic answers. They take a number in the chat, and leave its wait and its place in the list as they are.
+
+use deskbell_domain::conversations::auto_answer::{
+    A_DAY_MAX, AutoAnswer, AutoFacts, AutoKind, AutoLook, AutoRules,
+};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::delivery::{DRY_RUN, DeliveryState, MAIL};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, MessageId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, change, conversation, waits};
+use crate::model::conversation::{Conversation, Message};
+use crate::schema::{conversations, deliveries, messages};
+
+const TAKEN_BY_PROVIDER: [DeliveryState; 3] =
+    [DeliveryState::Accepted, DeliveryState::Sent, DeliveryState::Delivered];
+const NOTICES_MAX: i64 = 500;
+
+pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
+    conversations::table
+        .filter(conversations::auto_due_at.le(now))
+        .order(conversations::auto_due_at.desc())
+        .limit(limit)
+        .select(conversations::id)
+        .load(conn)
+        .await
+}
+
+/// What was said is read under the chat's lock, so two processes say it once.
+pub(crate) async fn look(
+    conn: &mut Conn,
+    id: ConversationId,
+    rules: &AutoRules,
+    clock: &dyn Clock,
+) -> QueryResult<Option<Message>> {
+    in_transaction!(conn, async |conn| {
+        change::lock(conn, id).await?;
+        let Some(chat) = conversation::find(conn, id).await? else { return Ok(None) };
+        let facts = facts(conn, &chat).await?;
+        let AutoLook { say, again_at } =
+            facts.map(|facts| rules.next(&facts, clock.now())).unwrap_or_default();
+        let row = conversations::table.find(id);
+        diesel::update(row).set(conversations::auto_due_at.eq(again_at)).execute(conn).await?;
+        match say {
+            Some(answer) => write(conn, &chat, &answer, clock).await.map(Some),
+            None => Ok(None),
+        }
+    })
+    .await
+}
+
+/// `None` unless the customer waits and nobody has the chat.
+async fn facts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<AutoFacts>> {
+    let is_left_alone =
+        chat.status != ConversationStatus::Closed && !chat.is_blocked && chat.assignee().is_none();
+    let Some(since) = chat.waiting_since.filter(|_| is_left_alone) else { return Ok(None) };
+    let said: Vec<(Option<AutoKind>, Timestamp)> = messages::table
+        .filter(messages::conversation_id.eq(chat.id))
+        .filter(messages::auto.is_not_null())
+        .order(messages::seq.desc())
+        .limit(i64::from(A_DAY_MAX))
+        .select((messages::auto, messages::created_at))
+        .load(conn)
+        .await?;
+    let answered_at = waits::last_answer(conn, chat.id).await?.map(|answer| answer.created_at);
+    let is_alerted = chat.urgent_since.is_some() && is_alerted(conn, chat.id, since).await?;
+    Ok(Some(AutoFacts {
+        since,
+        began_chat: since <= chat.created_at && answered_at.is_none(),
+        urgent_since: chat.urgent_since,
+        is_alerted,
+        answered_at,
+        said: said.into_iter().filter_map(|(kind, at)| Some((kind?, at))).collect(),
+        locale: chat.locale.clone(),
+    }))
+}
+
+/// A notice that went in a bundle counts as its bundle does. A mail wakes nobody.
+async fn is_alerted(conn: &mut Conn, id: ConversationId, since: Timestamp) -> QueryResult<bool> {
+    let notices: Vec<(DeliveryId, Option<DeliveryId>)> = deliveries::table
+        .filter(deliveries::conversation_id.eq(id))
+        .filter(deliveries::kind.eq(NoticeType::UrgentChat.as_str()))
+        .filter(deliveries::created_at.ge(since.minus(CLOCK_SKEW_MAX)))
+        .limit(NOTICES_MAX)
+        .select((deliveries::id, deliveries::told_with))
+        .load(conn)
+        .await?;
+    let carriers: Vec<DeliveryId> = notices.into_iter().map(|(own, bundle)| bundle.unwrap_or(own)).collect();
+    let taken = deliveries::table
+        .filter(deliveries::id.eq_any(carriers))
+        .filter(deliveries::provider.ne_all([MAIL, DRY_RUN]))
+        .filter(deliveries::state.eq_any(TAKEN_BY_PROVIDER.map(DeliveryState::as_str)));
+    Ok(taken.count().get_result::<i64>(conn).await? > 0)
+}
+
+async fn write(
+    conn: &mut Conn,
+    chat: &Conversation,
+    answer: &AutoAnswer,
+    clock: &dyn Clock,
+) -> QueryResult<Message> {
+    let seq = chat.last_seq + 1;
+    // A chat that was read stays read.
+    let seen = if chat.seen_by_agent >= chat.last_seq { seq } else { chat.seen_by_agent };
+    diesel::update(conversations::table.find(chat.id))
+        .set((conversations::last_seq.eq(seq), conversations::seen_by_agent.eq(seen)))
+        .execute(conn)
+        .await?;
+    diesel::insert_into(messages::table)
+        .values((
+            messages::conversation_id.eq(chat.id),
+            messages::seq.eq(seq),
+            messages::id.eq(MessageId::mint(clock)),
+            messages::author.eq(Author::Agent.as_str()),
+            messages::client_message_id.eq(ClientMessageId::mint(clock)),
+            messages::body.eq(&answer.text),
+            messages::created_at.eq(answer.at),
+            messages::auto.eq(answer.kind.as_str()),
+        ))
+        .returning(Message::as_returning())
+        .get_result(conn)
+        .await
+}
+
+/// The last of the automatic answers that directly follow `seq`, or else `seq`: who has seen that has missed nothing.
+pub(crate) async fn pass_over(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<i64> {
+    let near = between(conn, id, seq, seq.saturating_add(A_DAY_MAX.into())).await?;
+    Ok(near.into_iter().fold(seq, |last, next| if next - 1 == last { next } else { last }))
+}
+
+/// The numbers of the automatic answers after `after`, up to `last`.
+pub(crate) async fn between(
+    conn: &mut Conn,
+    id: ConversationId,
+    after: i64,
+    last: i64,
+) -> QueryResult<Vec<i64>> {
+    messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::seq.gt(after).and(messages::seq.le(last)))
+        .filter(messages::auto.is_not_null())
+        .order(messages::seq)
+        .select(messages::seq)
+        .load(conn)
+        .await
+}
