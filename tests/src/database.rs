@@ -11,7 +11,7 @@ use crate::checker::Stored;
 
 /// Chats with answers that the customer has not read.
 const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
-    WHERE conversation_id = reach.conversation_id AND author = 'agent' AND seq > seen_by_visitor)";
+    WHERE conversation_id = reach.conversation_id AND author = 'agent' AND auto IS NULL AND seq > seen_by_visitor)";
 
 #[derive(Debug, Clone)]
 pub enum Database {
@@ -80,11 +80,13 @@ impl Database {
                   AND event_id IN (SELECT event_id FROM deliveries WHERE provider = 'mail')) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('sending', 'ambiguous')) \
                + (SELECT count(*) FROM deliveries WHERE state = 'ready' AND next_at <= {now}) \
-               + (SELECT count(*) FROM conversations WHERE unassigned_due_at <= {now} OR added_due_at <= {now}), \
+               + (SELECT count(*) FROM conversations WHERE unassigned_due_at <= {now} OR added_due_at <= {now}) \
+               + (SELECT count(*) FROM conversations WHERE auto_due_at <= {now}), \
              'next', (SELECT min(at) FROM ( \
                SELECT next_at AS at FROM deliveries WHERE state = 'ready' \
                UNION ALL SELECT look_at FROM {UNSEEN} \
                UNION ALL SELECT unassigned_due_at FROM conversations WHERE unassigned_due_at IS NOT NULL \
+               UNION ALL SELECT auto_due_at FROM conversations WHERE auto_due_at IS NOT NULL \
                UNION ALL SELECT added_due_at FROM conversations WHERE added_due_at IS NOT NULL) AS waiting)"
         );
         self.rows(&columns, "").await.remove(0)
@@ -181,6 +183,14 @@ impl Database {
                 sqlite(path).and_then(|mut it| it.batch_execute(sql)).expect("the statement is right");
             }
         }
+    }
+
+    /// They would race with tests that count messages. What a test has set stays.
+    pub(crate) async fn switch_off_auto_answers(&self) {
+        let off = r#"{"closed": {"on": false}, "urgent": {"on": false}, "late": {"on": false}}"#;
+        let row = format!("('auto_answers', '{off}', 1, {})", self.seconds_ago(0));
+        let columns = "section, value, version, updated_at";
+        self.execute(&format!("INSERT INTO settings ({columns}) VALUES {row} ON CONFLICT DO NOTHING")).await;
     }
 
     /// An SQL expression.

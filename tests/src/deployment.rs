@@ -108,10 +108,14 @@ impl Deployment {
         }
     }
 
-    /// Starts a service unless it is running, and waits until it is ready.
+    /// Starts a service unless it is running, and waits until it is ready. The first switches automatic answers off.
     pub async fn start_service(&mut self, service: Service) {
+        let is_first = self.processes.is_empty() && self.ended.is_empty();
         self.spawn(service, self.program(service), &[]);
         self.ready(service).await;
+        if is_first && self.setup.settings().all(|(name, _)| name != "DATABASE_URL") {
+            self.database().switch_off_auto_answers().await;
+        }
     }
 
     /// Starts `binary` as a service, unless that is running.

@@ -6,6 +6,7 @@ use std::process::Command;
 use std::rc::Rc;
 
 use anyhow::Result;
+use deskbell_domain::conversations::auto_answer::AutoAnswers;
 use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
@@ -90,6 +91,7 @@ pub(super) async fn prepare_site(site: &Site) -> Result<()> {
     let store = Store::open(&StoreOptions::new(site.database.url()))?;
     store.migrate().await?;
     let now = SystemClock.now();
+    store.seed_auto_answers(&AutoAnswers::all(false), now).await?;
     let settings = NotificationSettings {
         daily_cap_segments: DAILY_CAP_SEGMENTS_MAX,
         ..NotificationSettings::default()

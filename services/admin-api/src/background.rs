@@ -1,5 +1,6 @@
 //! Work that no request starts. Each task is safe to run in several processes at once.
 
+pub(crate) mod auto_answers;
 pub(crate) mod files;
 pub(crate) mod follow_ups;
 pub(crate) mod reaching;

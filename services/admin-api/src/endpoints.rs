@@ -1,6 +1,7 @@
 //! The JSON API, one file per endpoint.
 
 pub(crate) mod alerts;
+pub(crate) mod auto_answers;
 pub(crate) mod blocked_numbers;
 pub(crate) mod conversations;
 pub(crate) mod follow;

@@ -8,8 +8,8 @@ use deskbell_http::{DocumentedRoute, get_or_head};
 
 use crate::access::{Access, gate};
 use crate::endpoints::{
-    alerts, blocked_numbers, conversations, follow, follow_ups, invitations, me, notifications, operations,
-    people, quick_replies, session, setup, site,
+    alerts, auto_answers, blocked_numbers, conversations, follow, follow_ups, invitations, me, notifications,
+    operations, people, quick_replies, session, setup, site,
 };
 use crate::{link_pages, panel};
 
@@ -132,6 +132,8 @@ api! {
     User:   blocked_numbers::unblock,
     User:   quick_replies::show,
     Admin:  quick_replies::save,
+    User:   auto_answers::show,
+    Admin:  auto_answers::save,
     User:   follow,
     // Website settings and operations.
     User:   site::show_site,

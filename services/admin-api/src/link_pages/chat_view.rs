@@ -282,6 +282,9 @@ impl Chat<'_> {
 
     /// Author and time are shown once per group of messages.
     fn message(&self, message: &Message, next: Option<&Message>) -> Markup {
+        if message.auto.is_some() {
+            return html! { li.told { span { "Automatic: " bdi { (message.body) } } } };
+        }
         let by = match (message.author, message.author_id, message.recipient_id) {
             (Author::Visitor, ..) => self.customer(),
             (Author::Agent, Some(user), _) => self.names.of(user),

@@ -217,6 +217,9 @@ pub(crate) struct MessageView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     via: Option<Via>,
+    /// Present if a machine said it for the company. It is no answer: the customer still waits.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    automatic: bool,
     client_message_id: ClientMessageId,
     /// To be shown as text, whoever wrote it. It may be empty beside files.
     body: String,
@@ -238,6 +241,7 @@ impl MessageView {
                 .filter(|_| message.author_id.is_none())
                 .map(|id| names.recipient(id).to_owned()),
             via: message.via(),
+            automatic: message.auto.is_some(),
             client_message_id: message.client_message_id,
             body: message.body.clone(),
             files: addresses.views(&message.files),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_admin_api::Application;
+use deskbell_domain::conversations::auto_answer::AutoAnswers;
 use deskbell_domain::people::token::{SessionToken, VisitorToken};
 use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};
@@ -65,6 +66,8 @@ impl TestApp {
     pub(crate) async fn with(database: Arc<Database>, settings: &[(&str, &str)]) -> Self {
         let settings = [&DEFAULTS, settings].concat();
         let service = TestService::start(SERVICE, database, memory_bus(), &settings).await;
+        // They would race with tests that count messages.
+        service.store.seed_auto_answers(&AutoAnswers::all(false), service.clock.now()).await.unwrap();
         let redirect = reqwest::redirect::Policy::none();
         let http = reqwest::Client::builder().no_proxy().redirect(redirect).build().unwrap();
         Self { service, http }
@@ -128,6 +131,14 @@ impl TestApp {
     }
 
     pub(crate) async fn chat_by(&self, visitor: Visitor, text: &str, token: VisitorToken) -> Chat {
+        self.begin(visitor, text, token, false).await
+    }
+
+    pub(crate) async fn urgent_chat(&self, text: &str) -> Chat {
+        self.begin(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), true).await
+    }
+
+    async fn begin(&self, visitor: Visitor, text: &str, token: VisitorToken, urgent: bool) -> Chat {
         let clock = &*self.clock;
         let id = ConversationId::mint(clock);
         let event_id = EventId::mint(clock);
@@ -141,7 +152,7 @@ impl TestApp {
             visitor,
             now: clock.now(),
             unassigned_due_at: None,
-            urgent: false,
+            urgent,
             event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };
         self.store.start_conversation(start).await.unwrap();

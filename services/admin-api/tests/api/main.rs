@@ -24,6 +24,7 @@ mod access;
 mod answers_that_waited;
 mod app;
 mod authenticator;
+mod auto_answers;
 mod client;
 mod confirm;
 mod customers;

@@ -34,6 +34,9 @@ pub(crate) struct MessageView {
     #[schema(nullable = false)]
     #[serde(skip_serializing_if = "Option::is_none")]
     via: Option<Via>,
+    /// Present if a machine said it for the company. It is no answer: the customer still waits.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    automatic: bool,
 }
 
 pub(crate) fn author_schema() -> Object {
@@ -48,6 +51,16 @@ impl MessageView {
         let Message { id, seq, author, created_at, client_message_id, .. } = *message;
         // The panel's client id is not exposed to customers.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);
-        Self { id, seq, author, body, files, created_at, client_message_id, via }
+        Self {
+            id,
+            seq,
+            author,
+            body,
+            files,
+            created_at,
+            client_message_id,
+            via,
+            automatic: message.auto.is_some(),
+        }
     }
 }

@@ -30,6 +30,7 @@ fn of_message(message: &Message, addresses: &FileAddresses) -> Frame {
         body: message.body_for_visitor(),
         files: addresses.views(message.files_for_visitor()),
         via: message.via(),
+        automatic: message.auto.is_some(),
         created_at: message.created_at,
         client_message_id,
     })

@@ -91,6 +91,9 @@ pub(crate) enum ServerFrame<'a> {
         #[schema(nullable = false)]
         #[serde(skip_serializing_if = "Option::is_none")]
         via: Option<Via>,
+        /// Present if a machine said it for the company. It is no answer: the customer still waits.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        automatic: bool,
     },
     /// A file of a message has arrived or was removed: read that message again. This frame can be lost, so while a file is
     /// `coming`, do so now and then.

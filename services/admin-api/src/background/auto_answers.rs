@@ -1,0 +1,41 @@
+//! Says automatic answers. Only this service may both write for the company and see whether a text has left.
+
+use std::sync::Arc;
+
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::StoreResult;
+
+use crate::state::AppState;
+
+const BATCH: i64 = 100;
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll("automatic answers", &stop, || look(&state)).await;
+}
+
+/// A failure in one chat does not block the others.
+async fn look(state: &AppState) -> StoreResult<()> {
+    let due = state.store.auto_answers_due(state.now(), BATCH).await?;
+    if due.is_empty() {
+        return Ok(());
+    }
+    let (rules, _) = state.store.auto_rules(state.site.default_country).await?;
+    if !rules.answers.is_any_on() {
+        return Ok(());
+    }
+
+    let mut result = Ok(());
+    for id in due {
+        match state.store.answer_automatically(id, &rules, &*state.clock).await {
+            Ok(Some(message)) => {
+                state.live.rooms.publish(&message);
+                hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
+            }
+            Ok(None) => {}
+            Err(error) => result = Err(error),
+        }
+    }
+    result
+}

@@ -1,0 +1,77 @@
+//! One versioned body for both GET and PUT.
+
+use std::collections::BTreeMap;
+
+use deskbell_domain::conversations::auto_answer::{AutoAnswers, AutoKind, AutoText, language_tags};
+use deskbell_http::Problem;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// The three automatic answers: while the company is `closed`, when a chat is `urgent`, and when an answer is `late`.
+#[derive(Deserialize, Serialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AutoAnswers)]
+pub(crate) struct AnswersBody {
+    /// Counts changes. Write back the one you have read: if somebody was faster, nothing is changed.
+    #[validate(range(min = 0))]
+    pub(super) version: i64,
+    closed: AnswerBody,
+    urgent: AnswerBody,
+    late: AnswerBody,
+    /// How long a new chat waits for `late`. An urgent one waits 5 minutes.
+    #[schema(minimum = 2, maximum = 120, example = 10)]
+    late_after_min: u32,
+}
+
+/// One automatic answer. Its texts are by language: `en`, `es`, `fr`, `de`, `pt`, `ar`.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AutoAnswer)]
+struct AnswerBody {
+    /// Whether it is said.
+    on: bool,
+    /// The company's own, of 1 to 500 characters. `{phone}` is the number for emergencies, and in `closed`, `{opens}` is
+    /// the next opening. A sentence is left out if its blank is not known, and so is the first of `urgent` if nobody
+    /// could be alerted.
+    texts: BTreeMap<String, String>,
+    /// For the languages without a text of their own. Ignored when written.
+    #[serde(default)]
+    standard: BTreeMap<String, String>,
+    /// What a customer would read now. Ignored when written.
+    #[serde(default)]
+    reads_now: BTreeMap<String, String>,
+}
+
+impl AnswersBody {
+    pub(super) async fn read(state: &AppState) -> Result<Self, Problem> {
+        let (rules, version) =
+            state.store.auto_rules(state.site.default_country).await.map_err(store_problem)?;
+        let answer = |kind: AutoKind| {
+            let AutoText { on, texts } = rules.answers.of(kind).clone();
+            let standard = language_tags().map(|tag| (tag.to_owned(), kind.standard_text(tag)));
+            let reads_now =
+                language_tags().map(|tag| (tag.to_owned(), rules.preview(kind, tag, state.now())));
+            AnswerBody { on, texts, standard: standard.into(), reads_now: reads_now.into() }
+        };
+        let [closed, urgent, late] = AutoKind::ALL.map(answer);
+        Ok(Self { version, closed, urgent, late, late_after_min: rules.answers.late_after_min })
+    }
+}
+
+impl TryFrom<AnswersBody> for AutoAnswers {
+    type Error = Problem;
+
+    fn try_from(body: AnswersBody) -> Result<Self, Problem> {
+        let [closed, urgent, late] =
+            [body.closed, body.urgent, body.late].map(|AnswerBody { on, texts, .. }| AutoText { on, texts });
+        let answers = Self { closed, urgent, late, late_after_min: body.late_after_min };
+        answers
+            .validate()
+            .map_err(|error| Problem::invalid_field(format!("/{}", error.field), error.expected))?;
+        Ok(answers)
+    }
+}

@@ -1,0 +1,38 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::conversations::auto_answer::AutoAnswers;
+use deskbell_http::{JsonBody, Problem};
+use serde_json::json;
+
+use super::answers_body::AnswersBody;
+use crate::access::AdminUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Change the automatic answers
+#[utoipa::path(put, path = "/api/v1/auto-answers", operation_id = "save_auto_answers", tag = "conversations",
+    request_body = AnswersBody,
+    responses((status = 200, description = "The automatic answers, with their new version.", body = AnswersBody))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    JsonBody(body): JsonBody<AnswersBody>,
+) -> Result<Json<AnswersBody>, Problem> {
+    let version = body.version;
+    let answers = AutoAnswers::try_from(body)?;
+    let entry = audit::entry(
+        &*state.clock,
+        &admin.actor(),
+        "auto_answers.update",
+        "settings:auto_answers",
+        json!(answers),
+    );
+    if state.store.change_auto_answers(&answers, version, &entry).await.map_err(store_problem)?.is_none() {
+        return Err(Problem::conflict(
+            "auto_answers_changed",
+            "somebody has changed the automatic answers meanwhile: read them again",
+        ));
+    }
+    Ok(Json(AnswersBody::read(&state).await?))
+}

@@ -1,0 +1,174 @@
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::Clock as _;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::people::token::VisitorToken;
+use deskbell_store::Visitor;
+use deskbell_testkit::service::Database;
+use deskbell_testkit::wait_until;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::app::{Chat, TestApp};
+use crate::notifier::{accepted, tell_of_urgent_chat};
+
+const PATH: &str = "/api/v1/auto-answers";
+const PATIENCE: Duration = Duration::from_secs(15);
+const CLOSED: &str =
+    "We are closed now and open again tomorrow at 8:00 AM. Your message is here and will be answered then.";
+
+async fn change(app: &TestApp, path: &str, change: impl FnOnce(&mut Value)) {
+    let admin = app.admin().await;
+    let mut body = admin.get(path).await.ok(200);
+    change(&mut body);
+    admin.put(path, body).await.ok(200);
+}
+
+async fn switch_on(app: &TestApp) {
+    change(app, PATH, |body| {
+        for kind in ["closed", "urgent", "late"] {
+            body[kind]["on"] = true.into();
+        }
+    })
+    .await;
+}
+
+/// The tests' clock begins on a Thursday evening.
+async fn close_for_the_night(app: &TestApp) {
+    switch_on(app).await;
+    let weekly = json!({ "friday": [{ "from": "08:00", "to": "18:00" }] });
+    let hours = json!({ "time_zone": "Europe/London", "weekly": weekly });
+    change(app, "/api/v1/notifications/settings", |body| body["opening_hours"] = hours).await;
+}
+
+async fn pass(app: &TestApp, seconds: u64) {
+    app.clock.advance(Duration::from_secs(seconds));
+    wait_until("every chat that is due was looked at", PATIENCE, async || {
+        app.store.auto_answers_due(app.clock.now(), 1).await.unwrap().is_empty()
+    })
+    .await;
+}
+
+async fn said(app: &TestApp, chat: &Chat) -> Vec<String> {
+    let page = app.admin().await.get(&chat.path("/messages")).await.ok(200);
+    let automatic = page["messages"].as_array().unwrap().iter().filter(|one| one["automatic"] == true);
+    automatic.map(|one| one["body"].as_str().unwrap().to_owned()).collect()
+}
+
+async fn answer(app: &TestApp, chat: &Chat, last_seen_seq: i64) {
+    let body = json!({ "client_message_id": Uuid::new_v4(), "body": "Yes", "last_seen_seq": last_seen_seq });
+    app.admin().await.post(&chat.path("/messages"), body).await.ok(201);
+}
+
+async fn closed_is_said_once_in_the_customers_language_by_two_processes(app: TestApp) {
+    let _second = app.beside().await;
+    close_for_the_night(&app).await;
+    let ada = app.chat("Ada", "Hello?").await;
+    let visitor = Visitor { locale: Some("es-MX".to_owned()), ..Visitor::default() };
+    let eva = app.chat_by(visitor, "¿Hola?", VisitorToken::generate(&mut rand::rng())).await;
+    pass(&app, 2).await;
+    for _ in 0..3 {
+        app.visitor_writes(&ada, "Anybody?").await;
+        pass(&app, 300).await;
+    }
+    assert_eq!(said(&app, &ada).await, [CLOSED]);
+    assert!(said(&app, &eva).await[0].contains("mañana a las 08:00"));
+}
+
+async fn it_is_no_answer(app: TestApp) {
+    close_for_the_night(&app).await;
+    let (admin, chat) = (app.admin().await, app.chat("Ada", "Hello?").await);
+    app.store.mark_seen(chat.id, Author::Agent, 1).await.unwrap();
+    let before = admin.get(&chat.path("")).await.ok(200);
+    pass(&app, 2).await;
+
+    let after = admin.get(&chat.path("")).await.ok(200);
+    for field in ["status", "waiting_since", "first_reply_at", "last_message_at", "preview"] {
+        assert_eq!(after[field], before[field], "{field}");
+    }
+    assert_eq!((&after["last_seq"], &after["seen_by_agent"]), (&json!(2), &json!(2)));
+    assert_eq!(app.store.previews(&[chat.id]).await.unwrap()[&chat.id].body, "Hello?");
+    assert!(app.store.search_hit(chat.id, "tomorrow").await.unwrap().is_none());
+}
+
+async fn it_is_nothing_unread(app: TestApp) {
+    close_for_the_night(&app).await;
+    let (ada, ben) = (app.chat("Ada", "Hello?").await, app.chat("Ben", "Hello?").await);
+    pass(&app, 2).await;
+    assert_eq!(app.store.conversation(ada.id).await.unwrap().unwrap().seen_by_agent, 0);
+    app.store.mark_seen(ada.id, Author::Agent, 1).await.unwrap();
+    assert_eq!(app.store.conversation(ada.id).await.unwrap().unwrap().seen_by_agent, 2);
+    app.admin().await.post(&ada.path("/close?seen=1"), json!({})).await.ok(200);
+    answer(&app, &ben, 1).await;
+}
+
+async fn nothing_is_said_after_a_person_or_after_an_outage(app: TestApp) {
+    close_for_the_night(&app).await;
+    let ada = app.chat("Ada", "Hello?").await;
+    answer(&app, &ada, 1).await;
+    pass(&app, 240).await;
+    app.visitor_writes(&ada, "And when?").await;
+    pass(&app, 2).await;
+    let ben = app.chat("Ben", "Hello?").await;
+    pass(&app, 3_600).await;
+    assert!(said(&app, &ada).await.is_empty());
+    assert!(said(&app, &ben).await.is_empty());
+}
+
+async fn late_is_said_unless_somebody_has_taken_the_chat(app: TestApp) {
+    switch_on(&app).await;
+    change(&app, PATH, |body| body["late"]["texts"] = json!({ "en": "Sorry. Call {phone}." })).await;
+    let (ada, ben) = (app.chat("Ada", "Hello?").await, app.chat("Ben", "Hello?").await);
+    pass(&app, 480).await;
+    assert!(said(&app, &ada).await.is_empty());
+    app.admin().await.post(&ben.path("/claim"), json!({})).await.ok(200);
+    pass(&app, 120).await;
+    assert_eq!(said(&app, &ada).await, ["Sorry."]);
+    assert!(said(&app, &ben).await.is_empty());
+}
+
+async fn the_owner_words_them_and_agents_read_them(app: TestApp) {
+    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let mut body = agent.get(PATH).await.ok(200);
+    body["urgent"]["texts"] = json!({ "en": "Hello {name}" });
+    admin.put(PATH, body.clone()).await.assert_field("/urgent/texts/en");
+    body["urgent"]["texts"] = json!({ "en": "We are woken. Turn off the valve." });
+    assert_eq!(agent.put(PATH, body.clone()).await.status, 403);
+    let saved = admin.put(PATH, body.clone()).await.ok(200);
+    assert_eq!(saved["urgent"]["reads_now"]["en"], "We are woken. Turn off the valve.");
+    admin.put(PATH, body).await.assert_problem(409, "auto_answers_changed");
+    assert_eq!(admin.get("/api/v1/audit").await.ok(200)["entries"][0]["action"], "auto_answers.update");
+}
+
+async fn being_texted_is_said_once_it_is_true(database: Arc<Database>) {
+    let app = TestApp::with(database, &[("OWNER_PHONE_NUMBER", "+14155552671")]).await;
+    close_for_the_night(&app).await;
+    change(&app, "/api/v1/site", |site| site["emergency_phone"] = json!("(415) 555-2671")).await;
+    let (texted, untold) = (app.urgent_chat("Burst pipe!").await, app.urgent_chat("Gas!").await);
+    let text = tell_of_urgent_chat(&app, texted.id).await.remove(0);
+    pass(&app, 2).await;
+    assert!(said(&app, &texted).await.is_empty());
+
+    accepted(&app, &text).await;
+    pass(&app, 2).await;
+    let call = "If it cannot wait, call (415) 555-2671.";
+    assert_eq!(said(&app, &texted).await, [format!("We are being texted now, day or night. {call}")]);
+    pass(&app, 56).await;
+    assert_eq!(said(&app, &untold).await, [call]);
+}
+
+#[tokio::test]
+async fn being_texted_is_said_once_it_is_true_on_both_databases() {
+    being_texted_is_said_once_it_is_true(Database::sqlite()).await;
+    being_texted_is_said_once_it_is_true(Database::postgres().await).await;
+}
+
+on_each_database! {
+    closed_is_said_once_in_the_customers_language_by_two_processes,
+    it_is_no_answer,
+    it_is_nothing_unread,
+    nothing_is_said_after_a_person_or_after_an_outage,
+    late_is_said_unless_somebody_has_taken_the_chat,
+    the_owner_words_them_and_agents_read_them,
+}
