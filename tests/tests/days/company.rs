@@ -47,6 +47,7 @@ pub struct Company {
     /// How many texts are already in the transcript.
     texts: usize,
     mails: usize,
+    auto_answers: usize,
     last_text_at: Timestamp,
     told: String,
     /// Transcript lines held back until the next action.
@@ -81,6 +82,7 @@ impl Company {
             look_at_alerts: false,
             texts: 0,
             mails: 0,
+            auto_answers: 0,
             last_text_at: Timestamp::default(),
             told: String::new(),
             caption: String::new(),
@@ -118,7 +120,9 @@ impl Company {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
             Some((_, event))
-                if ["SMS", "alert to", "text to", "mail to"].iter().any(|what| event.starts_with(what))
+                if ["SMS", "alert to", "text to", "mail to", "automatic to"]
+                    .iter()
+                    .any(|what| event.starts_with(what))
                     || event.contains(" reads: ") => {}
             Some((time, event)) => {
                 self.pass_until(self.at(time)).await;
@@ -251,7 +255,24 @@ impl Company {
             self.told.extend([&*line, "\n"]);
         }
         self.tell_of_mails();
+        self.tell_of_auto_answers().await;
         next
+    }
+
+    /// Leaves out those to strangers.
+    async fn tell_of_auto_answers(&mut self) {
+        let database = self.deskbell.database();
+        let columns = format!("'chat', {}, 'words', body", database.text_of_id("conversation_id"));
+        let from = "FROM messages WHERE auto IS NOT NULL ORDER BY created_at, conversation_id";
+        let answers = database.rows::<Value>(&columns, from).await.split_off(self.auto_answers);
+        self.auto_answers += answers.len();
+        let time = self.clock.now().to_string()[11..16].to_owned();
+        for answer in answers {
+            let known = self.chats.iter().find(|(_, chat)| answer["chat"] == chat.id.simple().to_string());
+            if let (Some((customer, _)), Some(words)) = (known, answer["words"].as_str()) {
+                self.told += &format!("{time}    automatic to {customer}: {words}\n");
+            }
+        }
     }
 
     fn tell_of_mails(&mut self) {
