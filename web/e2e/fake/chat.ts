@@ -106,6 +106,10 @@ export class FakeChat {
     this.#append({ author: "agent", body, ...(files && { files }) });
   }
 
+  machineSays(body: string): void {
+    this.#append({ author: "agent", automatic: true, body });
+  }
+
   fileChanged(seq: number): void {
     this.#tell({ type: "file", seq });
   }
@@ -190,7 +194,7 @@ export class FakeChat {
     }
   }
 
-  #append(part: Pick<Message, "author" | "body" | "client_message_id" | "via" | "files">): Message {
+  #append(part: Omit<Message, "id" | "seq" | "created_at">): Message {
     const message = {
       id: randomUUID(),
       seq: this.log.length + 1,

@@ -118,3 +118,19 @@ test("whoever has an emergency at night reads that phones ring", async ({ page, 
   await expect(notice).not.toContainText("away right now");
   await expect(page.locator(".who")).not.toContainText("Back Monday");
 });
+
+test("an automatic answer says that it is one, and answers nothing", async ({ page, server, visitor }) => {
+  await page.goto(`${server.url}/demo`);
+  await visitor.begin("My sink is leaking", false, "Ada");
+  const notice = page.locator(".notice");
+  await expect(notice).toHaveText("We have your message, Ada.");
+  server.chat.machineSays("We are closed now.");
+  await expect(page.locator(".auto")).toContainText("Automatic answerWe are closed now.");
+  await expect(notice).toHaveText("We have your message, Ada.");
+  await expect(page.locator(".visitor .meta")).toContainText("Sent");
+
+  await page.getByRole("button", { name: "Minimise chat" }).first().click();
+  server.chat.machineSays("Nobody could answer yet.");
+  server.chat.agentSays("On my way");
+  await expect(page.getByRole("button", { name: /1 new/ })).toBeVisible();
+});

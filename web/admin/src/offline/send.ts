@@ -28,7 +28,7 @@ export async function sendChecked(answer: Stored, userId: string): Promise<Messa
 async function whatHappened(answer: Stored, userId: string): Promise<Meanwhile | undefined> {
   const chat = `conversations/${answer.conversationId}`;
   const messages = await readAfter(chat, answer.seenSeq ?? 0);
-  const others = messages.filter(({ agent }) => agent?.id !== userId);
+  const others = messages.filter(({ agent, automatic }) => !automatic && agent?.id !== userId);
   const last = others.at(-1);
   const colleague = others.findLast(({ author }) => author === "agent");
   if (last && colleague)

@@ -157,6 +157,11 @@ export class Desk {
     this.#append(id, { author: "agent", by_link, ...message }, { status: "open", waiting_since: null });
   }
 
+  machineSays(id: string, body: string): void {
+    const message = { client_message_id: randomUUID(), body, created_at: new Date().toISOString() };
+    this.#append(id, { author: "agent", automatic: true, ...message }, {});
+  }
+
   /** The text to the customer has come further; only a `delivery` frame says so. */
   textMoves(id: string, reach: Kept["reach"]): void {
     this.conversations.set(id, { ...this.find(id), reach });
@@ -209,6 +214,10 @@ export class Desk {
     const marks = (message.files ?? []).map(({ kind }) => `(${kind}) `).join("");
     this.#messages.set(id, [...log, message]);
     this.live.tellFollowers({ conversation_id: id, type: "message", message });
+    if (message.automatic) {
+      this.change(id, { last_seq: message.seq });
+      return message;
+    }
     this.change(id, {
       ...change,
       last_seq: message.seq,

@@ -187,7 +187,7 @@ function isOvertaken(
   const log = desk.messagesOf(id);
   if (typeof last_seen_seq !== "number" || log.some((one) => one.client_message_id === client_message_id))
     return false;
-  const isOthers = ({ agent }: Schemas["Message"]) => agent?.id !== desk.me.id;
+  const isOthers = ({ agent, automatic }: Schemas["Message"]) => !automatic && agent?.id !== desk.me.id;
   return desk.find(id).status === "closed" || log.slice(last_seen_seq).some(isOthers);
 }
 

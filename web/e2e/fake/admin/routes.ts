@@ -1,5 +1,6 @@
 /** All endpoints of the fake admin-api; each part of the panel has its own file. */
 import { ALERTS } from "./alerts.ts";
+import { AUTO_ANSWERS } from "./auto-answers.ts";
 import { BUSINESS } from "./business.ts";
 import { FILES } from "./files.ts";
 import { INBOX } from "./inbox.ts";
@@ -20,6 +21,7 @@ export const ROUTES: readonly FakeRoute[] = [
   ...SITE,
   ...OPERATIONS,
   ...BUSINESS,
+  ...AUTO_ANSWERS,
   ...NOTIFICATIONS,
   ...SETUP,
 ];

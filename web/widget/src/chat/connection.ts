@@ -141,8 +141,9 @@ function welcomed(step: Step, frame: Extract<ServerFrame, { type: "welcome" }>):
 }
 
 function messaged(step: Step, frame: Extract<ServerFrame, { type: "message" }>): void {
-  if (frame.author === "agent") typing(step, false);
-  settle(step, messageFrom(frame));
+  const message = messageFrom(frame);
+  if (message.author === "agent") typing(step, false);
+  settle(step, message);
   const { timeline } = step.state;
   if (frame.seq > timeline.upTo) again(step);
 }

@@ -36,6 +36,7 @@ export function parseFrame(data: unknown): ServerFrame | null {
 
 /** The message as the timeline keeps it. */
 export function messageFrom(wire: ApiMessage): Message {
-  const { id, seq, author, body, files, created_at, client_message_id } = wire;
+  const { id, seq, body, files, created_at, client_message_id } = wire;
+  const author = wire.automatic ? "auto" : wire.author;
   return { id, seq, author, body, files, createdAt: created_at, clientId: client_message_id ?? undefined };
 }

@@ -4,7 +4,8 @@ import type { AnnouncedFile } from "@deskbell/api-client";
 export interface Message {
   id: string;
   seq: number;
-  author: "visitor" | "agent";
+  /** "auto" is an automatic answer, which counts as nobody's answer. */
+  author: "visitor" | "agent" | "auto";
   /** Empty if it has only files, or if it came by text message and the words are withheld. */
   body: string;
   createdAt: string;

@@ -37,10 +37,14 @@ export function Bubble({ item, newest, words, options, act, files, later, agent,
   const state = phase === "stored" ? (seen ? words.seen : words.sent) : failed ? undefined : words.sending;
   return (
     <div class={`item ${author}${failed ? " failed" : ""}`}>
-      <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
+      {author === "auto" ? (
+        <p class="meta">{words.automatic}</p>
+      ) : (
+        <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
+      )}
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
-          {body ? linked(body, author === "agent" ? later?.asLink : undefined) : <i>{words.byText}</i>}
+          {body ? linked(body, author === "visitor" ? undefined : later?.asLink) : <i>{words.byText}</i>}
         </p>
       )}
       {item.files &&

@@ -7,7 +7,7 @@ const GROUP_MS = 5 * 60_000;
 
 export interface Item {
   key: string;
-  author: "visitor" | "agent";
+  author: Message["author"];
   body: string;
   files: Message["files"];
   at: Date;

@@ -17,6 +17,7 @@ export const SETTINGS: Readonly<Record<string, readonly (readonly [string, strin
   ],
   "/hours": [
     ["always-open", "Always open", "holidays closed days vacation"],
+    ["automatic", "Automatic answers", "auto reply out of office closed message"],
     ["business", "Name, country and time zone", "business company"],
   ],
   "/website": [

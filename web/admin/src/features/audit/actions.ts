@@ -113,5 +113,6 @@ export const ACTIONS: Readonly<Record<string, Action>> = {
   ...PEOPLE,
   ...TEXTS,
   ...CHATS,
+  "auto_answers.update": () => [say`changed the automatic answers`],
   "quick_replies.update": quickReplies,
 };

@@ -37,6 +37,7 @@ const PLACE_OF: Readonly<Record<string, Place>> = {
   passkey: "/team",
   conversation: "/inbox",
   site: "/website",
+  auto_answers: "/hours",
   quick_replies: "/quick-replies",
   settings: "/notifications",
   recipient: "/notifications",

@@ -10,6 +10,7 @@ import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { settingsQuery } from "../notifications/data.ts";
 import type { Saving } from "../notifications/settings/saving.tsx";
+import { AutoAnswersSection } from "./auto-answers/section.tsx";
 import { CountryField } from "./country-field.tsx";
 import { type Draft, useDraft } from "./draft.ts";
 import { HolidaysSection } from "./holidays-section.tsx";
@@ -58,6 +59,7 @@ export function BusinessPage() {
               errors={{ ...saving.problems, ...(noName && { business_name: noName }) }}
               onChange={set}
             />
+            <AutoAnswersSection settings={settings} canWrite={canWrite} />
           </div>
         </fieldset>
         <SaveBar

@@ -35,6 +35,7 @@ export const words: Words = {
   team: "الفريق",
   latest: "إلى الأحدث",
   history: "المحادثة",
+  automatic: "رد تلقائي",
   you: "أنت",
   ended: "انتهت هذه الدردشة. اكتب لنا للمتابعة.",
   got: "وصلتنا رسالتك يا %.",

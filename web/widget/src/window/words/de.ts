@@ -35,6 +35,7 @@ export const words: Words = {
   team: "Das Team",
   latest: "Zum Neuesten",
   history: "Unterhaltung",
+  automatic: "Automatische Antwort",
   you: "Sie",
   ended: "Dieser Chat wurde beendet. Schreiben Sie uns, um fortzufahren.",
   got: "Ihre Nachricht ist angekommen, %.",

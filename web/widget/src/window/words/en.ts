@@ -33,6 +33,7 @@ export const words = {
   team: "The team",
   latest: "Jump to latest",
   history: "Conversation",
+  automatic: "Automatic answer",
   you: "You",
   ended: "This chat was ended. Write to us to go on.",
   got: "We have your message, %.",

@@ -35,6 +35,7 @@ export const words: Words = {
   team: "El equipo",
   latest: "Ir al último",
   history: "Conversación",
+  automatic: "Respuesta automática",
   you: "Tú",
   ended: "Este chat terminó. Escríbenos para continuar.",
   got: "Tenemos tu mensaje, %.",

@@ -35,6 +35,7 @@ export const words: Words = {
   team: "L'équipe",
   latest: "Aller au dernier",
   history: "Conversation",
+  automatic: "Réponse automatique",
   you: "Vous",
   ended: "Ce chat est terminé. Écrivez-nous pour continuer.",
   got: "Message bien reçu, %.",

@@ -35,6 +35,7 @@ export const words: Words = {
   team: "A equipe",
   latest: "Ir para a última",
   history: "Conversa",
+  automatic: "Resposta automática",
   you: "Você",
   ended: "Este chat foi encerrado. Escreva para continuar.",
   got: "Recebemos sua mensagem, %.",

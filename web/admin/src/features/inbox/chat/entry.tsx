@@ -30,6 +30,7 @@ export const Entry = memo(function Entry({ item, isFollowed, conversation, threa
     case "day":
       return <Day at={item.at} />;
     case "message":
+      if (item.message.automatic) return <Automatic message={item.message} />;
       return (
         <Bubble message={item.message} isFollowed={isFollowed} conversation={conversation} thread={thread} />
       );
@@ -48,6 +49,15 @@ export const Entry = memo(function Entry({ item, isFollowed, conversation, threa
 
 function Day({ at }: { at: string }) {
   return <p className={styles.day}>{day(at, useNow())}</p>;
+}
+
+function Automatic({ message: { body, created_at } }: { message: Message }) {
+  return (
+    <p className={styles.change}>
+      Automatic: <bdi>{body}</bdi>
+      <time dateTime={created_at}>{time(created_at)}</time>
+    </p>
+  );
 }
 
 interface BubbleProps {

@@ -34,7 +34,7 @@ export function streamOf({ messages, hasOlder, entries, pending }: Parts): reado
   /** Notices to the company since the last message or note: an emergency that waits rings again and again. */
   let told: { deliveries: readonly Delivery[] } | null = null;
   const put = (at: string, item: Item) => {
-    if (item.kind === "message" || item.kind === "note") told = null;
+    if ((item.kind === "message" && !item.message.automatic) || item.kind === "note") told = null;
     if (repeats(items.at(-1), item)) return;
     if (item.kind === "notices" && !item.deliveries.some(standsAlone)) {
       if (told) {
@@ -68,7 +68,7 @@ export function streamOf({ messages, hasOlder, entries, pending }: Parts): reado
 }
 
 function follows(before: Item | undefined, { author, agent, by_link, created_at }: Message): boolean {
-  if (before?.kind !== "message") return false;
+  if (before?.kind !== "message" || before.message.automatic) return false;
   const { message } = before;
   const close = Date.parse(created_at) - Date.parse(message.created_at) < FOLLOWS_WITHIN_MS;
   const same = message.agent?.id === agent?.id && message.by_link === by_link;

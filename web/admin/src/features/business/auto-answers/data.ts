@@ -1,0 +1,37 @@
+/** The automatic answers, and changing them. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import { queryOptions, useMutation, useQueryClient } from "@tanstack/react-query";
+import { api, the } from "../../../api/client.ts";
+
+export type AutoAnswers = Schemas["AutoAnswers"];
+export type Kind = "closed" | "urgent" | "late";
+
+export const TITLES: Readonly<Record<Kind, string>> = {
+  closed: "While you are closed",
+  urgent: "In an emergency",
+  late: "When nobody has answered",
+};
+
+export const LANGUAGES: Readonly<Record<string, string>> = {
+  en: "English",
+  es: "Spanish",
+  fr: "French",
+  de: "German",
+  pt: "Portuguese",
+  ar: "Arabic",
+};
+
+const read = () => the<AutoAnswers>(api.GET("/api/v1/auto-answers"));
+
+export const autoAnswersQuery = queryOptions({ queryKey: ["auto-answers"], queryFn: read, staleTime: 0 });
+
+/** Makes one change to what is stored now, so that a colleague's other changes stay. */
+export function useChange() {
+  const queries = useQueryClient();
+  return useMutation({
+    scope: { id: "auto-answers" },
+    mutationFn: async (change: (known: AutoAnswers) => AutoAnswers) =>
+      the<AutoAnswers>(api.PUT("/api/v1/auto-answers", { body: change(await read()) })),
+    onSuccess: (stored) => queries.setQueryData(autoAnswersQuery.queryKey, stored),
+  });
+}

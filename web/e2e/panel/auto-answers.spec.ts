@@ -1,0 +1,39 @@
+/** Automatic answers: in a chat, and as the owner words them. */
+import { autoAnswersOf } from "../fake/admin/auto-answers.ts";
+import { expect, test } from "./fixtures.ts";
+import { expectAccessibleEverywhere } from "./office.ts";
+
+test("one stands in the chat as what it is", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Ada", "My tap drips.");
+  desk.machineSays(id, "We are closed now.");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(page.getByRole("log")).toContainText("Automatic: We are closed now.");
+  await expect(page.getByRole("log")).not.toContainText("By SMS");
+});
+
+test("are switched off, reworded, and made standard again", async ({ page, server, desk }) => {
+  await page.goto(`${server.url}/hours`);
+  const card = page.getByRole("region", { name: "Automatic answers" });
+  await card.getByRole("switch", { name: "When nobody has answered" }).click();
+  await expect.poll(() => autoAnswersOf(desk).late.on).toBe(false);
+
+  const change = card.getByRole("button", { name: "Change… In an emergency" });
+  const dialog = page.getByRole("dialog", { name: "In an emergency" });
+  const save = dialog.getByRole("button", { name: "Save" });
+  await change.click();
+  await dialog.getByLabel("English").fill("Hello {name}");
+  await save.click();
+  await expect(dialog.getByText("May have braces only in {phone}")).toBeVisible();
+  await expectAccessibleEverywhere(page);
+  await dialog.getByLabel("English").fill("We are woken. Turn off the valve.");
+  await save.click();
+  await expect(dialog).toBeHidden();
+  await expect(card).toContainText("We are woken. Turn off the valve.");
+  await expect(card).toContainText("Customers who write in Spanish, French");
+
+  await change.click();
+  await dialog.getByRole("button", { name: "Standard text" }).click();
+  await save.click();
+  await expect(card).toContainText("We are being texted now");
+  expect(autoAnswersOf(desk).urgent.texts).toEqual({});
+});
