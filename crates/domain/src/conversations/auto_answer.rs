@@ -12,6 +12,7 @@ pub use settings::{AutoAnswers, AutoText, InvalidAutoAnswer};
 use crate::company::opening_hours::is_open;
 use crate::company::site::SiteSettings;
 use crate::notices::kind::NoticeType;
+use crate::notices::reminders::IN_CONVERSATION;
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -22,8 +23,6 @@ pub const PAUSE: Duration = Duration::from_secs(2);
 pub const A_DAY_MAX: u8 = 3;
 const DAY: Duration = Duration::from_secs(86_400);
 const CLOSED_GAP: Duration = Duration::from_secs(12 * 3_600);
-/// A machine does not cut in on a person who has answered this recently.
-const IN_CONVERSATION: Duration = Duration::from_secs(30 * 60);
 const ALERTED_WITHIN: Duration = Duration::from_secs(60);
 const URGENT_LATE_AFTER: Duration = Duration::from_secs(5 * 60);
 /// What is overdue by more, because no process ran or the clock leapt, is not said.

@@ -13,8 +13,9 @@ pub(super) struct Language {
     pub(super) tomorrow: &'static str,
     /// From Monday.
     pub(super) weekdays: [&'static str; 7],
-    /// For `strftime`, as is `time`.
+    /// For `strftime`, as is `time`. `%B` is one of `months`: in digits, 6/1 would be June in the United States.
     pub(super) date: &'static str,
+    pub(super) months: [&'static str; 12],
     /// `None` follows the clock of the company's country.
     pub(super) time: Option<&'static str>,
 }
@@ -55,6 +56,7 @@ static LANGUAGES: [Language; 6] = [
         tomorrow: "tomorrow",
         weekdays: ["on Monday", "on Tuesday", "on Wednesday", "on Thursday", "on Friday", "on Saturday", "on Sunday"],
         date: "on %-d %B",
+        months: ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"],
         time: None,
     },
     Language {
@@ -66,7 +68,8 @@ static LANGUAGES: [Language; 6] = [
         today: "hoy",
         tomorrow: "mañana",
         weekdays: ["el lunes", "el martes", "el miércoles", "el jueves", "el viernes", "el sábado", "el domingo"],
-        date: "el %-d/%-m",
+        date: "el %-d de %B",
+        months: ["enero", "febrero", "marzo", "abril", "mayo", "junio", "julio", "agosto", "septiembre", "octubre", "noviembre", "diciembre"],
         time: Some("a las %H:%M"),
     },
     Language {
@@ -78,7 +81,8 @@ static LANGUAGES: [Language; 6] = [
         today: "aujourd’hui",
         tomorrow: "demain",
         weekdays: ["lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche"],
-        date: "le %d/%m",
+        date: "le %-d %B",
+        months: ["janvier", "février", "mars", "avril", "mai", "juin", "juillet", "août", "septembre", "octobre", "novembre", "décembre"],
         time: Some("à %-H h %M"),
     },
     Language {
@@ -90,7 +94,8 @@ static LANGUAGES: [Language; 6] = [
         today: "heute",
         tomorrow: "morgen",
         weekdays: ["am Montag", "am Dienstag", "am Mittwoch", "am Donnerstag", "am Freitag", "am Samstag", "am Sonntag"],
-        date: "am %-d.%-m.",
+        date: "am %-d. %B",
+        months: ["Januar", "Februar", "März", "April", "Mai", "Juni", "Juli", "August", "September", "Oktober", "November", "Dezember"],
         time: Some("um %-H:%M Uhr"),
     },
     Language {
@@ -102,7 +107,8 @@ static LANGUAGES: [Language; 6] = [
         today: "hoje",
         tomorrow: "amanhã",
         weekdays: ["na segunda-feira", "na terça-feira", "na quarta-feira", "na quinta-feira", "na sexta-feira", "no sábado", "no domingo"],
-        date: "em %d/%m",
+        date: "em %-d de %B",
+        months: ["janeiro", "fevereiro", "março", "abril", "maio", "junho", "julho", "agosto", "setembro", "outubro", "novembro", "dezembro"],
         time: Some("às %H:%M"),
     },
     Language {
@@ -114,7 +120,8 @@ static LANGUAGES: [Language; 6] = [
         today: "اليوم",
         tomorrow: "غدًا",
         weekdays: ["يوم الاثنين", "يوم الثلاثاء", "يوم الأربعاء", "يوم الخميس", "يوم الجمعة", "يوم السبت", "يوم الأحد"],
-        date: "يوم %-d/%-m",
+        date: "يوم %-d %B",
+        months: ["يناير", "فبراير", "مارس", "أبريل", "مايو", "يونيو", "يوليو", "أغسطس", "سبتمبر", "أكتوبر", "نوفمبر", "ديسمبر"],
         time: Some("الساعة %H:%M"),
     },
 ];

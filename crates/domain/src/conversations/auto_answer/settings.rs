@@ -90,5 +90,6 @@ fn fault(kind: AutoKind, text: &str) -> Option<String> {
     }
     let blanks: &[&str] = if kind == AutoKind::Closed { &[OPENS, PHONE] } else { &[PHONE] };
     let rest = blanks.iter().fold(text.to_owned(), |text, blank| text.replace(*blank, ""));
-    rest.contains(['{', '}']).then(|| format!("may have braces only in {}", blanks.join(" and ")))
+    rest.contains(['{', '}'])
+        .then(|| format!("can fill in only {}: write the rest without curly brackets", blanks.join(" and ")))
 }

@@ -100,6 +100,8 @@ fn a_sentence_that_is_untrue_or_has_an_unknown_blank_is_left_out() {
     let own = "We are woken! Call {phone}\nThe valve is 1.5 m from the sink.";
     rules.answers.urgent.texts.insert("en".to_owned(), own.to_owned());
     assert_eq!(texts(&rules, first("03:00:00", true, false)), ["The valve is 1.5 m from the sink."]);
+    rules.answers.urgent.texts.insert("en".to_owned(), "Call {phone}.".to_owned());
+    assert_eq!(texts(&rules, first("03:00:00", true, true)), [texted]);
 }
 
 #[test]
@@ -121,6 +123,9 @@ fn the_opening_is_named_in_the_customers_language() {
     }
     rules.default_country = Country::US;
     assert!(rules.preview(Closed, "en", at("21:00:00")).contains("tomorrow at 8:00 AM."));
+    let hours = serde_json::json!({ "time_zone": "UTC", "weekly": { "tuesday": [{ "from": "08:00", "to": "17:00" }] } });
+    rules.settings.opening_hours = serde_json::from_value(hours).unwrap();
+    assert!(rules.preview(Closed, "es", at("21:00:00")).contains("el 10 de febrero a las 08:00."));
 }
 
 #[test]

@@ -21,11 +21,10 @@ impl AutoRules {
         self.text(kind, &facts, now).unwrap_or_default()
     }
 
-    /// `None` if no sentence is left.
+    /// The standard text stands in for an own one of which no sentence is left. `None` if none is left of that either.
     pub(super) fn text(&self, kind: AutoKind, facts: &AutoFacts, now: Timestamp) -> Option<String> {
         let language = Language::of([facts.locale.as_deref(), self.site.widget.locale.as_deref()]);
         let own = self.answers.of(kind).texts.get(language.tag);
-        let text = own.cloned().unwrap_or_else(|| language.standard(kind));
         let opens = self.opens_at(now).and_then(|at| self.when(at, language, now));
         // Among Arabic words, the groups of a number would otherwise stand in reverse order.
         let phone = self.site.emergency_phone.as_ref().map(|phone| {
@@ -34,12 +33,17 @@ impl AutoRules {
 
         // The first sentence of `urgent` says that somebody is being told.
         let untrue = usize::from(kind == AutoKind::Urgent && !facts.is_alerted);
-        let filled: String = sentences(text.trim())
-            .into_iter()
-            .skip(untrue)
-            .filter_map(|sentence| fill(&fill(sentence, OPENS, opens.as_deref())?, PHONE, phone.as_deref()))
-            .collect();
-        Some(filled.trim().to_owned()).filter(|text| !text.is_empty())
+        let filled = |text: &str| {
+            let filled: String = sentences(text.trim())
+                .into_iter()
+                .skip(untrue)
+                .filter_map(|sentence| {
+                    fill(&fill(sentence, OPENS, opens.as_deref())?, PHONE, phone.as_deref())
+                })
+                .collect();
+            Some(filled.trim().to_owned()).filter(|text| !text.is_empty())
+        };
+        own.and_then(|text| filled(text)).or_else(|| filled(&language.standard(kind)))
     }
 
     /// "tomorrow at 08:00", by the company's clock.
@@ -53,7 +57,10 @@ impl AutoRules {
                 let weekday = local.date().weekday().to_monday_zero_offset();
                 language.weekdays[usize::from(weekday.unsigned_abs())].to_owned()
             }
-            _ => local.strftime(language.date).to_string(),
+            _ => {
+                let month = language.months[usize::from(local.month().unsigned_abs()) - 1];
+                local.strftime(&language.date.replace("%B", month)).to_string()
+            }
         };
         let time = match language.time {
             Some(time) => local.strftime(time).to_string(),
