@@ -29,7 +29,7 @@ pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, or_from_ma
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, ask_again_at};
 pub use record::{
-    BESIDE_TEXTS, DRY_RUN, Delivery, DeliveryRecipient, MAIL, NewAttempt, NewDelivery, PUSH, TWILIO,
+    BESIDE_TEXTS, CALL, DRY_RUN, Delivery, DeliveryRecipient, MAIL, NewAttempt, NewDelivery, PUSH, TWILIO,
     URGENT_BELOW,
 };
 pub use state::{DeliveryState, Resend};

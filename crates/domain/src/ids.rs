@@ -103,6 +103,8 @@ ids! {
     DeviceId
     /// A time in which a recipient is away.
     AbsenceId
+    /// People who are told of some of the chats.
+    GroupId
 }
 
 #[cfg(test)]

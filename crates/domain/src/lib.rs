@@ -14,6 +14,7 @@ mod openapi;
 pub mod people;
 pub mod phone;
 pub mod reaching;
+pub mod routing;
 pub mod settings;
 pub mod sms;
 #[cfg(feature = "diesel")]
@@ -23,7 +24,7 @@ pub mod time;
 
 pub use ids::{
     AbsenceId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId,
-    DeliveryId, DeviceId, EventId, FileId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId,
+    DeliveryId, DeviceId, EventId, FileId, GroupId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId,
     RecipientId, UserId,
 };
 pub use time::{Clock, ManualClock, SystemClock, Timestamp};

@@ -2,6 +2,7 @@
 
 pub mod budget;
 pub mod bundling;
+pub mod calls;
 pub mod dispatch;
 pub mod facts;
 pub mod first_message;

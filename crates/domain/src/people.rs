@@ -1,5 +1,6 @@
 //! Users log in to the panel; recipients are told by phone or mail. One person can be both.
 
+pub mod absence;
 pub mod device;
 pub mod recipient;
 pub mod recovery_code;

@@ -14,6 +14,7 @@ use crate::notices::kind::{NoticeType, known_types};
 use crate::notices::wording::OtherScripts;
 use crate::phone::Country;
 use crate::reaching::CustomerTexts;
+use crate::routing::Routing;
 use crate::time::Timestamp;
 
 pub const CUSTOMER_REPLY_AFTER_S_MAX: u32 = 3_600;
@@ -72,6 +73,8 @@ pub struct NotificationSettings {
     pub price_per_segment: Option<Amount>,
     #[serde(default = "list_currency")]
     pub currency: Currency,
+    #[serde(default, skip_serializing_if = "Routing::is_default")]
+    pub routing: Routing,
 }
 
 const fn on() -> bool {
@@ -111,6 +114,7 @@ impl Default for NotificationSettings {
             acknowledge_texts: true,
             price_per_segment: list_price(),
             currency: list_currency(),
+            routing: Routing::default(),
         }
     }
 }

@@ -82,7 +82,7 @@ macro_rules! ids {
 
 ids! {
     AbsenceId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
-    DeviceId EventId FileId InvitationId MessageId NoteId PasskeyId RecipientId UserId
+    DeviceId EventId FileId GroupId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }
 
 /// Enums are read by their stable names, and written with `as_str`.

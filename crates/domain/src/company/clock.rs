@@ -13,6 +13,7 @@ const TWELVE_HOURS: &str = "AE AG AL AR AS AU BB BD BH BM BN BO BS BT CA CL CO C
     FJ FM GD GH GM GR GT GU GY HK HN IN IQ JM JO KH KI KN KP KR KW KY LB LC LR LS LY MH MO MP MR MW MX MY NA NI NZ \
     OM PA PE PG PH PK PR PS PW PY QA SA SB SD SG SL SO SS SV SY SZ TC TD TN TO TT TW UM US UY VC VE VG VI VU WS YE ZM";
 
+const DATE: &str = "%-d %b, ";
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// Midnight to midnight in the company's time zone.
@@ -62,17 +63,30 @@ impl CompanyClock {
                 .map(|at| at.to_zoned_datetime(self.zone.clone()).date())
         };
         let is_today = matches!((local(at), local(self.now)), (Ok(at), Ok(now)) if at == now);
-        self.format(at, !is_today)
+        self.format(at, if is_today { "" } else { DATE })
     }
 
     /// Formats a past time, with the date only if it is 24 hours ago or more: just "21:40" the next morning.
     pub fn since(&self, at: Timestamp) -> String {
-        self.format(at, self.now.since(at) >= DAY)
+        self.format(at, if self.now.since(at) < DAY { "" } else { DATE })
     }
 
-    fn format(&self, at: Timestamp, with_day: bool) -> String {
+    /// Formats a coming time: "Mon 08:00" up to a week ahead, and with its date beyond that.
+    pub fn until(&self, at: Timestamp) -> String {
+        self.format(at, if at.since(self.now) <= DAY * 7 { "%a " } else { DATE })
+    }
+
+    /// The instant of a time on the company's wall clock, such as `2026-12-27T03:00`.
+    pub fn read(&self, local: &str) -> Option<Timestamp> {
+        let local: jiff::civil::DateTime = local
+            .parse()
+            .ok()
+            .filter(|local: &jiff::civil::DateTime| (2000..2100).contains(&local.year()))?;
+        Some(Timestamp::from_micros(self.zone.to_timestamp(local).ok()?.as_microsecond()))
+    }
+
+    fn format(&self, at: Timestamp, day: &str) -> String {
         let Ok(local) = jiff::Timestamp::from_microsecond(at.as_micros()) else { return at.to_string() };
-        let day = if with_day { "%-d %b, " } else { "" };
         let has_twelve_hours = TWELVE_HOURS.split(' ').any(|code| code == self.country.code());
         let time = if has_twelve_hours { "%-I:%M %p" } else { "%H:%M" };
         let zone = if self.zone == TimeZone::UTC { " UTC" } else { "" };

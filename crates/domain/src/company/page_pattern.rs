@@ -50,6 +50,17 @@ impl FromStr for PagePattern {
     }
 }
 
+impl PagePattern {
+    /// Whether the page's path begins with this one, up to any `*`.
+    pub fn begins(&self, page: &Self) -> bool {
+        if self.0 == "/" {
+            page == self
+        } else {
+            page.0.starts_with(self.0.split('*').next().unwrap_or_default())
+        }
+    }
+}
+
 impl From<PagePattern> for String {
     fn from(pattern: PagePattern) -> Self {
         pattern.0

@@ -97,6 +97,8 @@ pub enum Rejection {
     NoDevice,
     /// The push services of all devices refuse this server, or this alert.
     Push,
+    /// A call was not made or not taken, for this reason. It says nothing about texts.
+    Call(DeliveryReason),
     /// The recipient opted out; only they can opt in again.
     OptedOut,
     /// The account, its sender or its permissions are wrong: nothing can be sent until that is fixed.
@@ -194,6 +196,7 @@ fn refused(rejection: Rejection, progress: &Progress, policy: &DeliveryPolicy, n
         Rejection::Address => failed(DeliveryReason::BadAddress, Effect::None),
         Rejection::NoDevice => failed(DeliveryReason::NoDevice, Effect::None),
         Rejection::Push => failed(DeliveryReason::PushRefused, Effect::None),
+        Rejection::Call(reason) => failed(reason, Effect::None),
         Rejection::Request => failed(DeliveryReason::Refused, Effect::None),
         Rejection::NotAllowed => failed(DeliveryReason::NotAllowed, Effect::None),
         Rejection::Sender => held_up(progress, policy, now),

@@ -110,6 +110,20 @@ pub enum DeliveryReason {
     NoDevice,
     /// Failed: the push service refused the alert.
     PushRefused,
+    /// Suppressed: a colleague or another group is told first.
+    NotInTurn,
+    /// Suppressed: the recipient is away, and a colleague is told.
+    Away,
+    /// Suppressed: the phone was called four times in an hour, or all phones 40 times in a day.
+    CallLimit,
+    /// Failed or suppressed: there is no number from which to call.
+    NoCaller,
+    /// Failed: the provider refused the call.
+    CallRefused,
+    /// Undelivered: the line was busy, or nobody picked up.
+    NotPickedUp,
+    /// Undelivered: the call was picked up, perhaps by voicemail, and ended without the key.
+    NoKey,
 }
 
 crate::stable_names!(DeliveryReason {
@@ -164,12 +178,33 @@ crate::stable_names!(DeliveryReason {
     ChatNumberFailed = "chat_number_failed",
     NoDevice = "no_device",
     PushRefused = "push_refused",
+    NotInTurn = "not_in_turn",
+    Away = "away",
+    CallLimit = "call_limit",
+    NoCaller = "no_caller",
+    CallRefused = "call_refused",
+    NotPickedUp = "not_picked_up",
+    NoKey = "no_key",
 });
 
 impl DeliveryReason {
     /// Whether the notice is waiting to be bundled with others.
     pub const fn is_held_back(self) -> bool {
         matches!(self, Self::ManyChats | Self::DailyCap)
+    }
+
+    /// Whether the release before cannot read it. The store keeps these apart, so each must be final: no query finds them.
+    pub const fn is_new(self) -> bool {
+        matches!(
+            self,
+            Self::NotInTurn
+                | Self::Away
+                | Self::CallLimit
+                | Self::NoCaller
+                | Self::CallRefused
+                | Self::NotPickedUp
+                | Self::NoKey
+        )
     }
 
     /// What happened, as a sentence for users.
@@ -291,6 +326,21 @@ impl DeliveryReason {
             Self::PushRefused => {
                 ("The phone's maker refused the alert.", "If this happens again, Health says what to do.")
             }
+            Self::NotInTurn => ("It is not their turn.", "Nothing to do."),
+            Self::Away => ("They are away.", "Nothing to do."),
+            Self::CallLimit => (
+                "A phone is called four times an hour at most, and all of them 40 times a day.",
+                "Nothing to do.",
+            ),
+            Self::NoCaller => (
+                "This server has no number to call from.",
+                "Set TWILIO_CALL_NUMBER, or switch calls off under Who is told.",
+            ),
+            Self::CallRefused => {
+                ("Twilio refused the call.", "Run `deskbell doctor`: it checks the number that calls.")
+            }
+            Self::NotPickedUp => ("The line was busy, or nobody picked up.", "Nothing to do."),
+            Self::NoKey => ("It rang, and nobody pressed 1.", "Nothing to do."),
             Self::MailLimit => ("Today's limit of mails is reached.", "Write from your own mailbox."),
             Self::CustomerTextsOff => (
                 "Texts to customers are off, or not set up.",

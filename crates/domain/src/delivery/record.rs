@@ -22,8 +22,10 @@ pub const TWILIO: &str = "twilio";
 pub const MAIL: &str = "mail";
 /// Both the provider and the sender name of alerts in the app.
 pub const PUSH: &str = "push";
+/// Both the provider and the sender name of phone calls.
+pub const CALL: &str = "call";
 /// Each of these is counted and compared apart from the texts.
-pub const BESIDE_TEXTS: [&str; 2] = [MAIL, PUSH];
+pub const BESIDE_TEXTS: [&str; 3] = [MAIL, PUSH, CALL];
 
 /// One notice on its way to one recipient or customer. The store reads its columns in the order of these fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +43,7 @@ pub struct Delivery {
     pub recipient_role: String,
     /// The number (E.164) or mail address; empty if there was no recipient.
     pub phone: String,
-    /// `twilio`, `dry_run`, `mail` or `push`.
+    /// `twilio`, `dry_run`, `mail`, `push` or `call`.
     pub provider: String,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,
@@ -117,8 +119,10 @@ impl Delivery {
         self.reason = transition.reason;
         self.resend = transition.resend.or(self.resend);
         self.code = transition.code.and_then(|code| i32::try_from(code).ok());
-        // Only texts can be polled for status.
-        self.next_at = transition.next_at.filter(|_| self.is_text() || transition.state.is_unsettled());
+        // Only texts and calls can be polled for status.
+        self.next_at = transition
+            .next_at
+            .filter(|_| self.is_text() || self.is_call() || transition.state.is_unsettled());
         if self.is_to_customer() && transition.state == DeliveryState::Ready {
             // Cap the backoff, so that it is given up in time for somebody to call.
             self.next_at = self.next_at.min(Some(self.created_at.plus(TRIED_FOR)));
@@ -163,6 +167,10 @@ impl Delivery {
         self.provider == PUSH
     }
 
+    pub fn is_call(&self) -> bool {
+        self.provider == CALL
+    }
+
     pub fn text_after(&self) -> Duration {
         Duration::from_secs(self.text_after_s.unsigned_abs().into())
     }
@@ -203,7 +211,7 @@ pub struct NewDelivery {
     pub event_id: EventId,
     pub conversation_id: Option<ConversationId>,
     pub recipient: Option<DeliveryRecipient>,
-    /// `twilio`, `dry_run`, `mail` or `push`.
+    /// `twilio`, `dry_run`, `mail`, `push` or `call`.
     pub provider: &'static str,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,

@@ -98,6 +98,7 @@ pub fn after_status(
         Some(Rejection::OptedOut) => {
             (DeliveryReason::OptedOut, Effect::DisableRecipient(DisabledReason::OptedOut))
         }
+        Some(Rejection::Call(reason)) => (reason, Effect::None),
         _ => (DeliveryReason::CarrierRefused, Effect::None),
     };
     Some(Transition { code, effect, ..Transition::because(state, reason) })

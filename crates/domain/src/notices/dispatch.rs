@@ -16,6 +16,7 @@ use std::time::Duration;
 
 use super::budget::{Admission, CapWarning, MAILS_PER_DAY, SenderBudget, SpendRules};
 use super::bundling::{FloodRules, Summary};
+use super::calls::RecentCalls;
 use crate::delivery::{
     BESIDE_TEXTS, Delivery, DeliveryPolicy, DeliveryReason, MAIL, NewAttempt, NewDelivery, Transition, begin,
     hold_back, if_too_old, no_longer_due, postpone, withdraw,
@@ -65,7 +66,7 @@ impl ClaimRequest<'_> {
         self.sender == MAIL
     }
 
-    /// Whether the delivery goes the same way as those that are claimed: by text, mail or alert.
+    /// Whether the delivery goes the same way as those that are claimed: by text, mail, alert or call.
     pub fn is_same_way(&self, delivery: &Delivery) -> bool {
         if BESIDE_TEXTS.contains(&self.sender) {
             delivery.provider == self.sender
@@ -77,8 +78,12 @@ impl ClaimRequest<'_> {
     fn rules(&self, settings: &NotificationSettings) -> SpendRules {
         SpendRules {
             segment_time: self.segment_time,
-            // A low cap is meant to save money, and mails are free.
-            daily_cap: settings.daily_cap_segments.max(if self.is_mail() { MAILS_PER_DAY } else { 0 }),
+            // A low cap is meant for texts: mails are free, and calls have their own.
+            daily_cap: settings.daily_cap_segments.max(if BESIDE_TEXTS.contains(&self.sender) {
+                MAILS_PER_DAY
+            } else {
+                0
+            }),
             today: settings.day_at(self.now),
         }
     }
@@ -163,8 +168,10 @@ impl<'a> Dispatch<'a> {
     /// Decides on the notices to recipients, in their order.
     pub fn alerts(&mut self, due: Vec<Delivery>, conversations: &ConversationsNow, mut recent: RecentTexts) {
         let mut texts = Vec::new();
+        let mut calls = conversations.calls.clone();
         for mut delivery in due {
-            match self.objection(&mut delivery, conversations, &recent) {
+            let objection = self.objection(&mut delivery, conversations, &recent);
+            match objection.or_else(|| self.objection_to_call(&delivery, &mut calls)) {
                 Some((transition, fate)) => self.put_aside(delivery, &transition, fate),
                 None => Bundle::add(&mut texts, delivery),
             }
@@ -255,6 +262,14 @@ impl<'a> Dispatch<'a> {
             }
         };
         Some((wait, Fate::HeldBack))
+    }
+
+    fn objection_to_call(&self, call: &Delivery, recent: &mut RecentCalls) -> Option<(Transition, Fate)> {
+        let recipient = call.recipient_id.filter(|_| call.is_call() && call.kind.is_urgent())?;
+        match recent.admit(recipient, self.request.now) {
+            Ok(at) => (at > self.request.now).then(|| (postpone(at), Fate::HeldBack)),
+            Err(reason) => Some((no_longer_due(&call.progress(), reason), Fate::Withdrawn)),
+        }
     }
 
     /// Reserves budget for a text, and starts its attempt if there is some.

@@ -34,6 +34,12 @@ pub struct NoticeFacts {
     /// For an emergency: how many its network has raised before.
     #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
     pub emergency_share: EmergencyShare,
+    /// Who was on duty, if that is why it is not sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_duty: Option<String>,
+    /// For an emergency: the customer's language, in which a call reads their words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub locale: Option<String>,
     /// For answers that are texted to a customer, or have not reached them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answer: Option<AnswerFacts>,

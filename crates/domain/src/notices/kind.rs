@@ -202,6 +202,8 @@ kinds! {
         },
         /// The recipient has asked to be reminded of a conversation.
         FollowUp = "follow_up" => Self::HandedOver.rules(),
+        /// The recipient's turn begins, or a colleague has taken it over.
+        OnDuty = "on_duty" => KindRules { can_wait: true, ..plain("On duty", ": ") },
     }
 }
 

@@ -4,15 +4,21 @@
 //! ever come from the list of recipients.
 
 use std::collections::HashSet;
+use std::time::Duration;
 
 use super::quiet_hours;
 use crate::company::opening_hours::is_open;
 use crate::delivery::DeliveryReason;
+use crate::ids::{GroupId, RecipientId};
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::people::recipient::Recipient;
+use crate::routing::steps::Steps;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
+
+/// The longest that a notice waits for somebody who is away.
+const RESTS_MAX: Duration = Duration::from_secs(24 * 3_600);
 
 #[derive(Clone, Copy, Debug)]
 pub struct Notice {
@@ -20,7 +26,19 @@ pub struct Notice {
     /// For an urgent notice: the type it would otherwise have. Recipients with urgent notices off get that.
     pub in_place_of: Option<NoticeType>,
     /// The one recipient to text; `None` means all.
-    pub only: Option<crate::ids::RecipientId>,
+    pub only: Option<RecipientId>,
+    /// The group of its chat.
+    pub group: Option<GroupId>,
+    /// The user or recipient who has its chat.
+    pub assignee: Option<uuid::Uuid>,
+    /// How long the customer has waited, or their emergency has; 0 unless it is a reminder.
+    pub waited_s: u64,
+}
+
+impl Notice {
+    pub const fn of(kind: NoticeKind) -> Self {
+        Self { kind, in_place_of: None, only: None, group: None, assignee: None, waited_s: 0 }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,6 +57,10 @@ pub struct Planned<'a> {
     /// `None` records that there is nobody to tell.
     pub recipient: Option<&'a Recipient>,
     pub disposition: Disposition,
+    /// Whether they are called beside their text.
+    pub is_called: bool,
+    /// Whose turn it is, if that is why they are not told.
+    pub on_duty: Option<&'a Recipient>,
 }
 
 /// Plans a notice for everyone on the list; the owner first, then by position.
@@ -53,23 +75,32 @@ pub fn plan<'a>(
         recipients.iter().filter(|recipient| notice.only.is_none_or(|only| recipient.id == only)).collect();
     listed.sort_by_key(|recipient| (recipient.role, recipient.position, recipient.id));
     if listed.is_empty() {
-        return vec![Planned {
-            recipient: None,
-            disposition: Disposition::Suppress(DeliveryReason::NoRecipients),
-        }];
+        let disposition = Disposition::Suppress(DeliveryReason::NoRecipients);
+        return vec![Planned { recipient: None, disposition, is_called: false, on_duty: None }];
     }
+    let is_texted =
+        |person: &Recipient| matches!(decide(notice, settings, person, now), Disposition::Send { .. });
+    let steps = Steps::of(notice, settings, recipients, &is_texted, now);
     let mut phones = HashSet::new();
-    listed
-        .into_iter()
-        .map(|recipient| {
-            let disposition = if phones.insert(recipient.phone.as_e164()) {
-                decide_among(notice, settings, (recipient, recipients), now)
-            } else {
+    let planned = listed.into_iter().map(|recipient| {
+        let objection = steps.objection(recipient).filter(|_| is_texted(recipient));
+        let disposition = match objection {
+            Some(reason) => Disposition::Suppress(reason),
+            None if !phones.insert(recipient.phone.as_e164()) => {
                 Disposition::Suppress(DeliveryReason::SameNumber)
-            };
-            Planned { recipient: Some(recipient), disposition }
-        })
-        .collect()
+            }
+            None => decide_among(notice, settings, (recipient, recipients), now),
+        };
+        let is_urgent = matches!(disposition, Disposition::Send { kind, .. } if kind.is_urgent());
+        let on_duty = steps.on_duty.filter(|_| objection == Some(DeliveryReason::NotInTurn));
+        Planned {
+            recipient: Some(recipient),
+            disposition,
+            is_called: is_urgent && steps.calls(recipient),
+            on_duty,
+        }
+    });
+    planned.collect()
 }
 
 /// If the one intended recipient has left the list or does not want the notice, everyone is told instead, so
@@ -109,7 +140,7 @@ pub fn recheck<'a>(
     let recipient = recipient.ok_or(DeliveryReason::RecipientRemoved)?;
     // An urgent notice may have been planned for a recipient who only wants out-of-hours conversations.
     let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
-    let notice = Notice { kind, in_place_of, only: None };
+    let notice = Notice { in_place_of, ..Notice::of(kind) };
     let rings_at_night = quiet_hours::rings_when_claimed(kind, facts);
     let not_before = match decide_among(&notice, settings, (recipient, colleagues), now) {
         Disposition::Suppress(reason) => return Err(reason),
@@ -127,7 +158,7 @@ pub fn recheck<'a>(
     }
 }
 
-/// An absence rests what quiet hours would, provided that a colleague is told.
+/// An absence rests what quiet hours would, provided that a colleague is told. Where there are groups, [`Steps`] decides.
 fn decide_among(
     notice: &Notice,
     settings: &NotificationSettings,
@@ -138,12 +169,15 @@ fn decide_among(
         let is_told = matches!(decide(notice, settings, other, now), Disposition::Send { .. });
         is_told && !other.is_away(now) && !other.is_lost()
     };
-    match (decide(notice, settings, recipient, now), recipient.away_until) {
+    match (decide(notice, settings, recipient, now), recipient.away_until(now)) {
         (Disposition::Send { kind: kind @ NoticeKind::Chat(_), .. }, Some(until))
-            if until > now
+            if settings.routing.groups.is_empty()
                 && !quiet_hours::rings_when_planned(kind, notice.only.is_some())
                 && colleagues.iter().any(stands_in) =>
         {
+            if until.since(now) > RESTS_MAX {
+                return Disposition::Suppress(DeliveryReason::Away);
+            }
             Disposition::Send { kind, not_before: quiet_hours::ends_for(recipient, settings, until) }
         }
         (decided, _) => decided,
@@ -201,4 +235,4 @@ fn effective_type(
 }
 
 #[cfg(test)]
-pub(super) mod tests;
+pub(crate) mod tests;

@@ -29,7 +29,7 @@ use crate::time::Timestamp;
 /// Most reminders for the first wait of a conversation.
 const REMINDERS_MAX: u32 = 8;
 /// How long after their answer somebody is still in the conversation.
-const IN_CONVERSATION: Duration = minutes(30);
+pub const IN_CONVERSATION: Duration = minutes(30);
 /// The shortest reminder gap once someone has taken the conversation.
 const TAKEN_GAP_MIN: Duration = minutes(30);
 /// The longest gap between reminders, unless the first is longer.

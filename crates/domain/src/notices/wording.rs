@@ -6,24 +6,29 @@
 //! Non-Latin scripts are sent as written, which takes UCS-2 and twice the segments. With
 //! [`OtherScripts::Named`] the text is just "New chat in Arabic" and the link, in one segment.
 
+mod call;
 mod customer;
 mod mail;
 mod push;
 
 use std::borrow::Cow;
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::bundling::Summary;
 use super::kind::Headline;
+use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
+use crate::notices::kind::NoticeType;
 use crate::sms::direction::{LEFT_TO_RIGHT, is_right_to_left, names_apart};
 use crate::sms::segments::{Encoding, GSM7_PART, GSM7_SINGLE};
 use crate::sms::transliterate::{other_script, readable, to_gsm7};
 use crate::sms::unlink::unlink;
 use crate::sms::{count, gsm7};
 
+pub use call::CallText;
 pub use customer::{CustomerText, fits_a_text, receipt};
 pub use mail::MailText;
 pub use push::PushText;
@@ -86,7 +91,30 @@ pub struct ComposeInput<'a> {
     pub other_scripts: OtherScripts,
 }
 
-impl ComposeInput<'_> {
+impl<'a> ComposeInput<'a> {
+    /// For a notice about one customer, which was held back for so long.
+    pub fn new(
+        (kind, facts): (NoticeKind, &'a NoticeFacts),
+        held_back: Duration,
+        link: &'a str,
+        other_scripts: OtherScripts,
+    ) -> Self {
+        let waiting_s = facts.waiting_s_after(held_back);
+        // The recipient who is talking with the customer needs no second "URGENT".
+        let knows_it_is_urgent = kind.is_urgent() && facts.is_in_conversation && waiting_s == 0;
+        Self {
+            business_name: &facts.business_name,
+            kind: if knows_it_is_urgent { NoticeKind::Chat(NoticeType::CustomerReply) } else { kind },
+            waiting_s,
+            bundle: None,
+            customer_name: facts.customer_name.as_deref(),
+            preview: &facts.preview,
+            link,
+            max_length: MaxLength::segments(kind.segments(facts)),
+            other_scripts,
+        }
+    }
+
     fn headline(&self) -> Headline {
         let rules = self.kind.rules();
         match self.bundle {

@@ -3,6 +3,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::absence::Absence;
 use crate::company::opening_hours::QuietHours;
 use crate::ids::{RecipientId, UserId};
 use crate::notices::kind::{NoticeKind, NoticeType};
@@ -94,8 +95,8 @@ pub struct Recipient {
     pub has_device: bool,
     /// How long a text leaves them to look at its alert; 0 sends both at once.
     pub text_after_s: i32,
-    /// The end of their latest absence, which may have passed.
-    pub away_until: Option<Timestamp>,
+    /// Some may have passed.
+    pub absences: Vec<Absence>,
     pub created_at: Timestamp,
 }
 
@@ -114,8 +115,16 @@ impl Recipient {
         self.email.as_deref().filter(|_| self.email_when != MailWhen::Never)
     }
 
+    pub fn absences_at(&self, now: Timestamp) -> impl Iterator<Item = &Absence> {
+        self.absences.iter().filter(move |absence| (absence.from..absence.until).contains(&now))
+    }
+
+    pub fn away_until(&self, now: Timestamp) -> Option<Timestamp> {
+        self.absences_at(now).map(|absence| absence.until).max()
+    }
+
     pub fn is_away(&self, now: Timestamp) -> bool {
-        self.away_until.is_some_and(|until| until > now)
+        self.away_until(now).is_some()
     }
 
     /// A copy for planning mails and alerts: STOP and a bad number only stop texts.

@@ -69,5 +69,5 @@ impl Bundle {
 
 /// Whether a notice was delayed, however briefly, and can therefore be bundled.
 pub fn can_be_bundled(delivery: &Delivery) -> bool {
-    is_shared(delivery.kind, delivery.due_without_push().since(delivery.created_at))
+    !delivery.is_call() && is_shared(delivery.kind, delivery.due_without_push().since(delivery.created_at))
 }

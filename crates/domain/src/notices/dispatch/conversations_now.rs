@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::Company;
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
+use crate::notices::calls::RecentCalls;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::{ChatSince, recheck};
 use crate::people::recipient::Recipient;
@@ -26,6 +27,8 @@ pub struct ConversationsNow {
     /// Hand-overs that nobody has taken up, and follow-ups that are not done.
     pub hand_overs: Vec<EventId>,
     pub latest: LatestNotices,
+    /// Read only for a claim of calls.
+    pub calls: RecentCalls,
 }
 
 /// The latest notice per conversation and recipient. Urgent ones are kept apart, since only they ring at night.
@@ -85,7 +88,7 @@ impl ConversationsNow {
             ((delivery.kind, &delivery.facts), (beside_texts.as_ref().or(person), &**recipients));
         // A text behind an alert is judged by the alert's time: quiet hours that have begun since do not hold it.
         let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
-        if delivery.text_after_s > 0 && delivery.seen_at.is_some() {
+        if (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some() {
             return Err(DeliveryReason::TakenUp);
         }
         if self.told_by_text.contains(&delivery.id) && to.is_mailed_only_without_text(delivery.kind) {
@@ -118,9 +121,10 @@ fn place(delivery: &Delivery) -> (Timestamp, DeliveryId) {
     (delivery.created_at, delivery.id)
 }
 
-/// Whether it was planned just now, to be sent at once.
+/// Whether it was planned just now, to be sent at once. A call always gets one more look.
 pub fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
     let happened_at = delivery.event_id.minted_at();
     delivery.due_at <= delivery.created_at
+        && !delivery.is_call()
         && happened_at.is_some_and(|at| now.since(at.min(delivery.created_at)) < FRESH)
 }

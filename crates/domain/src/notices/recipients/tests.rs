@@ -23,14 +23,14 @@ pub(crate) fn recipient(phone: &str, role: RecipientRole) -> Recipient {
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        away_until: None,
+        absences: Vec::new(),
         user_id: None,
         created_at: clock.now(),
     }
 }
 
 fn chat(kind: NoticeType) -> Notice {
-    Notice { kind: NoticeKind::Chat(kind), in_place_of: None, only: None }
+    Notice::of(NoticeKind::Chat(kind))
 }
 
 fn dispositions(notice: &Notice, settings: &NotificationSettings, people: &[Recipient]) -> Vec<Disposition> {
@@ -154,7 +154,7 @@ fn a_test_reaches_one_unverified_recipient_even_when_notices_are_off() {
     let mut owner = recipient("+14155552671", RecipientRole::Owner);
     owner.verified_at = None;
     let manager = recipient("+14155552672", RecipientRole::Manager);
-    let notice = Notice { kind: NoticeKind::Test, in_place_of: None, only: Some(owner.id) };
+    let notice = Notice { only: Some(owner.id), ..Notice::of(NoticeKind::Test) };
     let people = [owner, manager];
     assert_eq!(
         dispositions(&notice, &settings, &people),
@@ -209,11 +209,7 @@ fn everybody_hears_of_a_customer_whose_partner_cannot_be_told() {
     let settings = NotificationSettings::default();
     let partner = recipient("+14155552671", RecipientRole::Owner);
     let manager = recipient("+14155552672", RecipientRole::Manager);
-    let reply = Notice {
-        kind: NoticeKind::Chat(NoticeType::CustomerReply),
-        in_place_of: None,
-        only: Some(partner.id),
-    };
+    let reply = Notice { only: Some(partner.id), ..Notice::of(NoticeKind::Chat(NoticeType::CustomerReply)) };
     let told = |people: &[Recipient]| {
         let plans = plan(&reply, &settings, people, NOW).into_iter();
         let sent = plans.filter(|plan| plan.disposition == send(NoticeType::CustomerReply));
@@ -230,10 +226,11 @@ fn everybody_hears_of_a_customer_whose_partner_cannot_be_told() {
 #[test]
 fn an_absence_rests_ordinary_notices_while_a_colleague_is_told() {
     let back = NOW.plus(std::time::Duration::from_secs(7_200));
-    let sam = Recipient { away_until: Some(back), ..recipient("+14155552671", RecipientRole::Owner) };
+    let sam =
+        Recipient { absences: vec![away(NOW, back)], ..recipient("+14155552671", RecipientRole::Owner) };
     let mia = recipient("+14155552672", RecipientRole::Manager);
     let told_at = |kind, colleague: Recipient| {
-        let notice = Notice { kind: NoticeKind::Chat(kind), in_place_of: None, only: None };
+        let notice = Notice::of(NoticeKind::Chat(kind));
         let people = [sam.clone(), colleague];
         match plan(&notice, &NotificationSettings::default(), &people, NOW)[0].disposition {
             Disposition::Send { not_before, .. } => not_before,
@@ -243,11 +240,16 @@ fn an_absence_rests_ordinary_notices_while_a_colleague_is_told() {
     assert_eq!(told_at(NoticeType::NewChat, mia.clone()), back);
     assert_eq!(told_at(NoticeType::UrgentChat, mia.clone()), NOW);
     for nobody in [
-        Recipient { away_until: Some(back), ..mia.clone() },
+        Recipient { absences: vec![away(NOW, back)], ..mia.clone() },
         Recipient { texts_fail: true, ..mia.clone() },
         Recipient { verified_at: None, ..mia.clone() },
         Recipient { types: Some([NoticeType::UrgentChat].into()), ..mia },
     ] {
         assert_eq!(told_at(NoticeType::NewChat, nobody), NOW);
     }
+}
+
+pub(crate) fn away(from: Timestamp, until: Timestamp) -> crate::people::absence::Absence {
+    let id = crate::AbsenceId::mint(&ManualClock::new(NOW));
+    crate::people::absence::Absence { id, instead: None, from, until, created_by: None }
 }

@@ -1,0 +1,127 @@
+//! Who is told of a chat, and who gets it. Until somebody makes a group, everybody is told at once.
+
+pub mod duty;
+mod group;
+pub mod rehearsal;
+pub mod share;
+pub(crate) mod steps;
+
+use std::collections::HashSet;
+
+use serde::{Deserialize, Serialize};
+
+pub use group::{Group, GroupWords};
+
+use crate::ids::{GroupId, RecipientId};
+use crate::people::recipient::Recipient;
+
+const GROUPS_MAX: usize = 10;
+/// The minutes at which an emergency rings anyway.
+const STEP_MINUTES: [u8; 4] = [0, 3, 10, 30];
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Routing {
+    pub groups: Vec<Group>,
+    pub urgent: UrgentSteps,
+    pub share: Sharing,
+}
+
+/// What happens while nobody answers an emergency: after 0, 3, 10 or 30 minutes, or never (null).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct UrgentSteps {
+    pub owner_after_min: Option<u8>,
+    pub everybody_after_min: Option<u8>,
+    /// From then on, whoever was texted at an earlier step is also called.
+    pub call_after_min: Option<u8>,
+}
+
+impl Default for UrgentSteps {
+    fn default() -> Self {
+        Self { owner_after_min: Some(3), everybody_after_min: Some(10), call_after_min: None }
+    }
+}
+
+/// Handing out chats to those who have the panel open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct Sharing {
+    pub on: bool,
+    /// How many chats one person gets at a time; 1 to 20.
+    pub most: u8,
+    /// When a chat that they have not touched goes on to the next; 1 to 30.
+    pub back_after_min: u8,
+}
+
+impl Default for Sharing {
+    fn default() -> Self {
+        Self { on: false, most: 4, back_after_min: 2 }
+    }
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct InvalidRouting {
+    /// A JSON pointer.
+    pub field: String,
+    pub must: String,
+}
+
+fn require(holds: bool, field: impl Into<String>, must: &str) -> Result<(), InvalidRouting> {
+    if holds { Ok(()) } else { Err(InvalidRouting { field: field.into(), must: format!("must {must}") }) }
+}
+
+impl Routing {
+    pub fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// A chat without a group, or of one that is gone, belongs to the first.
+    pub fn group(&self, id: Option<GroupId>) -> Option<&Group> {
+        self.groups.iter().find(|group| Some(group.id) == id).or(self.groups.first())
+    }
+
+    /// Whether somebody is in a group, but not in this one.
+    pub fn is_of_other_groups(&self, person: RecipientId, group: Option<GroupId>) -> bool {
+        let has_them = |group: &Group| group.members.contains(&person);
+        self.groups.iter().any(has_them) && !self.group(group).is_some_and(has_them)
+    }
+
+    /// The group of a new chat: by its page, or else by its words.
+    pub fn group_for(&self, page_url: Option<&str>, message: &str) -> Option<&Group> {
+        let page = page_url.filter(|_| self.groups.len() > 1).and_then(|url| url.parse().ok());
+        let by_page = self.groups.iter().find(|group| page.as_ref().is_some_and(|page| group.has_page(page)));
+        by_page
+            .or_else(|| self.groups.iter().find(|group| group.words.are_in(message)))
+            .or(self.groups.first())
+    }
+
+    /// Checks what an admin has typed, and tidies it.
+    pub fn checked(mut self, recipients: &[Recipient]) -> Result<Self, InvalidRouting> {
+        require(self.groups.len() <= GROUPS_MAX, "/groups", "be 10 at most")?;
+        let mut known = (HashSet::new(), HashSet::new());
+        for (place, group) in self.groups.iter_mut().enumerate() {
+            let path = format!("/groups/{place}");
+            group.check(&path, recipients)?;
+            require(known.0.insert(group.id), format!("{path}/id"), "be that of no other group")?;
+            require(
+                known.1.insert(group.name.to_lowercase()),
+                format!("{path}/name"),
+                "be that of no other group",
+            )?;
+        }
+        let UrgentSteps { owner_after_min, everybody_after_min, call_after_min } = self.urgent;
+        for (name, minutes) in
+            [("owner", owner_after_min), ("everybody", everybody_after_min), ("call", call_after_min)]
+        {
+            let is_step = minutes.is_none_or(|minutes| STEP_MINUTES.contains(&minutes));
+            require(is_step, format!("/urgent/{name}_after_min"), "be 0, 3, 10, 30 or null")?;
+        }
+        require((1..=20).contains(&self.share.most), "/share/most", "be 1 to 20")?;
+        require((1..=30).contains(&self.share.back_after_min), "/share/back_after_min", "be 1 to 30")?;
+        Ok(self)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,171 @@
+//! Whose turn it is. Turns change by the company's wall clock, and nothing is stored of them but absences.
+
+use std::time::Duration;
+
+use jiff::civil::{Date, Time, date};
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize, Serializer};
+
+use super::Group;
+use crate::company::clock::{CompanyClock, CompanyDay};
+use crate::ids::RecipientId;
+use crate::people::recipient::Recipient;
+use crate::time::Timestamp;
+
+/// How far ahead shifts are worked out.
+pub const FORESEEN: Duration = Duration::from_secs(100 * 86_400);
+
+/// How often the turn passes on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum Every {
+    Day,
+    Week,
+}
+
+/// One member is on duty at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct Turns {
+    pub every: Every,
+    /// A day on which the first member's turn begins. Weekly turns change on that day of the week.
+    #[cfg_attr(feature = "openapi", schema(value_type = String, format = Date))]
+    pub since: Date,
+    /// When they change, in the company's time zone.
+    #[serde(serialize_with = "hours_and_minutes")]
+    #[cfg_attr(feature = "openapi", schema(value_type = String, example = "08:00"))]
+    pub at: Time,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+fn hours_and_minutes<S: Serializer>(time: &Time, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(&time.strftime("%H:%M"))
+}
+
+impl Turns {
+    pub(super) fn is_sensible(self) -> bool {
+        (2000..2100).contains(&self.since.year())
+    }
+
+    /// The number of the turn, counted from `since`, and its end. `None` outside the calendar.
+    fn at(self, now: Timestamp, zone: &TimeZone) -> Option<(i64, Timestamp)> {
+        let length = if self.every == Every::Week { 7 } else { 1 };
+        let start = |turn: i64| {
+            let day = self.since.checked_add(jiff::Span::new().try_days(turn * length).ok()?).ok()?;
+            Some(Timestamp::from_micros(zone.to_timestamp(day.to_datetime(self.at)).ok()?.as_microsecond()))
+        };
+        let first_day = i64::from(self.since.since(date(1970, 1, 1)).ok()?.get_days());
+        let of_today = (CompanyDay::at(now, zone).number - first_day).div_euclid(length);
+        let turn = of_today - i64::from(start(of_today)? > now);
+        Some((turn, start(turn + 1)?))
+    }
+}
+
+/// A time in which one person is on duty.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shift<'a> {
+    /// `None` if all members are away.
+    pub recipient: Option<&'a Recipient>,
+    /// Whose turn it would be, if they were not away.
+    pub in_place_of: Option<&'a Recipient>,
+    pub from: Timestamp,
+    pub until: Timestamp,
+}
+
+/// The turns of one group.
+#[derive(Debug)]
+pub struct Rota<'a> {
+    turns: Turns,
+    members: Vec<&'a Recipient>,
+    recipients: &'a [Recipient],
+    zone: TimeZone,
+}
+
+impl<'a> Rota<'a> {
+    /// `None` if the group takes no turns, or has nobody left.
+    pub fn of(group: &Group, recipients: &'a [Recipient], zone: TimeZone) -> Option<Self> {
+        let members = Some(group.members_among(recipients)).filter(|members| !members.is_empty())?;
+        Some(Self { turns: group.turns?, members, recipients, zone })
+    }
+
+    /// Who is on duty, until the next moment at which that may change.
+    pub fn at(&self, now: Timestamp) -> Shift<'a> {
+        let (turn, ends_at) = self.turns.at(now, &self.zone).unwrap_or((0, Timestamp::from_micros(i64::MAX)));
+        let count = self.members.len();
+        let place = usize::try_from(turn.rem_euclid(count.try_into().unwrap_or(1))).unwrap_or(0);
+        let own = self.members[place];
+        let mut in_order = self.members.iter().cycle().skip(place).take(count);
+        let recipient = in_order.find_map(|member| self.or_stand_in(member, now));
+        let absences = self.recipients.iter().flat_map(|person| &person.absences);
+        let edges = absences.flat_map(|absence| [absence.from, absence.until]).filter(|at| *at > now);
+        let in_place_of = Some(own).filter(|own| recipient.is_none_or(|other| other.id != own.id));
+        Shift { recipient, in_place_of, from: now, until: edges.fold(ends_at, Ord::min) }
+    }
+
+    /// The shifts between two times, cut off at both.
+    pub fn shifts(&self, from: Timestamp, until: Timestamp) -> Vec<Shift<'a>> {
+        let mut shifts: Vec<Shift<'a>> = Vec::new();
+        let mut at = from;
+        while at < until {
+            let next = self.at(at);
+            at = next.until.min(until);
+            match shifts.last_mut() {
+                Some(last) if (last.recipient, last.in_place_of) == (next.recipient, next.in_place_of) => {
+                    last.until = at;
+                }
+                _ => shifts.push(Shift { until: at, ..next }),
+            }
+        }
+        shifts
+    }
+
+    /// What to tell whom if somebody else than `before` is on duty now. `before` comes with the end that they expect.
+    /// `group` names it where there are several.
+    pub fn news(
+        &self,
+        before: Option<(RecipientId, Timestamp)>,
+        group: Option<&str>,
+        clock: &CompanyClock,
+        now: Timestamp,
+    ) -> Vec<(RecipientId, String)> {
+        let Some(new) = self.at(now).recipient.filter(|new| before.is_none_or(|(id, _)| id != new.id)) else {
+            return Vec::new();
+        };
+        let shifts = self.shifts(now, now.plus(FORESEEN));
+        let until = |next: Option<&Shift<'_>>| {
+            let until = next.map_or_else(|| "further notice".to_owned(), |next| clock.until(next.from));
+            format!("until {until}{}.", group.map(|name| format!(" ({name})")).unwrap_or_default())
+        };
+        let next = shifts.iter().find(|shift| shift.recipient != Some(new));
+        let then = next.and_then(|next| next.recipient).map(|next| format!(" Next: {}.", next.name));
+        let relieved = before.and_then(|(id, expected)| {
+            let person = self.recipients.iter().find(|person| person.id == id)?;
+            // Who has entered their own absence needs no word of it.
+            let words = if person.absences_at(now).any(|absence| absence.created_by != person.user_id) {
+                format!("{}, in your place {}", new.name, until(shifts.get(1)))
+            } else if now < expected && !person.is_away(now) {
+                format!("not you any more, but {}, {}", new.name, until(next))
+            } else {
+                return None;
+            };
+            Some((id, words))
+        });
+        relieved
+            .into_iter()
+            .chain([(new.id, format!("you, {}{}", until(next), then.unwrap_or_default()))])
+            .collect()
+    }
+
+    /// The person, or whom they have named if they are away. The absence that was entered last counts.
+    fn or_stand_in(&self, person: &'a Recipient, now: Timestamp) -> Option<&'a Recipient> {
+        let stand_in = |away: &&'a Recipient| {
+            let named = away.absences_at(now).filter(|absence| absence.instead.is_some());
+            let id = named.max_by_key(|absence| absence.id)?.instead?;
+            self.recipients.iter().find(|other| other.id == id)
+        };
+        // People who are all away may have named each other.
+        let mut chain = std::iter::successors(Some(person), stand_in).take(self.recipients.len());
+        chain.find(|person| !person.is_away(now))
+    }
+}

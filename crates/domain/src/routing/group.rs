@@ -1,0 +1,99 @@
+use std::collections::HashSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::duty::Turns;
+use super::{InvalidRouting, require};
+use crate::company::page_pattern::PagePattern;
+use crate::conversations::urgency::UrgentWords;
+use crate::ids::{GroupId, RecipientId};
+use crate::people::recipient::Recipient;
+
+/// Of members, pages and words each.
+const LIST_MAX: usize = 50;
+const NAME_MAX: usize = 40;
+
+/// People who are told of some of the chats. The first group also gets those that fit no other.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct Group {
+    /// Chosen by the client.
+    pub id: GroupId,
+    pub name: String,
+    /// Recipients, in the order of their turns.
+    pub members: Vec<RecipientId>,
+    /// Null tells all members at once.
+    #[serde(default)]
+    pub turns: Option<Turns>,
+    /// It gets the chats from pages whose path begins with one of these.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["/electric"])))]
+    pub pages: Vec<PagePattern>,
+    /// It gets the chats from other pages whose first message has one of these.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["socket", "fuse"])))]
+    pub words: GroupWords,
+}
+
+impl Group {
+    /// Those who are still on the list, in the group's order.
+    pub fn members_among<'a>(&self, recipients: &'a [Recipient]) -> Vec<&'a Recipient> {
+        self.members.iter().filter_map(|id| recipients.iter().find(|person| person.id == *id)).collect()
+    }
+
+    pub(super) fn has_page(&self, page: &PagePattern) -> bool {
+        self.pages.iter().any(|own| own.begins(page))
+    }
+
+    pub(super) fn check(&mut self, path: &str, recipients: &[Recipient]) -> Result<(), InvalidRouting> {
+        self.name = self.name.trim().to_owned();
+        let is_name =
+            (1..=NAME_MAX).contains(&self.name.chars().count()) && !self.name.contains(char::is_control);
+        require(is_name, format!("{path}/name"), "have 1 to 40 characters on one line")?;
+        let known: HashSet<_> = self.members_among(recipients).iter().map(|person| person.id).collect();
+        let are_people = known.len() == self.members.len() && (1..=LIST_MAX).contains(&known.len());
+        require(are_people, format!("{path}/members"), "be 1 to 50 people of the list, each once")?;
+        require(
+            self.turns.is_none_or(Turns::is_sensible),
+            format!("{path}/turns/since"),
+            "be in this century",
+        )?;
+        require(self.pages.len() <= LIST_MAX, format!("{path}/pages"), "be 50 at most")?;
+        for (place, page) in self.pages.iter_mut().enumerate() {
+            let field = format!("{path}/pages/{place}");
+            let parsed = String::from(page.clone()).parse();
+            *page = parsed.map_err(|error| InvalidRouting { field, must: format!("must be {error}") })?;
+        }
+        Ok(())
+    }
+}
+
+/// They are matched as an owner's English urgent words are: whole, in any inflection, whatever their case.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "Vec<String>", into = "Vec<String>")]
+pub struct GroupWords(Option<UrgentWords>);
+
+impl GroupWords {
+    pub(super) fn are_in(&self, message: &str) -> bool {
+        self.0.as_ref().is_some_and(|words| words.matches(message).is_some())
+    }
+}
+
+impl TryFrom<Vec<String>> for GroupWords {
+    type Error = &'static str;
+
+    fn try_from(words: Vec<String>) -> Result<Self, Self::Error> {
+        if words.is_empty() {
+            return Ok(Self(None));
+        }
+        let is_short = words.len() <= LIST_MAX;
+        let list = UrgentWords::new([("en".to_owned(), words)].into()).ok().filter(|_| is_short);
+        list.map(|list| Self(Some(list))).ok_or("expected at most 50 words or phrases of 1 to 60 characters")
+    }
+}
+
+impl From<GroupWords> for Vec<String> {
+    fn from(words: GroupWords) -> Self {
+        words.0.iter().flat_map(|words| words.by_language().values().flatten().cloned()).collect()
+    }
+}

@@ -1,0 +1,107 @@
+//! Whom a notice about a chat is for: first whoever is on duty or has the chat, then the owner too, then everybody.
+
+use super::duty::Rota;
+use crate::delivery::DeliveryReason;
+use crate::ids::UserId;
+use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::recipients::Notice;
+use crate::people::recipient::{Recipient, RecipientRole};
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Step {
+    OnDuty,
+    Owner,
+    Everybody,
+}
+
+pub(crate) struct Steps<'a> {
+    /// Empty if there are no groups.
+    first: Vec<&'a Recipient>,
+    /// How far the notice goes; `None` tells all, also those who are away.
+    told: Option<Step>,
+    /// How far calls go, if there are any.
+    called: Option<Option<Step>>,
+    pub(crate) on_duty: Option<&'a Recipient>,
+    now: Timestamp,
+}
+
+impl<'a> Steps<'a> {
+    /// `is_texted` says whether the notice would be sent to somebody, if it were their turn.
+    pub(crate) fn of(
+        notice: &Notice,
+        settings: &NotificationSettings,
+        recipients: &'a [Recipient],
+        is_texted: &dyn Fn(&Recipient) -> bool,
+        now: Timestamp,
+    ) -> Self {
+        let mut steps = Self { first: Vec::new(), told: None, called: None, on_duty: None, now };
+        let (NoticeKind::Chat(kind), None) = (notice.kind, notice.only) else { return steps };
+        let (group, urgent) = (settings.routing.group(notice.group), settings.routing.urgent);
+        if let Some(group) = group {
+            let rota = Rota::of(group, recipients, settings.local_time_zone());
+            steps.on_duty = rota.as_ref().and_then(|rota| rota.at(now).recipient);
+            steps.first =
+                rota.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_duty));
+            let has_it = |person: &&Recipient| {
+                notice.assignee.is_some_and(|id| {
+                    id == person.id.as_uuid() || Some(id) == person.user_id.map(UserId::as_uuid)
+                })
+            };
+            steps.first.extend(recipients.iter().find(has_it));
+        }
+        let is_reached = |minutes: Option<u8>, round| minutes.is_some_and(|minutes| minutes <= round);
+        let wanted = |round| match kind {
+            NoticeType::UrgentChat if is_reached(urgent.everybody_after_min, round) => Step::Everybody,
+            NoticeType::UrgentChat if is_reached(urgent.owner_after_min, round) => Step::Owner,
+            NoticeType::UnassignedChat => Step::Everybody,
+            _ => Step::OnDuty,
+        };
+        // A step that reaches nobody is passed over.
+        let reaches = |step: &Step| {
+            recipients
+                .iter()
+                .any(|person| steps.has(Some(*step), person) && !person.is_lost() && is_texted(person))
+        };
+        let step_of = |round| {
+            let from_here = [Step::OnDuty, Step::Owner, Step::Everybody]
+                .into_iter()
+                .filter(|step| *step >= wanted(round));
+            from_here.filter(|_| group.is_some()).find(reaches)
+        };
+        let (round, before) = rounds(notice.waited_s);
+        let calls = kind == NoticeType::UrgentChat && is_reached(urgent.call_after_min, round);
+        (steps.told, steps.called) = (step_of(round), calls.then(|| step_of(before)));
+        steps
+    }
+
+    /// Why somebody is not told at this step.
+    pub(crate) fn objection(&self, person: &Recipient) -> Option<DeliveryReason> {
+        let reason = if person.is_away(self.now) { DeliveryReason::Away } else { DeliveryReason::NotInTurn };
+        (!self.has(self.told, person)).then_some(reason)
+    }
+
+    pub(crate) fn calls(&self, person: &Recipient) -> bool {
+        self.called.is_some_and(|step| self.has(step, person))
+    }
+
+    fn has(&self, step: Option<Step>, person: &Recipient) -> bool {
+        let Some(step) = step else { return true };
+        let is_first = self.first.iter().any(|first| first.id == person.id);
+        let is_owner = step >= Step::Owner && person.role == RecipientRole::Owner;
+        (is_first || is_owner || step == Step::Everybody) && !person.is_away(self.now)
+    }
+}
+
+/// The minute for which an emergency rings, and that of the round before. A repeat comes up to a minute early, to be
+/// bundled; the first one earlier still if reminders do.
+const fn rounds(waited_s: u64) -> (u8, u8) {
+    match waited_s / 60 {
+        _ if waited_s == 0 => (0, 0),
+        ..9 => (3, 0),
+        9..29 => (10, 3),
+        29..31 => (30, 10),
+        31.. => (30, 30),
+    }
+}
