@@ -71,7 +71,7 @@ GRANT INSERT, SELECT (replayed_at) ON dead_letters TO sms_notifier;
 GRANT SELECT ON settings TO sms_notifier;
 GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) ON recipients TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (
-    phone, state, reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s
+    phone, state, reason, new_reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s
 ) ON deliveries TO sms_notifier;
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
 GRANT SELECT, UPDATE (failing_since), DELETE ON push_devices TO sms_notifier;
@@ -123,6 +123,9 @@ GRANT SELECT, INSERT, UPDATE (
 GRANT SELECT (public_key) ON push_keys TO admin_api;
 GRANT SELECT, INSERT, UPDATE (shown_at), DELETE ON push_devices TO admin_api;
 GRANT SELECT, INSERT, DELETE ON absences TO admin_api;
+GRANT SELECT, INSERT, UPDATE (recipient_id, until_at) ON duties TO admin_api;
+GRANT SELECT, INSERT, UPDATE (is_open), DELETE ON offers TO admin_api;
+GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
 GRANT SELECT ON sender_budgets TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;

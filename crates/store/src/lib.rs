@@ -23,6 +23,7 @@ mod pg;
 mod prepared;
 mod reaching;
 mod retention;
+mod routing;
 mod schema;
 mod sql;
 mod sqlite;

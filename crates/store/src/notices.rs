@@ -2,6 +2,7 @@
 
 use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
+use deskbell_domain::notices::calls::Calling;
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -20,6 +21,13 @@ methods! {
 
     /// None if the notifier has no mail server.
     pub read mail_audience() -> Option<MailAudience> = budgets::announced;
+    /// None if the notifier has no number to call from.
+    pub read calling() -> Option<Calling> = budgets::announced;
+    pub change announce_calling(calling: Option<Calling>) -> () = calls::announce;
+    /// With what it says.
+    pub read call(attempt: AttemptId) -> Option<(Delivery, String)> = calls::find;
+    /// The recipient has pressed 1. It counts once.
+    pub change keep_key(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () = calls::keep_key;
     /// Whether another sender has used this database or is about to.
     pub read has_sender_besides(sender: &str) -> bool = budgets::has_sender_besides;
     pub change budget(sender: &str) -> SenderBudget = budgets::lock;

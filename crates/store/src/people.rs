@@ -1,8 +1,11 @@
 //! Users, their sessions and credentials, and recipients.
 
+use deskbell_domain::people::absence::Absence;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{ChallengeId, Clock, InvitationId, PasskeyId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{
+    AbsenceId, ChallengeId, Clock, InvitationId, PasskeyId, RecipientId, Timestamp, UserId,
+};
 use serde_json::Value;
 
 use crate::backend::{Store, methods};
@@ -84,7 +87,11 @@ methods! {
     pub change change_password(user: &User, hash: &str, entry: &AuditEntry) -> () = users::change_password;
     /// All users, oldest first.
     pub read colleagues(limit: i64) -> Vec<Colleague> = users::colleagues;
-    /// Also replaces the absence of their recipient, if they have one.
+    /// False if the recipient has too many.
+    pub change add_absence(whose: RecipientId, absence: &Absence, entry: &AuditEntry) -> bool = absences::add;
+    pub change remove_absence(id: AbsenceId, entry: &AuditEntry) -> () = absences::remove;
+    pub change forget_absences(before: Timestamp) -> usize = absences::forget;
+    /// It is also an absence of their recipient, if they have one.
     pub change set_away(id: UserId, until: Option<Timestamp>, clock: &dyn Clock) -> () = absences::set_away;
     pub read count_users() -> i64 = users::count;
     /// Oldest first.

@@ -4,11 +4,13 @@ mod accounts;
 mod alerts;
 mod file;
 mod reach;
+mod routing;
 
 pub use accounts::*;
 pub use alerts::*;
 pub use file::*;
 pub use reach::*;
+pub use routing::*;
 
 diesel::table! {
     use crate::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
@@ -41,6 +43,7 @@ diesel::table! {
         added_due_at -> Nullable<Instant>,
         unreached_seq -> BigInt,
         is_blocked -> Bool,
+        group_id -> Nullable<Id>,
         hand_over_id -> Nullable<Id>,
         handed_over_by -> Nullable<Id>,
         auto_due_at -> Nullable<Instant>,
@@ -179,6 +182,7 @@ diesel::table! {
         shown_at -> Nullable<Instant>,
         seen_at -> Nullable<Instant>,
         taken_by -> Nullable<Text>,
+        new_reason -> Nullable<Text>,
     }
 }
 
@@ -300,6 +304,7 @@ diesel::table! {
         state -> Text,
         chat_number -> Nullable<Text>,
         files -> Nullable<Text>,
+        conversation_id -> Nullable<Id>,
     }
 }
 

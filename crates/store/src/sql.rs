@@ -7,6 +7,9 @@ pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};
 extern "SQL" {
     fn coalesce(value: Nullable<Text>, otherwise: Text) -> Text;
 
+    #[sql_name = "coalesce"]
+    fn either(one: Nullable<Text>, other: Nullable<Text>) -> Nullable<Text>;
+
     /// `first` counts from 1; both arguments are in characters.
     fn substr(text: Text, first: Integer, length: Integer) -> Text;
 }

@@ -7,7 +7,7 @@ use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::reminders::{rings_as_urgent, stays_urgent};
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
 use diesel::prelude::*;
 
 use crate::error::StoreError;
@@ -49,6 +49,8 @@ pub struct Visitor {
     pub phone: Option<String>,
     pub page_url: Option<String>,
     pub locale: Option<String>,
+    /// Follows from their page or their words.
+    pub group_id: Option<GroupId>,
 }
 
 #[derive(Clone, Debug)]

@@ -4,7 +4,9 @@ use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Vi
 use deskbell_domain::notices::network::NetworkShare;
 use deskbell_domain::notices::reminders::added::AddedLook;
 use deskbell_domain::notices::reminders::stays_urgent;
-use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{
+    ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
+};
 use diesel::prelude::*;
 
 use super::event::OutboxEvent;
@@ -43,6 +45,8 @@ pub struct Conversation {
     pub unreached_seq: i64,
     /// A blocked conversation stays closed and notifies nobody, whatever the customer writes.
     pub is_blocked: bool,
+    /// See [`Routing::group`](deskbell_domain::routing::Routing::group).
+    pub group_id: Option<GroupId>,
     /// Set until the new assignee takes it up; unique to each hand-over.
     pub hand_over_id: Option<EventId>,
     /// Set as long as `hand_over_id` is.

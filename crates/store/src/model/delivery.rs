@@ -4,6 +4,7 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, RecipientId, Timest
 use diesel::prelude::*;
 
 use crate::schema::{attempts, deliveries};
+use crate::sql::either;
 
 /// What a `Delivery` is read from: one column for each of its fields, in their order.
 #[diesel::dsl::auto_type(no_type_alias)]
@@ -20,7 +21,7 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::kind,
         deliveries::facts,
         deliveries::state,
-        deliveries::reason,
+        either(deliveries::reason, deliveries::new_reason),
         deliveries::code,
         deliveries::resend,
         deliveries::attempts,

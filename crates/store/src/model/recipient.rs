@@ -34,8 +34,9 @@ pub(crate) struct RecipientRow {
     #[diesel(select_expression = has_device())]
     has_device: bool,
     text_after_s: i32,
-    #[diesel(select_expression = away_until())]
-    away_until: Option<Timestamp>,
+    /// They take a query of their own, which most companies never need.
+    #[diesel(select_expression = has_absences())]
+    pub(crate) has_absences: bool,
     created_at: Timestamp,
 }
 
@@ -45,12 +46,8 @@ fn has_device() -> _ {
 }
 
 #[diesel::dsl::auto_type]
-fn away_until() -> _ {
-    absences::table
-        .filter(absences::recipient_id.eq(recipients::id))
-        .order(absences::until_at.desc())
-        .select(absences::until_at)
-        .single_value()
+fn has_absences() -> _ {
+    diesel::dsl::exists(absences::table.filter(absences::recipient_id.eq(recipients::id)))
 }
 
 /// Skips notice types that this release does not know.
@@ -88,7 +85,7 @@ impl TryFrom<RecipientRow> for Recipient {
             texts_fail: row.texts_fail,
             has_device: row.has_device,
             text_after_s: row.text_after_s,
-            away_until: row.away_until,
+            absences: Vec::new(),
             created_at: row.created_at,
         })
     }

@@ -4,7 +4,8 @@
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, NewAttempt, Resend};
 use deskbell_domain::{
-    AttemptId, ClientMessageId, ConversationId, DeliveryId, EventId, MessageId, RecipientId, Timestamp,
+    AttemptId, ClientMessageId, ConversationId, DeliveryId, EventId, GroupId, MessageId, RecipientId,
+    Timestamp,
 };
 use diesel::pg::Pg;
 use diesel::prelude::*;
@@ -65,6 +66,7 @@ row! {
         phone: Option<&'a str>,
         page_url: Option<&'a str>,
         locale: Option<&'a str>,
+        group_id: Option<GroupId>,
         created_at: Timestamp,
         last_seq: i64,
         last_message_at: Timestamp,
@@ -88,6 +90,7 @@ impl<'a> ConversationInsert<'a> {
             phone: start.visitor.phone.as_deref(),
             page_url: start.visitor.page_url.as_deref(),
             locale: start.visitor.locale.as_deref(),
+            group_id: start.visitor.group_id,
             created_at: start.now,
             last_seq: 1,
             last_message_at: start.now,
@@ -216,6 +219,7 @@ row! {
         facts: SqlJson,
         state: &'a str,
         reason: Option<&'static str>,
+        new_reason: Option<&'static str>,
         attempts: i32,
         due_at: Timestamp,
         next_at: Option<Timestamp>,
@@ -241,7 +245,8 @@ impl<'a> DeliveryInsert<'a> {
             priority: delivery.priority(),
             facts: SqlJson(facts),
             state: delivery.state.as_str(),
-            reason: delivery.reason.map(DeliveryReason::as_str),
+            reason: delivery.reason.filter(|reason| !reason.is_new()).map(DeliveryReason::as_str),
+            new_reason: delivery.reason.filter(|reason| reason.is_new()).map(DeliveryReason::as_str),
             attempts: delivery.attempts,
             due_at: delivery.due_at,
             next_at: delivery.next_at,
@@ -330,6 +335,7 @@ row! {
         phone: &'a str,
         state: &'a str,
         reason: Option<&'a str>,
+        new_reason: Option<&'a str>,
         code: Option<i32>,
         resend: Option<&'a str>,
         attempts: i32,
@@ -347,7 +353,8 @@ impl<'a> DeliveryUpdate<'a> {
             id: delivery.id,
             phone: &delivery.phone,
             state: delivery.state.as_str(),
-            reason: delivery.reason.map(DeliveryReason::as_str),
+            reason: delivery.reason.filter(|reason| !reason.is_new()).map(DeliveryReason::as_str),
+            new_reason: delivery.reason.filter(|reason| reason.is_new()).map(DeliveryReason::as_str),
             code: delivery.code,
             resend: delivery.resend.map(Resend::as_str),
             attempts: delivery.attempts,

@@ -3,7 +3,7 @@
 use deskbell_domain::conversations::files::{Attachments, FileKind};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
-use deskbell_domain::{Clock, RecipientId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
 use super::admin::AuditEntry;
@@ -40,6 +40,8 @@ pub(crate) struct SmsAnswerRow {
     pub(crate) files: Attachments,
     pub(crate) received_at: Timestamp,
     pub(crate) chat_number: Option<String>,
+    /// Set if it is no SMS, but the key that takes this chat in a call.
+    pub(crate) conversation_id: Option<ConversationId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,6 +65,8 @@ pub enum SettledAnswer {
         /// Set if somebody else has it.
         by: Option<Assignee>,
     },
+    /// The sender pressed the key for a chat that is closed.
+    Closed(TextedCustomer),
     /// The sender is asked which customer is meant.
     Asked {
         /// The candidates in display order, each with the number that selects them.
@@ -100,6 +104,8 @@ pub struct SmsAnswer {
     pub left: usize,
     /// Whether it came to a chat's own number.
     pub is_in_thread: bool,
+    /// Whether it was no SMS, but a key in a call.
+    pub is_key: bool,
     /// Whether the rate limit is reached, so that the next texts get no reply.
     pub is_last_answered: bool,
 }

@@ -41,3 +41,4 @@ pub(crate) mod notices;
 pub(crate) mod people;
 pub(crate) mod reaching;
 pub(crate) mod retention;
+pub(crate) mod routing;

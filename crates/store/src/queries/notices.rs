@@ -3,6 +3,7 @@
 use super::*;
 
 pub(crate) mod budgets;
+pub(crate) mod calls;
 pub(crate) mod chat_numbers;
 pub(crate) mod claim;
 pub(crate) mod deliveries;
@@ -13,5 +14,6 @@ pub(crate) mod known_chats;
 pub(crate) mod mail;
 pub(crate) mod reschedule;
 pub(crate) mod sms_answers;
+mod taking;
 pub(crate) mod transitions;
 pub(crate) mod unconfirmed;

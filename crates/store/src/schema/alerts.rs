@@ -23,15 +23,3 @@ diesel::table! {
         failing_since -> Nullable<Instant>,
     }
 }
-
-diesel::table! {
-    use crate::sql::{Id, Instant, Nullable};
-    absences (id) {
-        id -> Id,
-        recipient_id -> Id,
-        from_at -> Instant,
-        until_at -> Instant,
-        created_by -> Nullable<Id>,
-        created_at -> Instant,
-    }
-}

@@ -146,7 +146,7 @@ pub fn recipient(db: &Db, role: RecipientRole, number: u32) -> Recipient {
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        away_until: None,
+        absences: Vec::new(),
         user_id: None,
         created_at: db.now(),
     }

@@ -29,6 +29,7 @@ on_both_databases![
 async fn a_first_message_makes_a_conversation_that_waits(db: Db) {
     let command = StartConversation {
         visitor: Visitor {
+            group_id: None,
             name: Some("Zoë".to_owned()),
             email: Some("zoe@example.com".to_owned()),
             phone: Some("0151 23".to_owned()),

@@ -72,6 +72,7 @@ async fn the_latest_message_moves_a_conversation_up(db: Db) {
 
 async fn visited_by(db: &Db, name: &str, email: &str) -> ConversationId {
     let visitor = Visitor {
+        group_id: None,
         name: Some(name.to_owned()),
         email: Some(email.to_owned()),
         phone: Some("+49 151/23".to_owned()),

@@ -56,8 +56,8 @@ async fn each_role_sees_its_own_tables_only() {
         (
             "admin_api",
             "__diesel_schema_migrations absences attempts audit blocked_numbers chat_numbers conversations customer_reach \
-             daily_secrets dead_letters deliveries emergencies files follow_ups heartbeats inbound_sms inbox \
-             installations invitations link_chats links messages notes opened_chats outbox passkey_challenges passkeys \
+             daily_secrets dead_letters deliveries duties emergencies files follow_ups heartbeats inbound_sms inbox \
+             installations invitations link_chats links messages notes offers opened_chats outbox passkey_challenges passkeys \
              push_devices push_keys recipients recovery_codes sender_budgets sessions settings setup_codes silenced sms_answers sms_choices totp users \
              visitor_keys visitor_presence",
         ),

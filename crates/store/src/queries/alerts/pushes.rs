@@ -1,6 +1,6 @@
 //! What becomes of an alert, and of the text that waits behind it.
 
-use deskbell_domain::delivery::{Delivery, PUSH};
+use deskbell_domain::delivery::{CALL, Delivery, PUSH};
 use deskbell_domain::{ConversationId, DeliveryId, DeviceId, EventId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -81,16 +81,20 @@ pub(crate) async fn note_taken(
     Ok(())
 }
 
-/// The texts whose alert has been due. A look at night does not take back the text of the morning.
+/// The calls that wait, and the texts whose alert has been due. A look at night does not take back the text of the morning.
 async fn behind_alerts(conn: &mut Conn, chat: ConversationId, now: Timestamp) -> QueryResult<Vec<Delivery>> {
     let waiting: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat).and(deliveries::state.eq("ready")))
-        .filter(deliveries::text_after_s.gt(0).and(deliveries::seen_at.is_null()))
+        .filter(deliveries::text_after_s.gt(0).or(deliveries::provider.eq(CALL)))
+        .filter(deliveries::seen_at.is_null())
         .filter(of_known_kinds())
         .select(delivery_columns())
         .load(conn)
         .await?;
-    Ok(waiting.into_iter().filter(|text| text.reason.is_some() || text.due_without_push() <= now).collect())
+    Ok(waiting
+        .into_iter()
+        .filter(|text| text.is_call() || text.reason.is_some() || text.due_without_push() <= now)
+        .collect())
 }
 
 async fn recipient_of(conn: &mut Conn, person: Assignee) -> QueryResult<Option<RecipientId>> {

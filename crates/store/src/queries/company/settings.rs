@@ -38,6 +38,12 @@ pub(crate) async fn changed_at(conn: &mut Conn) -> QueryResult<Option<Timestamp>
     stored.first(conn).await.optional()
 }
 
+/// For work that one process at a time may do.
+pub(crate) async fn lock(conn: &mut Conn) -> QueryResult<()> {
+    let stored = table::table.filter(table::section.eq(NOTIFICATIONS)).select(table::version);
+    locked!(stored).load::<i64>(conn).await.map(drop)
+}
+
 /// Bumps `changed_at` for a change outside the settings.
 pub(crate) async fn note_change(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS));

@@ -39,7 +39,11 @@ pub(crate) async fn look(
             let answered = last_answer.as_ref().map_or(0, |answer| answer.seq);
             // A recipient answering by SMS has read only what their phone was sent.
             let answered = answered.min(conversation.seen_by_agent);
-            let unanswered = said_after(conn, id, answered, conversation.waiting_since).await?;
+            let mut unanswered = said_after(conn, id, answered, waiting_since).await?;
+            if unanswered.is_empty() {
+                // The wait has outlived an answer, as when the chat was passed on.
+                unanswered = said_after(conn, id, 0, waiting_since).await?;
+            }
             let waiting = WaitingCustomer { conversation, last_answer, unanswered };
             let (event, again_at) = plan(&waiting);
             let told = waiting.conversation.unassigned_repeat + i32::from(event.is_some());
@@ -75,6 +79,24 @@ pub(crate) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
     let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
     diesel::update(conversations::table.filter(conversations::id.eq_any(waiting)))
         .set((conversations::unassigned_due_at.eq(Some(now)), conversations::unassigned_repeat.eq(0)))
+        .execute(conn)
+        .await
+}
+
+/// After this long, an emergency has had all its steps.
+const STEPS_TAKE: Duration = Duration::from_secs(30 * 60);
+
+/// Makes the emergencies that nobody has due now, so that whoever has come on duty hears of them.
+pub(crate) async fn look_at_emergencies(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+    let waiting = conversations::table
+        .filter(
+            conversations::status.eq("waiting").and(conversations::urgent_since.gt(now.minus(STEPS_TAKE))),
+        )
+        .order(conversations::id)
+        .select(conversations::id);
+    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
+    diesel::update(conversations::table.filter(conversations::id.eq_any(waiting)))
+        .set(conversations::unassigned_due_at.eq(Some(now)))
         .execute(conn)
         .await
 }
@@ -206,4 +228,17 @@ pub(crate) async fn go_on(conn: &mut Conn, since: &Message, now: Timestamp) -> Q
         ))
         .execute(conn)
         .await
+}
+
+/// Lets a customer who was answered wait again, since their last message.
+pub(crate) async fn begin_again(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
+    let last_words: Option<Timestamp> = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor.as_str())))
+        .order(messages::seq.desc())
+        .select(messages::created_at)
+        .first(conn)
+        .await
+        .optional()?;
+    let answered = conversations::table.find(id).filter(conversations::waiting_since.is_null());
+    diesel::update(answered).set(conversations::waiting_since.eq(last_words)).execute(conn).await
 }

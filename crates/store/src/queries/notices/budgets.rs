@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::delivery::{MAIL, PUSH};
+use deskbell_domain::delivery::{CALL, MAIL, PUSH};
 use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
 use deskbell_domain::reaching::SenderKind;
 use diesel::QueryResult;
@@ -59,7 +59,7 @@ pub(crate) async fn save(
 }
 
 pub(crate) async fn has_sender_besides(conn: &mut Conn, sender: &str) -> QueryResult<bool> {
-    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH]));
+    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH, CALL]));
     diesel::select(diesel::dsl::exists(others)).get_result(conn).await
 }
 
@@ -98,13 +98,13 @@ pub(crate) async fn announce(
         .execute(conn)
         .await?;
     if is_alone {
-        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH]));
+        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH, CALL]));
         diesel::update(others).set(dsl::kind.eq(None::<&str>)).execute(conn).await?;
     }
     Ok(())
 }
 
-/// The capability announced for texts or mails. With several notifiers, the most capable one counts.
+/// The capability announced for texts, mails or calls. With several notifiers, the most capable one counts.
 pub(crate) async fn announced<Kind: FromStr + Ord>(
     conn: &mut impl PipelinedConn,
 ) -> QueryResult<Option<Kind>> {

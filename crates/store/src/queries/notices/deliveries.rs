@@ -1,6 +1,8 @@
 use std::collections::HashMap;
 
-use deskbell_domain::delivery::{BESIDE_TEXTS, DRY_RUN, Delivery, DeliveryReason, MAIL, PUSH, URGENT_BELOW};
+use deskbell_domain::delivery::{
+    BESIDE_TEXTS, CALL, DRY_RUN, Delivery, DeliveryReason, MAIL, PUSH, URGENT_BELOW,
+};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -164,7 +166,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .await?;
     let unknown = deliveries::table
         .filter(deliveries::state.eq("unknown").and(deliveries::acknowledged_at.is_null()))
-        .filter(deliveries::reason.eq_any(TO_SEE_TO).and(deliveries::provider.ne(PUSH)))
+        .filter(deliveries::reason.eq_any(TO_SEE_TO).and(deliveries::provider.ne_all([PUSH, CALL])))
         .count()
         .get_result(conn)
         .await?;

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::bundling::WINDOW;
+use deskbell_domain::notices::calls::RecentCalls;
 use deskbell_domain::notices::dispatch::{
     ClaimRequest, ConversationsNow, LatestNotices, RecentTexts, can_be_bundled, is_fresh,
 };
@@ -15,7 +16,7 @@ use diesel_async::RunQueryDsl;
 
 use super::deliveries::of_known_kinds;
 use super::due::lock_deliveries;
-use super::{Conn, PipelinedConn, mail};
+use super::{Conn, PipelinedConn, calls, mail};
 use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, conversations, deliveries, follow_ups};
 
@@ -88,6 +89,11 @@ pub(crate) async fn conversations_now(
         unreached: unreached(conn, due).await?,
         hand_overs: [hand_overs(conn, due).await?, open_follow_ups(conn, due).await?].concat(),
         latest: latest(conn, &chats, planned, request).await?,
+        calls: if request.sender == CALL {
+            calls::recent(conn, request.now).await?
+        } else {
+            RecentCalls::default()
+        },
         told_by_text: mail::told_by_text(conn, due).await?,
     })
 }

@@ -13,11 +13,12 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::company::settings;
-use super::conversations::{change, conversation, open_windows, waits};
+use super::conversations::{conversation, waits};
 use super::people::recipients;
 use super::reaching::unseen_answers;
+use super::taking::{take, take_unless_closed};
 use super::{Conn, audit, events, files, known_chats};
-use crate::model::conversation::{Changed, ConversationChange, Message, NewReply};
+use crate::model::conversation::{Message, NewReply};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer, SmsAnswerRow};
 use crate::schema::{messages, sms_answers, sms_choices};
@@ -63,8 +64,12 @@ pub(crate) async fn settle(
         let row = is_new().select(SmsAnswerRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
         let lately = sent_lately(conn, &sms).await?;
-        let answer =
-            SmsAnswer { is_last_answered: lately == ANSWERED_MAX, ..act(conn, sender, &sms, how).await? };
+        let answer = match sms.conversation_id {
+            Some(chat) => take_by_key(conn, sender, &sms, chat, how.clock.now()).await?,
+            None => {
+                SmsAnswer { is_last_answered: lately == ANSWERED_MAX, ..act(conn, sender, &sms, how).await? }
+            }
+        };
         let (event, entry) = (how.describe)(&answer);
         let event = event.filter(|_| lately <= ANSWERED_MAX);
         if let Some(event) = &event {
@@ -157,7 +162,23 @@ async fn act(
         left: left.len(),
         is_last_answered: false,
         is_in_thread: sms.chat_number.is_some(),
+        is_key: false,
     })
+}
+
+/// Unlike a "1" by SMS, it passes on no text that is held for a choice.
+async fn take_by_key(
+    conn: &mut Conn,
+    sender: Recipient,
+    key: &SmsAnswerRow,
+    chat: ConversationId,
+    now: Timestamp,
+) -> QueryResult<SmsAnswer> {
+    let known = known_chats::of(conn, sender.id, None, key.received_at).await?;
+    settled(conn, &[key]).await?;
+    choose(conn, key, &Choice { offered: vec![chat], chosen: Some(chat), at: key.received_at }).await?;
+    let settled = take_unless_closed(conn, &known, chat, sender.id, now).await?;
+    Ok(SmsAnswer { sender, settled, left: 0, is_last_answered: false, is_in_thread: false, is_key: true })
 }
 
 fn said<'a>(sms: &'a SmsAnswerRow, company: &str) -> Said<'a> {
@@ -279,34 +300,6 @@ async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<
         .await
         .optional()?;
     Ok(last.filter(|last| last.author == Author::Agent))
-}
-
-async fn take(
-    conn: &mut Conn,
-    known: &[KnownChat],
-    id: ConversationId,
-    sender: RecipientId,
-    now: Timestamp,
-) -> QueryResult<SettledAnswer> {
-    let changed = change::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
-    let by = if let Changed::TakenBy(other) = changed { Some(other) } else { None };
-    if by.is_none() {
-        note_read(conn, known, id).await?;
-    }
-    let customer = known_chats::customer(conn, known, id, sender).await?;
-    Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Taken { customer, by }))
-}
-
-/// Taking a chat marks the messages sent to the phone as read, which the customer sees.
-async fn note_read(conn: &mut Conn, known: &[KnownChat], id: ConversationId) -> QueryResult<()> {
-    let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
-    let told: Option<i64> = messages::table
-        .filter(messages::conversation_id.eq(id))
-        .filter(messages::created_at.le(chat.told_at))
-        .select(diesel::dsl::max(messages::seq))
-        .first(conn)
-        .await?;
-    open_windows::mark_seen(conn, id, Author::Agent, told.unwrap_or_default()).await.map(drop)
 }
 
 async fn ask(

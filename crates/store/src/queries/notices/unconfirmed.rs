@@ -36,8 +36,9 @@ pub(crate) async fn take_unconfirmed(
     let taken = take(conn, &states, providers, now, &again_at, limit).await?;
     // Carriers without delivery receipts leave a text at `sent`. Assume it arrived if it has not failed by now.
     let arrived = taken.iter().map(|(delivery, _)| delivery);
-    let arrived =
-        arrived.filter(|delivery| delivery.next_at.is_none() && delivery.state == DeliveryState::Sent);
+    let arrived = arrived.filter(|delivery| {
+        delivery.is_text() && delivery.next_at.is_none() && delivery.state == DeliveryState::Sent
+    });
     let people: Vec<RecipientId> = arrived.filter_map(|delivery| delivery.recipient_id).collect();
     if !people.is_empty() {
         let failing = recipients::table.filter(recipients::id.eq_any(people)).filter(recipients::texts_fail);

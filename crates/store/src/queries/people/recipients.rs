@@ -26,7 +26,12 @@ pub(crate) async fn list(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Recip
         .select(RecipientRow::as_select())
         .load(conn)
         .await?;
-    rows.into_iter().map(read).collect()
+    let has_absences = rows.iter().any(|row| row.has_absences);
+    let mut recipients = rows.into_iter().map(read).collect::<QueryResult<Vec<_>>>()?;
+    if has_absences {
+        absences::fill(conn, &mut recipients).await?;
+    }
+    Ok(recipients)
 }
 
 fn read(row: RecipientRow) -> QueryResult<Recipient> {
@@ -65,11 +70,8 @@ pub(crate) async fn of_user(conn: &mut Conn, user: UserId) -> QueryResult<Option
 async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()> {
     let Some(user) = recipient.user_id else { return Ok(()) };
     let others = dsl::recipients.filter(dsl::user_id.eq(user)).filter(dsl::id.ne(recipient.id));
-    let unlinked = diesel::update(others).set((dsl::user_id.eq(None::<UserId>), dsl::text_after_s.eq(0)));
-    match unlinked.returning(dsl::id).get_result(conn).await.optional()? {
-        Some(other) => absences::end(conn, other).await,
-        None => Ok(()),
-    }
+    let unlinked = (dsl::user_id.eq(None::<UserId>), dsl::text_after_s.eq(0));
+    diesel::update(others).set(unlinked).execute(conn).await.map(drop)
 }
 
 /// The audit entry for the recipient that would lose its user to this one, by the change of `cause`.
@@ -123,7 +125,6 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
         .then(|| dsl::quiet_hours.eq(document(&recipient.quiet_hours)));
     if before.user_id != recipient.user_id {
         leave_user_to(conn, recipient).await?;
-        absences::end(conn, recipient.id).await?;
     }
     let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(recipient.id)))
         .set((

@@ -1,0 +1,65 @@
+//! Phone calls: whether they can be made, how many there were, and the key that takes a chat.
+
+use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery};
+use deskbell_domain::notices::calls::{COUNTED_FOR, Calling, RecentCalls};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{AttemptId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, budgets};
+use crate::model::delivery::delivery_columns;
+use crate::schema::{attempts, deliveries, recipients, sender_budgets, sms_answers};
+
+pub(crate) async fn announce(conn: &mut Conn, calling: Option<Calling>) -> QueryResult<()> {
+    if calling.is_some() {
+        budgets::lock(conn, CALL).await?;
+    }
+    let kind = sender_budgets::kind.eq(calling.map(Calling::as_str));
+    diesel::update(sender_budgets::table.find(CALL)).set(kind).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<RecentCalls> {
+    let not_made =
+        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let calls = attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::started_at.gt(now.minus(COUNTED_FOR)))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(not_made)))
+        .filter(deliveries::provider.eq(CALL).and(deliveries::kind.ne(NoticeKind::Test.as_str())))
+        .filter(deliveries::recipient_id.is_not_null())
+        .select((deliveries::recipient_id.assume_not_null(), attempts::started_at));
+    calls.load(conn).await.map(RecentCalls)
+}
+
+pub(crate) async fn find(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Delivery, String)>> {
+    let call = attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::id.eq(id))
+        .filter(deliveries::provider.eq(CALL));
+    call.select((delivery_columns(), attempts::body)).first(conn).await.optional()
+}
+
+/// It is kept as a "1" by SMS is, since the notifier may not write into conversations.
+pub(crate) async fn keep_key(
+    conn: &mut Conn,
+    id: AttemptId,
+    call: &Delivery,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let Some((recipient, chat)) = call.recipient_id.zip(call.conversation_id) else { return Ok(()) };
+    if recipients::table.find(recipient).count().get_result::<i64>(conn).await? == 0 {
+        return Ok(());
+    }
+    let row = (
+        sms_answers::sid.eq(id.to_string()),
+        sms_answers::recipient_id.eq(recipient),
+        sms_answers::conversation_id.eq(chat),
+        sms_answers::body.eq("1"),
+        sms_answers::has_picture.eq(false),
+        sms_answers::received_at.eq(now),
+        sms_answers::state.eq("new"),
+    );
+    diesel::insert_into(sms_answers::table).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)
+}

@@ -1,0 +1,161 @@
+//! Offers waiting chats at desks. `deskbell_domain::routing::share` decides.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use deskbell_domain::notices::reminders::IN_CONVERSATION;
+use deskbell_domain::routing::Routing;
+use deskbell_domain::routing::share::{Desk, Unclaimed};
+use deskbell_domain::{ConversationId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use super::company::settings;
+use super::conversations::{change, waits};
+use super::people::recipients;
+use crate::model::conversation::{Assignee, Conversation, ConversationChange};
+use crate::schema::{conversations, offers};
+
+/// The longest waits are looked at, and the others when their time comes.
+const WAITING_MAX: i64 = 500;
+/// An offer that is older is forgotten, and may be made again.
+const REMEMBERED_FOR: Duration = Duration::from_secs(12 * 3_600);
+
+/// Conversation, user, time, and whether it is open.
+type Offer = (ConversationId, UserId, Timestamp, bool);
+
+pub(crate) async fn open(conn: &mut Conn) -> QueryResult<HashMap<ConversationId, (UserId, Timestamp)>> {
+    let open: Vec<Offer> = offers::table.filter(offers::is_open).load(conn).await?;
+    Ok(open.into_iter().map(|(chat, user, at, _)| (chat, (user, at))).collect())
+}
+
+pub(crate) async fn hand_out(
+    conn: &mut Conn,
+    routing: &Routing,
+    at_desks: &[UserId],
+    now: Timestamp,
+) -> QueryResult<Vec<ConversationId>> {
+    in_transaction!(conn, async |conn| {
+        settings::lock(conn).await?;
+        let people = recipients::list(conn).await?;
+        let person = |user: &UserId| people.iter().find(|person| person.user_id == Some(*user));
+        let at_desks: &Vec<UserId> = &at_desks
+            .iter()
+            .copied()
+            .filter(|user| person(user).is_none_or(|person| !person.is_away(now)))
+            .collect();
+        let made: Vec<Offer> =
+            offers::table.filter(offers::offered_at.gt(now.minus(REMEMBERED_FOR))).load(conn).await?;
+        let chats = for_nobody(conn, at_desks, now).await?;
+        let outsiders = |chat: &Conversation| {
+            let is_outsider = |user: &UserId| {
+                person(user).is_some_and(|person| routing.is_of_other_groups(person.id, chat.group_id))
+            };
+            at_desks.iter().copied().filter(is_outsider).collect()
+        };
+        let waiting: Vec<_> =
+            chats.iter().filter_map(|chat| unclaimed(chat, &made, outsiders(chat))).collect();
+        let is_over = |offer: &&Offer| {
+            offer.3 && !waiting.iter().any(|chat| chat.id == offer.0 && chat.offer.is_some())
+        };
+        let mut changes: Vec<_> = made.iter().filter(is_over).map(|offer| (offer.0, None)).collect();
+        changes.extend(routing.share.hand_out(waiting, desks(conn, at_desks, &made, now).await?, now));
+        for (id, to) in &changes {
+            withdraw(conn, *id).await?;
+            let Some((user, chat)) = to.zip(chats.iter().find(|chat| chat.id == *id)) else { continue };
+            offer(conn, chat, user, now).await?;
+        }
+        Ok(changes.into_iter().map(|(id, _)| id).collect())
+    })
+    .await
+}
+
+pub(super) async fn withdraw(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
+    let of_chat = offers::table.filter(offers::conversation_id.eq(id));
+    diesel::update(of_chat).set(offers::is_open.eq(false)).execute(conn).await
+}
+
+async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestamp) -> QueryResult<()> {
+    if let Some(keeper) = chat.assignee()
+        && change::is_with(conn, chat.id, keeper).await?
+    {
+        change::change(conn, chat.id, ConversationChange::Release, now).await?;
+        // A release puts the next look off, and with it the text about the customer's reply.
+        let as_before = (
+            conversations::unassigned_due_at.eq(now),
+            conversations::unassigned_repeat.eq(chat.unassigned_repeat),
+        );
+        diesel::update(conversations::table.find(chat.id)).set(as_before).execute(conn).await?;
+    }
+    let earlier = offers::conversation_id.eq(chat.id).and(offers::user_id.eq(user));
+    diesel::delete(offers::table.filter(earlier.or(offers::offered_at.le(now.minus(REMEMBERED_FOR)))))
+        .execute(conn)
+        .await?;
+    let key = (offers::conversation_id.eq(chat.id), offers::user_id.eq(user));
+    let row = (key, offers::offered_at.eq(now), offers::is_open.eq(true));
+    diesel::insert_into(offers::table).values(row).execute(conn).await.map(drop)
+}
+
+/// The waiting chats that nobody has, and those of customers who have come back to somebody who is not there.
+async fn for_nobody(conn: &mut Conn, at_desks: &[UserId], now: Timestamp) -> QueryResult<Vec<Conversation>> {
+    let waiting: Vec<Conversation> = conversations::table
+        .filter(
+            conversations::waiting_since.is_not_null().and(conversations::status.eq_any(["waiting", "open"])),
+        )
+        .order((conversations::urgent_since.is_null(), conversations::waiting_since))
+        .limit(WAITING_MAX)
+        .select(Conversation::as_select())
+        .load(conn)
+        .await?;
+    let mut chats = Vec::new();
+    for chat in waiting {
+        let is_free = match chat.assignee() {
+            None => true,
+            Some(Assignee::User(user)) if !at_desks.contains(&user) && is_unseen(&chat) => {
+                let answer = waits::last_answer(conn, chat.id).await?;
+                answer.is_some_and(|answer| now.since(answer.created_at) > IN_CONVERSATION)
+            }
+            Some(_) => false,
+        };
+        chats.extend(is_free.then_some(chat));
+    }
+    Ok(chats)
+}
+
+/// Whether nobody has read or passed on what the customer wrote last.
+fn is_unseen(chat: &Conversation) -> bool {
+    chat.seen_by_agent < chat.last_seq && chat.hand_over_id.is_none()
+}
+
+fn unclaimed(chat: &Conversation, made: &[Offer], outsiders: Vec<UserId>) -> Option<Unclaimed> {
+    let since = chat.waiting_since?;
+    let in_this_wait = made.iter().filter(|(of, _, at, _)| *of == chat.id && *at >= since);
+    Some(Unclaimed {
+        id: chat.id,
+        is_urgent: chat.urgent_since.is_some(),
+        since,
+        offer: in_this_wait.clone().find(|(.., is_open)| *is_open).map(|(_, user, at, _)| (*user, *at)),
+        not_for: in_this_wait.map(|(_, user, ..)| *user).chain(outsiders).collect(),
+    })
+}
+
+/// A chat that was answered and has been silent since takes no room, even if nobody closes it.
+async fn desks(conn: &mut Conn, users: &[UserId], made: &[Offer], now: Timestamp) -> QueryResult<Vec<Desk>> {
+    let is_lively = conversations::last_message_at.gt(now.minus(IN_CONVERSATION));
+    let keepers: Vec<Option<UserId>> = conversations::table
+        .filter(
+            conversations::assignee_id.eq_any(users).and(conversations::status.eq_any(["waiting", "open"])),
+        )
+        .filter(conversations::waiting_since.is_not_null().or(is_lively))
+        .select(conversations::assignee_id)
+        .load(conn)
+        .await?;
+    let desk = |&user: &UserId| Desk {
+        user,
+        chats: keepers.iter().filter(|keeper| **keeper == Some(user)).count(),
+        last_offer_at: made.iter().filter(|(_, to, ..)| *to == user).map(|(_, _, at, _)| *at).max(),
+    };
+    Ok(users.iter().map(desk).collect())
+}

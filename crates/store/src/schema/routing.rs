@@ -1,0 +1,31 @@
+diesel::table! {
+    use crate::sql::{Id, Instant, Nullable};
+    absences (id) {
+        id -> Id,
+        recipient_id -> Id,
+        from_at -> Instant,
+        until_at -> Instant,
+        created_by -> Nullable<Id>,
+        created_at -> Instant,
+        instead_id -> Nullable<Id>,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Id, Instant, Nullable};
+    duties (group_id) {
+        group_id -> Id,
+        recipient_id -> Nullable<Id>,
+        until_at -> Instant,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Bool, Id, Instant};
+    offers (conversation_id, user_id) {
+        conversation_id -> Id,
+        user_id -> Id,
+        offered_at -> Instant,
+        is_open -> Bool,
+    }
+}
