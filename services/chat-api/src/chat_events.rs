@@ -12,7 +12,7 @@ use deskbell_domain::{Clock, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_events::v1;
 use deskbell_events::v1::{ChatEvent, Envelope, Event, UrgentReason};
 use deskbell_http::RequestTrace;
-use deskbell_store::model::conversation::{Conversation, Message, WaitingCustomer};
+use deskbell_store::model::conversation::{Assignee, Conversation, Message, WaitingCustomer};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{PendingEvent, Visitor};
 use prost::Message as _;
@@ -96,7 +96,15 @@ pub(crate) fn waiting(
                 && !said.iter().any(|body| urgent_words.matches(body).is_some());
             let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
             let emergency_share = told_share(EmergencyShare::Begun);
-            Event::UrgentChat(ChatEvent { urgent_reason: reason.into(), emergency_share, ..chat })
+            let urgent_seconds =
+                conversation.urgent_since.map_or(0, |since| now.since(since).as_secs().max(1));
+            let urgent_seconds = urgent_seconds.min(chat.waiting_seconds);
+            Event::UrgentChat(ChatEvent {
+                urgent_reason: reason.into(),
+                emergency_share,
+                urgent_seconds,
+                ..chat
+            })
         }
         (false, true) => Event::UnassignedChat(chat),
         (false, false) => Event::CustomerReply(chat),
@@ -144,6 +152,7 @@ pub(crate) fn new_chat_event(
         preview,
         locale: of(&visitor.locale),
         page_url: of(&visitor.page_url),
+        group_id: visitor.group_id.map(|id| id.to_string()).unwrap_or_default(),
         ..ChatEvent::default()
     }
 }
@@ -157,6 +166,12 @@ pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, pre
         preview,
         locale: of(&conversation.locale),
         page_url: of(&conversation.page_url),
+        group_id: conversation.group_id.map(|id| id.to_string()).unwrap_or_default(),
+        assignee_id: match conversation.assignee() {
+            Some(Assignee::User(id)) => id.to_string(),
+            Some(Assignee::Recipient(id)) => id.to_string(),
+            None => String::new(),
+        },
         ..ChatEvent::default()
     }
 }

@@ -43,6 +43,8 @@ async fn command(
 ) -> Result<StartConversation, Problem> {
     let FirstMessage { client_message_id, body, files, visitor, urgent, token_hash } = first;
     let settings = state.settings.current();
+    let group = settings.routing.group_for(visitor.page_url.as_deref(), body.as_str());
+    let visitor = Visitor { group_id: group.map(|group| group.id), ..visitor };
     let (clock, now) = (&*state.clock, state.clock.now());
     let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
     let shares = state.networks.of(source, &settings, now).await?;

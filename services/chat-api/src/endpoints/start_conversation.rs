@@ -106,7 +106,7 @@ impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
 impl FirstMessage {
     /// Every string that will be stored.
     fn texts(&self) -> impl Iterator<Item = &str> {
-        let Visitor { name, email, phone, page_url, locale } = &self.visitor;
+        let Visitor { name, email, phone, page_url, locale, .. } = &self.visitor;
         let details = [name, email, phone, page_url, locale];
         details.into_iter().flatten().map(String::as_str).chain([self.body.as_str()])
     }
@@ -115,6 +115,7 @@ impl FirstMessage {
 fn visitor(request: StartConversationRequest) -> Visitor {
     let StartConversationRequest { name, email, phone, page_url, locale, .. } = request;
     Visitor {
+        group_id: None,
         name: name.and_then(|typed| CustomerName::new(&typed)).map(CustomerName::into_string),
         email: email.and_then(|typed| ContactEmail::new(&typed)).map(ContactEmail::into_string),
         phone: phone.and_then(|typed| ContactPhone::new(&typed)).map(ContactPhone::into_string),
