@@ -29,6 +29,8 @@ pub struct Application {
     engine: Engine,
     mail_engine: Option<Engine>,
     push_engine: Engine,
+    /// `None` leaves calls to the notifier that has the account.
+    call_engine: Option<Engine>,
     reception: Arc<Reception>,
     mms: Option<MmsFetcher>,
     bus: Bus,
@@ -52,6 +54,7 @@ impl Application {
         let (provider, auth_token) = providers::open(settings, Arc::clone(&clock))?;
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let mms = provider.media_client().map(|twilio| MmsFetcher { twilio, files, store: store.clone() });
+        let calls = provider.leaves_to().is_none().then(|| provider.calls());
         let options = EngineOptions::from(settings);
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
@@ -97,6 +100,7 @@ impl Application {
         Ok(Self {
             bound,
             probes,
+            call_engine: calls.map(|calls| engine.for_calls(Arc::new(calls))),
             engine,
             mail_engine,
             push_engine,
@@ -141,6 +145,13 @@ impl Application {
         tasks.spawn("sending urgent alerts", urgent_lane.run(planned(), stop()));
         tasks.spawn("writing down what became of alerts", settling);
         tasks.spawn("looking after alerts", maintenance::run_beside_texts(self.push_engine, stop()));
+        if let Some(engine) = self.call_engine {
+            let ([lane, urgent_lane], settling) = dispatcher::open(&engine, self.lanes);
+            tasks.spawn("making test calls", lane.run(planned(), stop()));
+            tasks.spawn("making calls", urgent_lane.run(planned(), stop()));
+            tasks.spawn("writing down what became of calls", settling);
+            tasks.spawn("looking after calls", maintenance::run_for_calls(engine, stop()));
+        }
         let ([lane, urgent_lane], settling) = dispatcher::open(&self.engine, self.lanes);
         let taking_up = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
         tasks.spawn("taking up events", taking_up);

@@ -1,6 +1,7 @@
 //! The steps in a notice's life. Each is one function that reads, decides and commits; none of them loops.
 
 mod ask;
+mod call;
 mod claim;
 mod customers;
 mod expire;
@@ -143,7 +144,7 @@ pub struct Engine {
     hints: Option<Arc<HintSender>>,
     /// Whether this notifier or another has a mail server.
     is_mail_on: Arc<AtomicBool>,
-    /// Wakes the lanes that send alerts.
+    /// Wakes the lanes that send alerts and make calls.
     pub(crate) alerts_planned: Arc<Notify>,
 }
 

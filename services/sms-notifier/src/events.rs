@@ -70,7 +70,7 @@ pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
 
 fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
     let to = |kind, only, conversation_id, facts| Notification {
-        notice: Notice { kind, in_place_of: None, only },
+        notice: Notice { only, ..Notice::of(kind) },
         conversation_id,
         facts,
     };
@@ -117,6 +117,7 @@ fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField>
         waiting_s: chat.waiting_seconds,
         is_only_marked: chat.urgent_reason() == UrgentReason::Visitor,
         is_in_conversation: only.is_some(),
+        locale: name(&chat.locale).filter(|_| kind == NoticeType::UrgentChat),
         network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
         emergency_share: match chat.emergency_share() {
             v1::EmergencyShare::Unspecified => EmergencyShare::Untouched,
@@ -126,7 +127,14 @@ fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField>
         ..NoticeFacts::default()
     };
     Ok(Notification {
-        notice: Notice { kind: NoticeKind::Chat(kind), in_place_of, only },
+        notice: Notice {
+            kind: NoticeKind::Chat(kind),
+            in_place_of,
+            only,
+            group: chat.group_id.parse().ok(),
+            assignee: chat.assignee_id.parse().ok(),
+            waited_s: if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds },
+        },
         conversation_id,
         facts,
     })

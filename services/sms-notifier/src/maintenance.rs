@@ -34,6 +34,16 @@ pub(crate) async fn run_beside_texts(engine: Engine, shutdown: CancellationToken
     every(&engine, Watch::Ambiguous, &shutdown).await;
 }
 
+pub(crate) async fn run_for_calls(engine: Engine, shutdown: CancellationToken) {
+    while let Err(error) = engine.announce_calling().await {
+        tracing::error!(error = %error, "the number that calls could not be made known, trying again");
+        if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
+            return;
+        }
+    }
+    tokio::join!(every(&engine, Watch::Ambiguous, &shutdown), every(&engine, Watch::Unconfirmed, &shutdown));
+}
+
 #[derive(Clone, Copy)]
 enum Watch {
     MailServer,

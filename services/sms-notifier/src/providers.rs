@@ -1,5 +1,6 @@
-//! SMS and mail providers. CONTRIBUTING.md says how to add one.
+//! Providers of texts, mails and calls. CONTRIBUTING.md says how to add one.
 
+mod call;
 mod dry_run;
 mod mail;
 mod twilio;
@@ -11,6 +12,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::delivery::{Delivery, Lookup, SendOutcome, TWILIO};
+use deskbell_domain::notices::calls::Calling;
 use deskbell_domain::reaching::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
@@ -18,6 +20,8 @@ use deskbell_runtime::settings::{DryRunReason, SmsProviderSettings};
 use deskbell_store::model::inbound_sms::SmsWish;
 use secrecy::SecretString;
 
+pub use call::Calls;
+pub(crate) use call::{report_of_call, script};
 pub use dry_run::DryRun;
 pub use mail::Smtp;
 pub use twilio::Twilio;
@@ -126,6 +130,16 @@ pub trait Provider: Debug + Send + Sync {
     /// Inbound SMS since then, oldest first; `None` if the provider does not answer.
     async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
         Some(Vec::new())
+    }
+
+    /// For a provider of texts: the provider of calls over the same account.
+    fn calls(&self) -> Calls {
+        Calls::default()
+    }
+
+    /// For a provider of calls: what they can do.
+    fn calling(&self) -> Option<Calling> {
+        None
     }
 
     /// From where the attachments of inbound messages are fetched.

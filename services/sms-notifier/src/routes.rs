@@ -1,3 +1,5 @@
+mod call_key;
+mod call_status;
 mod inbound;
 mod signed;
 mod status;
@@ -30,11 +32,11 @@ pub(crate) struct AppState {
 #[derive(OpenApi)]
 #[openapi(info(
     title = "Deskbell sms-notifier",
-    description = "What Twilio calls: receipts and inbound messages."
+    description = "What Twilio calls: receipts, inbound messages, and what happens in calls."
 ))]
 struct Document;
 
-deskbell_http::documented_routes!(status, inbound);
+deskbell_http::documented_routes!(status, inbound, call_key, call_status);
 
 pub(crate) fn document() -> utoipa::openapi::OpenApi {
     Document::openapi().merge_from(Operations::openapi())

@@ -5,8 +5,8 @@ use std::time::Duration;
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::Summary;
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::wording::{ComposeInput, MailText, MaxLength, PushText, SmsText};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::wording::{CallText, ComposeInput, MailText, PushText, SmsText};
 use deskbell_domain::people::token::LinkToken;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::Claim;
@@ -89,33 +89,20 @@ impl Engine {
         if delivery.is_to_customer() {
             return self.prepare_for_customer(delivery, &token);
         }
-        let opens_chat =
-            delivery.conversation_id.is_some() && delivery.recipient_id.is_some() && !self.sends_pushes();
+        let opens_chat = delivery.conversation_id.is_some()
+            && delivery.recipient_id.is_some()
+            && (delivery.is_text() || delivery.is_mail());
         let link = format!("{}/{}", self.options.admin_url, self.place(delivery, summary, &token));
-        let facts = &delivery.facts;
-        let waiting_s = facts.waiting_s_after(self.clock().now().since(delivery.created_at));
-        // The recipient who is talking with the customer needs no second "URGENT".
-        let knows_it_is_urgent = delivery.kind.is_urgent() && facts.is_in_conversation && waiting_s == 0;
-        let about_one = ComposeInput {
-            business_name: &facts.business_name,
-            kind: if knows_it_is_urgent {
-                NoticeKind::Chat(NoticeType::CustomerReply)
-            } else {
-                delivery.kind
-            },
-            waiting_s,
-            bundle: None,
-            customer_name: facts.customer_name.as_deref(),
-            preview: &facts.preview,
-            link: &link,
-            max_length: MaxLength::segments(delivery.kind.segments(facts)),
-            other_scripts: settings.other_scripts,
-        };
+        let held_back = self.clock().now().since(delivery.created_at);
+        let about_one =
+            ComposeInput::new((delivery.kind, &delivery.facts), held_back, &link, settings.other_scripts);
         let worded = |input: &ComposeInput<'_>| {
             if self.sends_mail() {
                 Worded::from(MailText::notice(input, opens_chat))
             } else if self.sends_pushes() {
                 PushText::notice(input).into()
+            } else if self.makes_calls() {
+                Worded { segments: 1, body: CallText::notice(input, self.provider.calling()).to_string() }
             } else {
                 SmsText::compose(input).into()
             }

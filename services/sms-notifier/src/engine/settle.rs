@@ -1,7 +1,7 @@
 //! Records how requests ended.
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{AttemptOutcome, MAIL, PUSH, SendOutcome, Update};
+use deskbell_domain::delivery::{AttemptOutcome, CALL, MAIL, PUSH, SendOutcome, Update};
 use deskbell_store::{AttemptEnd, DeliveryChange};
 
 use super::hints::of_applied;
@@ -15,6 +15,7 @@ impl Engine {
         self.apply(&changes).await?;
         let counter = match self.provider.name() {
             MAIL => "mail_attempts_total",
+            CALL => "call_attempts_total",
             PUSH => "push_attempts_total",
             _ => "sms_attempts_total",
         };

@@ -5,7 +5,7 @@ use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery, PUSH};
+use deskbell_domain::delivery::{CALL, DRY_RUN, DeliveryReason, DeliveryRecipient, NewDelivery, PUSH};
 use deskbell_domain::notices::bundling::MOMENT;
 use deskbell_domain::notices::recipients::{Disposition, Planned, plan};
 use deskbell_domain::notices::ways::by_all_ways;
@@ -104,7 +104,10 @@ impl Engine {
             let Some((notification, occurred_at)) = notifications.get(&event_id) else { return Vec::new() };
             let planned =
                 self.plan((event_id, provider), notification, settings, recipients, (*occurred_at, now));
-            has_alerts.fetch_or(planned.iter().any(|planned| planned.provider == PUSH), Ordering::Relaxed);
+            has_alerts.fetch_or(
+                planned.iter().any(|planned| [PUSH, CALL].contains(&planned.provider)),
+                Ordering::Relaxed,
+            );
             planned
         };
         let (recorded, claim) = if slots == 0 || notifications.is_empty() {
@@ -147,7 +150,7 @@ impl Engine {
         }
     }
 
-    /// Plans the texts, for `provider`, with their mails and alerts.
+    /// Plans the texts, for `provider`, with their mails, alerts and calls.
     pub(super) fn plan(
         &self,
         (event_id, provider): (EventId, &'static str),
@@ -163,7 +166,21 @@ impl Engine {
         let texts = |people: &[Recipient]| {
             plan(&notification.notice, settings, people, now).iter().map(text).collect()
         };
-        let deliveries = by_all_ways(recipients, self.plans_mails(), &texts);
+        // Calls get the lower ids: a release without them would drop a text in favour of a later one.
+        let mut deliveries = Vec::new();
+        if notification.notice.kind.is_urgent() && settings.routing.urgent.call_after_min.is_some() {
+            let called = plan(&notification.notice, settings, recipients, now)
+                .into_iter()
+                .filter(|planned| planned.is_called);
+            // Without an account, no notifier may be there to refuse them.
+            let suppressed = (provider == DRY_RUN).then_some(DeliveryReason::NoCaller);
+            deliveries.extend(called.map(|planned| NewDelivery {
+                provider: CALL,
+                suppressed,
+                ..text(&planned)
+            }));
+        }
+        deliveries.extend(by_all_ways(recipients, self.plans_mails(), &texts));
         if deliveries.iter().any(|delivery| delivery.recipient.is_none()) {
             tracing::warn!(
                 "nobody is texted about this chat: add a phone number in the panel, under Mobile Notifications"
@@ -190,7 +207,8 @@ impl Engine {
         // Delay overdue or late notices briefly so that a backlog is sent as one bundle.
         let is_one_of_many = self.options.flood.texts_max > 0 && (facts.is_overdue() || late >= LATE);
         let due_at = if is_one_of_many { due_at.max(now.plus(MOMENT)) } else { due_at };
-        let back_at = planned.recipient.and_then(|person| person.away_until);
+        facts.on_duty = planned.on_duty.map(|person| person.name.clone());
+        let back_at = planned.recipient.and_then(|person| person.away_until(now));
         facts.waits_for_return = back_at.is_some_and(|at| now < at && at <= due_at);
         facts.business_name.clone_from(&settings.business_name);
         NewDelivery {

@@ -85,7 +85,7 @@ impl Engine {
             return Vec::new();
         }
         let notification = Notification {
-            notice: Notice { kind, in_place_of: None, only: None },
+            notice: Notice::of(kind),
             conversation_id: None,
             facts: NoticeFacts {
                 customer_name: name.map(str::to_owned),

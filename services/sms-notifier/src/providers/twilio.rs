@@ -17,7 +17,7 @@ use deskbell_twilio::{
 };
 use url::Url;
 
-use super::{LookupQuery, LookupResult, Outgoing, Provider, ReceivedSms, Sent};
+use super::{Calls, LookupQuery, LookupResult, Outgoing, Provider, ReceivedSms, Sent};
 pub(crate) use inbound::received_by_webhook;
 
 /// Twilio's own 24-hour allowance is used up.
@@ -37,6 +37,7 @@ pub struct Twilio {
     sender: Sender,
     sender_name: String,
     chat_numbers: Vec<String>,
+    call_number: Option<String>,
     callback_base: Option<Url>,
     clock: Arc<dyn Clock>,
 }
@@ -68,6 +69,7 @@ impl Twilio {
             sender,
             sender_name,
             chat_numbers: account.chat_numbers.clone(),
+            call_number: account.call_number.clone(),
             callback_base,
             clock,
         })
@@ -98,6 +100,11 @@ impl Provider for Twilio {
 
     fn chat_numbers(&self) -> &[String] {
         &self.chat_numbers
+    }
+
+    fn calls(&self) -> Calls {
+        let line = self.call_number.clone().map(|number| (self.client.clone(), number));
+        Calls { line, callback_base: self.callback_base.clone() }
     }
 
     fn media_client(&self) -> Option<Client> {

@@ -15,6 +15,7 @@ mod broker;
 mod check;
 mod provider;
 mod push_service;
+mod rehearsal;
 mod totals;
 mod world;
 

@@ -2,6 +2,7 @@
 
 mod apps;
 mod company;
+pub mod setup;
 mod turns;
 
 use std::sync::{Arc, Mutex};
@@ -24,13 +25,14 @@ use rand::rngs::StdRng;
 use rand::seq::SliceRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 
+use self::setup::{options, replace_recipients, save};
 use crate::broker::Broker;
 use crate::check;
 use crate::provider::{MailServer, Provider};
 use crate::push_service::Unreliable;
 use crate::totals::Totals;
 
-pub use company::{LEFT_ALONE, Talk, Talks};
+pub use company::{LEFT_ALONE, Talk, Talks, with_hours};
 
 /// One in this many seeds simulates a company over several days.
 const SEEDS_PER_COMPANY: u64 = 5;
@@ -315,23 +317,6 @@ impl World {
     }
 }
 
-fn options(days_pass: bool, texts_max: usize) -> EngineOptions {
-    EngineOptions {
-        keeps_files: false,
-        policy: DeliveryPolicy::default(),
-        segment_time: if days_pass { Duration::from_secs(1) } else { Duration::ZERO },
-        admin_url: "https://chat.acme.example".to_owned(),
-        link_ttl: Duration::from_secs(172_800),
-        chat_url: "https://chat.acme.example".to_owned(),
-        customer_link_ttl: Duration::from_secs(172_800),
-        is_chat_public: true,
-        is_panel_public: true,
-        has_mail: days_pass,
-        default_country: "US".parse().unwrap(),
-        flood: FloodRules { texts_max },
-    }
-}
-
 fn relay_settings() -> RelaySettings {
     RelaySettings {
         batch_max: 16,
@@ -356,50 +341,4 @@ fn script(
         crashes.lock().unwrap()[place] += 1;
         Err(Crash(point))
     })
-}
-
-async fn save(store: &Store, clock: &ManualClock, settings: &NotificationSettings) {
-    let (now, version) = (clock.now(), store.settings().await.unwrap().version);
-    let entry = &AuditEntry::new(clock, "owner", "settings.update");
-    let id = EventId::mint(clock);
-    let changed = Event::SettingsChanged(SettingsChanged::default());
-    let payload = Envelope::new(id.as_uuid(), now.as_micros(), changed).encode_to_bytes().to_vec();
-    let event = &OutboxEvent { id, name: "settings_changed".to_owned(), payload };
-    let change = SettingsChange { settings, version, entry, event, now, lease_until: now };
-    store.change_settings(&change).await.unwrap().unwrap();
-}
-
-async fn replace_recipients(store: &Store, clock: &ManualClock, rng: &Mutex<StdRng>) -> Vec<Recipient> {
-    for recipient in store.recipients().await.unwrap() {
-        store
-            .remove_recipient(recipient.id, &AuditEntry::new(clock, "owner", "recipient.remove"))
-            .await
-            .unwrap();
-    }
-    let count = rng.lock().unwrap().random_range(1..4);
-    let mut recipients = Vec::new();
-    for number in 0..count {
-        let recipient = Recipient {
-            id: RecipientId::mint(clock),
-            name: format!("Person {number}"),
-            phone: PhoneNumber::from_e164_stored(&format!("+1415555267{number}")).unwrap(),
-            role: if number == 0 { RecipientRole::Owner } else { RecipientRole::Manager },
-            types: None,
-            quiet_hours: None,
-            position: number,
-            verified_at: Some(clock.now()),
-            disabled_reason: None,
-            email: Some(format!("person{number}@acme.example")),
-            email_when: [MailWhen::IfTextFails, MailWhen::AtOnce, MailWhen::Never][recipients.len()],
-            texts_fail: false,
-            has_device: false,
-            text_after_s: 0,
-            away_until: None,
-            user_id: None,
-            created_at: clock.now(),
-        };
-        store.add_recipient(&recipient, &AuditEntry::new(clock, "owner", "recipient.add")).await.unwrap();
-        recipients.push(recipient);
-    }
-    recipients
 }

@@ -1,0 +1,39 @@
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use deskbell_domain::AttemptId;
+use deskbell_http::{BoundedBody, Problem};
+use deskbell_twilio::callback::CallCallback;
+use uuid::Uuid;
+
+use super::{AppState, signed, storage_unavailable};
+use crate::engine::Report;
+use crate::providers::report_of_call;
+
+/// Takes in how a call has ended.
+#[utoipa::path(
+    post,
+    path = "/twilio/call/{attempt_id}/status",
+    operation_id = "call_status",
+    params(("attempt_id" = Uuid, Path, description = "The attempt, as the call's addresses name it")),
+    responses(
+        (status = 204, description = "Taken in, or of an attempt that is not known"),
+        (status = 400, description = "Signed, but not about a call"),
+        (status = 403, description = "Not signed by Twilio for this address"),
+        (status = 503, description = "The database did not answer")
+    )
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    request: HttpRequest,
+    path: Path<Uuid>,
+    body: BoundedBody,
+) -> Result<HttpResponse, Problem> {
+    let params = signed::verified(&state, &request, &body.0)?;
+    let callback = CallCallback::parse(&params)
+        .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
+    let attempt_id = AttemptId::from_uuid(*path);
+    let (report, status_text) = (report_of_call(&callback.status), callback.status.as_str().to_owned());
+    let report = Report { attempt_id, sid: callback.call_sid, status_text, report };
+    state.engine.report(report).await.map_err(storage_unavailable)?;
+    Ok(HttpResponse::NoContent().finish())
+}

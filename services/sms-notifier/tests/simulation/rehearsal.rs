@@ -1,0 +1,256 @@
+//! The rehearsal against what then happens, for made-up companies: the same people, the same moments, the same words.
+
+mod company;
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use async_trait::async_trait;
+use deskbell_chat_api::wait_watch::look_at;
+use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::first_message::{notice_for_first_message, urgency_of};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::wording::{CallText, ComposeInput, SmsText};
+use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::routing::rehearsal::{Question, rehearse};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{
+    ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, Timestamp,
+};
+use deskbell_events::v1::{ChatEvent, Envelope, Event};
+use deskbell_sms_notifier::engine::{Engine, RawEvent};
+use deskbell_sms_notifier::faults::Faults;
+use deskbell_sms_notifier::providers::{Outgoing, Provider, Sent};
+use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::conversation::ConversationChange;
+use deskbell_store::{PendingEvent, StartConversation, Store, StoreOptions, Visitor};
+use rand::rngs::StdRng;
+use rand::{RngExt as _, SeedableRng as _};
+
+use crate::world::setup::options;
+
+const COMPANIES_PER_SHARD: u64 = 500;
+const COMPANIES_PER_DATABASE: u64 = 50;
+/// A night and the morning after it.
+const COMPARED_FOR: Duration = Duration::from_secs(20 * 3_600);
+const DAY: Duration = Duration::from_secs(86_400);
+/// As long as a real one.
+const LINK: &str = "https://chat.acme.example/r/Ab3dEf6hIj9lMn2pQr5tUv";
+
+/// When, whose number, and the words without their link.
+type Heard = BTreeSet<(String, String, String)>;
+
+fn heard(at: Timestamp, phone: &str, words: &str) -> (String, String, String) {
+    (at.to_string(), phone.to_owned(), words.split(" https://").next().unwrap_or_default().to_owned())
+}
+
+#[derive(Debug)]
+struct Phones {
+    name: &'static [&'static str; 1],
+    clock: Arc<ManualClock>,
+    heard: Arc<Mutex<Heard>>,
+}
+
+#[async_trait]
+impl Provider for Phones {
+    fn name(&self) -> &'static str {
+        self.name[0]
+    }
+
+    fn sender(&self) -> &str {
+        self.name[0]
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::TwoWay
+    }
+
+    fn claims_for(&self) -> &'static [&'static str] {
+        self.name
+    }
+
+    async fn send(&self, text: &Outgoing<'_>) -> Sent {
+        assert!(self.heard.lock().unwrap().insert(heard(self.clock.now(), text.to, text.body)));
+        let outcome = SendOutcome::Accepted {
+            sid: text.attempt_id.to_string(),
+            report: ProviderStatus::Delivered.into(),
+        };
+        Sent { outcome, status: None, code: None }
+    }
+}
+
+async fn compare(shard: u64) {
+    let (mut calls, mut texts) = (0, 0);
+    for first in (0..COMPANIES_PER_SHARD).step_by(COMPANIES_PER_DATABASE.try_into().unwrap()) {
+        let store = Store::open(&StoreOptions::new("sqlite::memory:")).unwrap();
+        store.migrate().await.unwrap();
+        let clock = Arc::new(ManualClock::new("2026-10-01T00:00:00Z".parse().unwrap()));
+        for seed in (first..first + COMPANIES_PER_DATABASE).map(|seed| seed + shard * COMPANIES_PER_SHARD) {
+            let mut rng = StdRng::seed_from_u64(seed);
+            clock.advance(DAY * 3 + Duration::from_secs(rng.random_range(0..86_400)));
+            let settings = company::make_up(&store, &clock, &mut rng).await;
+            let question = Question {
+                at: clock.now(),
+                message: ["Burst pipe", "A new tap", "A socket", "The socket is on fire"]
+                    [rng.random_range(0..4)],
+                page_url: [None, Some("https://acme.example/electric")][rng.random_range(0..2)],
+                is_marked: rng.random_range(0..8) == 0,
+            };
+            let foretold = foretold(&store, &settings, question).await;
+            let happened = happened(&store, &clock, &settings, question).await;
+            let differ = (
+                foretold.difference(&happened).collect::<Vec<_>>(),
+                happened.difference(&foretold).collect::<Vec<_>>(),
+            );
+            assert!(
+                foretold == happened,
+                "company {seed}: only foretold, only happened: {differ:#?}\n{question:?}"
+            );
+            calls += happened.iter().filter(|(.., words)| words.starts_with("Emergency for")).count();
+            texts += happened.len();
+        }
+    }
+    assert!(calls > 200 && texts > 2_000, "too little was compared: {calls} calls among {texts} notices");
+}
+
+async fn foretold(store: &Store, settings: &NotificationSettings, question: Question<'_>) -> Heard {
+    let (recipients, mut all) = (store.recipients().await.unwrap(), Heard::new());
+    for round in rehearse(question, settings, &recipients).rounds {
+        let (business_name, preview) = (settings.business_name.clone(), question.message.to_owned());
+        let facts = NoticeFacts {
+            business_name,
+            preview,
+            waiting_s: round.notice.waited_s,
+            ..NoticeFacts::default()
+        };
+        let input = |kind, at: Timestamp| {
+            ComposeInput::new((kind, &facts), at.since(round.at), LINK, settings.other_scripts)
+        };
+        for fate in &round.people {
+            let text = fate.text.ok().map(|(kind, at)| (at, SmsText::compose(&input(kind, at)).into_body()));
+            let call = fate
+                .call_at
+                .map(|at| (at, CallText::notice(&input(round.notice.kind, at), None).to_string()));
+            let in_time = text.into_iter().chain(call).filter(|(at, _)| at.since(question.at) < COMPARED_FOR);
+            all.extend(in_time.map(|(at, words)| heard(at, fate.recipient.phone.as_e164(), &words)));
+        }
+    }
+    all
+}
+
+async fn happened(
+    store: &Store,
+    clock: &Arc<ManualClock>,
+    settings: &NotificationSettings,
+    question: Question<'_>,
+) -> Heard {
+    let all = Arc::<Mutex<Heard>>::default();
+    let phones = |name| Arc::new(Phones { name, clock: Arc::clone(clock), heard: Arc::clone(&all) });
+    let texts = Engine::new(
+        store.clone(),
+        Arc::clone(clock) as _,
+        phones(&[TWILIO]),
+        options(false, 3),
+        Faults::default(),
+        rand::random(),
+    );
+    let calls = texts.for_calls(phones(&[CALL]));
+    let start = first_message(clock, settings, question);
+    let (id, mut events) = (start.conversation_id, vec![(start.event.encode)(1)]);
+    let look_at_wait = Mutex::new(start.unassigned_due_at);
+    store.start_conversation(start).await.unwrap();
+    while clock.now().since(question.at) < COMPARED_FOR {
+        let now = clock.now();
+        if look_at_wait.lock().unwrap().is_some_and(|at| at <= now) {
+            let plan = |waiting: &_| {
+                let (event, again_at) = look_at(waiting, settings, &**clock, now);
+                *look_at_wait.lock().unwrap() = again_at;
+                (event, again_at)
+            };
+            events.extend(
+                store.look_at_waits(now, now, 1, &plan).await.unwrap().into_iter().map(|event| event.payload),
+            );
+        }
+        for body in std::mem::take(&mut events) {
+            texts.take_up(&[RawEvent { name: "", body: &body }], 0).await.unwrap();
+        }
+        while store.next_due_at(now, false).await.unwrap().is_some_and(|at| at <= now) {
+            send_what_is_due(&texts).await;
+            send_what_is_due(&calls).await;
+        }
+        let wait = *look_at_wait.lock().unwrap();
+        let Some(next) = store.next_due_at(now, false).await.unwrap().into_iter().chain(wait).min() else {
+            break;
+        };
+        clock.set(next.min(question.at.plus(COMPARED_FOR)));
+    }
+    let entry = AuditEntry::new(&**clock, "owner", "conversation.close");
+    store.change_conversation(id, ConversationChange::Close { seen: None }, &entry).await.unwrap();
+    all.lock().unwrap().clone()
+}
+
+async fn send_what_is_due(engine: &Engine) {
+    let mut ended = Vec::new();
+    for attempt in engine.claim(100, false).await.unwrap().attempts {
+        ended.push(engine.send(&attempt).await.unwrap());
+    }
+    if !ended.is_empty() {
+        engine.settle(&ended).await.unwrap();
+    }
+}
+
+/// As chat-api makes it.
+fn first_message(
+    clock: &ManualClock,
+    settings: &NotificationSettings,
+    question: Question<'_>,
+) -> StartConversation {
+    let Question { at: now, message, page_url, is_marked } = question;
+    let raised = notice_for_first_message(urgency_of(message, is_marked, settings), settings, now);
+    let group_id = settings.routing.group_for(page_url, message).map(|group| group.id);
+    let (conversation_id, message_id, event_id) =
+        (ConversationId::mint(clock), MessageId::mint(clock), EventId::mint(clock));
+    let chat = ChatEvent {
+        conversation_id: conversation_id.to_string(),
+        seq: 1,
+        preview: message.to_owned(),
+        group_id: group_id.map(|id| id.to_string()).unwrap_or_default(),
+        ..ChatEvent::default()
+    };
+    let event = match raised.kind {
+        NoticeType::UrgentChat => Event::UrgentChat(chat),
+        NoticeType::OfflineHours => Event::OfflineHours(chat),
+        _ => Event::NewChat(chat),
+    };
+    let bytes = Envelope::new(event_id.as_uuid(), now.as_micros(), event).encode_to_bytes().to_vec();
+    StartConversation {
+        conversation_id,
+        message_id,
+        client_message_id: ClientMessageId::mint(clock),
+        token_hash: TokenHash::from_bytes([1; 32]),
+        body: message.to_owned(),
+        files: Default::default(),
+        visitor: Visitor { group_id, ..Visitor::default() },
+        now,
+        unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
+        urgent: raised.urgency.is_some(),
+        event: PendingEvent {
+            event_id,
+            name: raised.kind.as_str(),
+            encode: Arc::new(move |_| bytes.clone()),
+        },
+    }
+}
+
+#[tokio::test]
+async fn it_foretells_what_happens_in_500_companies() {
+    compare(0).await;
+}
+
+#[tokio::test]
+async fn it_foretells_what_happens_in_500_more() {
+    compare(1).await;
+}
