@@ -111,7 +111,7 @@ pub(super) async fn prepare_site(site: &Site) -> Result<()> {
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        away_until: None,
+        absences: Vec::new(),
         user_id: None,
         created_at: now,
     };

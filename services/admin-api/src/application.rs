@@ -15,7 +15,7 @@ use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
 use crate::background::retention::RetentionSweeper;
-use crate::background::{auto_answers, files, follow_ups, reaching, sms_answers};
+use crate::background::{auto_answers, duty, files, follow_ups, reaching, sharing, sms_answers};
 use crate::live::Live;
 use crate::login::credentials::Credentials;
 use crate::readiness::probes;
@@ -93,6 +93,8 @@ impl Application {
         tasks.spawn("reaching customers", reaching::run(state.clone().into_inner(), shutdown.clone()));
         tasks.spawn("looking after files", files::run(state.clone().into_inner(), shutdown.clone()));
         tasks.spawn("follow-ups", follow_ups::run(state.clone().into_inner(), shutdown.clone()));
+        tasks.spawn("telling of turns", duty::run(state.clone().into_inner(), shutdown.clone()));
+        tasks.spawn("handing out chats", sharing::run(state.clone().into_inner(), shutdown.clone()));
         tasks.spawn("automatic answers", auto_answers::run(state.clone().into_inner(), shutdown.clone()));
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::at(&settings.public.admin_url);

@@ -27,6 +27,10 @@ impl Actor {
         Self { id: None, name: format!("{recipient_name} (by SMS)") }
     }
 
+    pub(crate) fn called(recipient_name: &str) -> Self {
+        Self { id: None, name: format!("{recipient_name} (by call)") }
+    }
+
     pub(crate) fn system(name: &str) -> Self {
         Self { id: None, name: name.to_owned() }
     }

@@ -1,8 +1,10 @@
 //! Work that no request starts. Each task is safe to run in several processes at once.
 
 pub(crate) mod auto_answers;
+pub(crate) mod duty;
 pub(crate) mod files;
 pub(crate) mod follow_ups;
 pub(crate) mod reaching;
 pub(crate) mod retention;
+pub(crate) mod sharing;
 pub(crate) mod sms_answers;

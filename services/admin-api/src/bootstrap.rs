@@ -204,7 +204,7 @@ fn without_repeats(numbers: FirstRecipients, clock: &dyn Clock) -> Vec<Recipient
             texts_fail: false,
             has_device: false,
             text_after_s: 0,
-            away_until: None,
+            absences: Vec::new(),
             created_at: clock.now(),
         });
     }

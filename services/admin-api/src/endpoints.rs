@@ -12,6 +12,7 @@ pub(crate) mod notifications;
 pub(crate) mod operations;
 pub(crate) mod people;
 pub(crate) mod quick_replies;
+pub(crate) mod routing;
 pub(crate) mod session;
 pub(crate) mod setup;
 pub(crate) mod site;

@@ -1,11 +1,14 @@
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, RecipientId, UserId};
+use deskbell_domain::conversations::body::preview;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, GroupId, RecipientId, UserId};
 use deskbell_events::v1::{
-    AnswerReceipt, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,
+    AnswerReceipt, ChatEvent, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,
 };
 use deskbell_http::RequestTrace;
-use deskbell_store::model::conversation::Conversation;
+use deskbell_store::model::conversation::{Conversation, Message};
 use deskbell_store::model::event::OutboxEvent;
+
+const PREVIEW_MAX_CHARS: usize = 200;
 
 pub(crate) fn settings_changed(clock: &dyn Clock, trace: RequestTrace) -> OutboxEvent {
     let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
@@ -77,6 +80,29 @@ pub(crate) fn answer_receipt(
         in_thread,
     });
     in_outbox(id, event, clock, None)
+}
+
+/// Tells a group of a chat as if it began now.
+pub(crate) fn passed_on(
+    clock: &dyn Clock,
+    conversation: &Conversation,
+    first: &Message,
+    group: GroupId,
+    trace: RequestTrace,
+) -> OutboxEvent {
+    let chat = ChatEvent {
+        conversation_id: conversation.id.to_string(),
+        message_id: first.id.to_string(),
+        seq: 1,
+        customer_name: conversation.name.clone().unwrap_or_default(),
+        preview: preview(&first.marked(), PREVIEW_MAX_CHARS),
+        locale: conversation.locale.clone().unwrap_or_default(),
+        group_id: group.to_string(),
+        ..ChatEvent::default()
+    };
+    let is_urgent = conversation.is_urgent(clock.now());
+    let event = if is_urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
+    in_outbox(EventId::mint(clock), event, clock, Some(trace))
 }
 
 fn in_outbox(id: EventId, event: Event, clock: &dyn Clock, trace: Option<RequestTrace>) -> OutboxEvent {

@@ -82,7 +82,11 @@ impl Live {
 
     /// Whether the user has the panel open on any process and is not away.
     pub(crate) fn is_at_desk(&self, user: UserId) -> bool {
-        self.panels.is_available(user)
+        self.at_desks().contains(&user)
+    }
+
+    pub(crate) fn at_desks(&self) -> Vec<UserId> {
+        self.panels.available()
     }
 }
 

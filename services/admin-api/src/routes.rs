@@ -9,7 +9,7 @@ use deskbell_http::{DocumentedRoute, get_or_head};
 use crate::access::{Access, gate};
 use crate::endpoints::{
     alerts, auto_answers, blocked_numbers, conversations, follow, follow_ups, invitations, me, notifications,
-    operations, people, quick_replies, session, setup, site,
+    operations, people, quick_replies, routing, session, setup, site,
 };
 use crate::{link_pages, panel};
 
@@ -96,6 +96,14 @@ api! {
     Admin:  notifications::parse_phone,
     Admin:  notifications::edit_recipient,
     Admin:  notifications::remove_recipient,
+    Admin:  routing::test_call,
+    User:   routing::show,
+    Admin:  routing::save,
+    User:   routing::rehearse,
+    User:   routing::show_duty,
+    User:   routing::add_absence,
+    User:   routing::remove_absence,
+    User:   routing::pass_on,
     User:   notifications::preview,
     User:   notifications::show_spend,
     Admin:  notifications::send_test,

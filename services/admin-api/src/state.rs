@@ -29,6 +29,7 @@ const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 
 /// They cost nothing, and finding the right switch on a phone takes several.
 const TEST_ALERTS_PER_HOUR: u32 = 30;
+const PASSES_PER_HOUR: u32 = 60;
 const NEW_LINKS_PER_HOUR: u32 = 3;
 /// Shared by all users, because each run queries the provider.
 const DOCTORS_PER_MINUTE: u32 = 10;
@@ -81,6 +82,8 @@ pub(crate) struct Limits {
     pub(crate) challenges_by_network: NetworkLimiter,
     pub(crate) tests: RateLimiter<()>,
     pub(crate) test_alerts: RateLimiter<UserId>,
+    /// Chats passed on to another group, each of which is texted.
+    pub(crate) passes: RateLimiter<UserId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
 }
@@ -97,6 +100,7 @@ impl Limits {
             challenges_by_network: NetworkLimiter::per_minute(CHALLENGES_PER_IP_PER_MINUTE),
             tests: RateLimiter::per_hour(settings.admin.test_notifications_per_hour),
             test_alerts: RateLimiter::per_hour(TEST_ALERTS_PER_HOUR),
+            passes: RateLimiter::per_hour(PASSES_PER_HOUR),
             new_links: RateLimiter::per_hour(NEW_LINKS_PER_HOUR),
             doctor: RateLimiter::per_minute(DOCTORS_PER_MINUTE),
         }
@@ -131,6 +135,7 @@ pub(crate) struct Site {
     /// Why no alerts are sent, if none are.
     pub(crate) alerts_off: Option<&'static str>,
     pub(crate) push_services: Services,
+    pub(crate) call_number: Option<String>,
 }
 
 impl Site {
@@ -148,6 +153,12 @@ impl Site {
             chat_url: settings.public.chat_url.clone(),
             backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
             doctor: Doctor::new(settings).of_one_service(),
+            call_number: match settings.sms_provider() {
+                Ok(deskbell_runtime::settings::SmsProviderSettings::Twilio(account)) => {
+                    account.call_number.clone()
+                }
+                _ => None,
+            },
             alerts_off: settings.push_contact().err(),
             push_services: Services::new(&settings.push.services),
         }

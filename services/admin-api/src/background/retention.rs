@@ -59,6 +59,7 @@ impl RetentionSweeper {
         let now = self.clock.now();
         self.store.forget_sessions(now).await?;
         self.store.forget_failing_devices(now.minus(FAILING_MAX)).await?;
+        self.store.forget_absences(now).await?;
         self.store.forget_links(now.minus(LINKS_KEPT)).await?;
         self.store.forget_invitations(now.minus(LINKS_KEPT)).await?;
         self.store.forget_challenges(now).await?;

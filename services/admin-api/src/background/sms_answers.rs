@@ -116,7 +116,8 @@ fn describe(
     });
     let entry = match &answer.settled {
         SettledAnswer::Taken { customer, by: None } => {
-            let actor = Actor::sms_sender(&answer.sender.name);
+            let name = &answer.sender.name;
+            let actor = if answer.is_key { Actor::called(name) } else { Actor::sms_sender(name) };
             let change = ConversationChange::ClaimByLink(answer.sender.id);
             Some(audit::conversation_entry(
                 &*state.clock,

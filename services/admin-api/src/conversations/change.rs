@@ -36,8 +36,12 @@ pub(crate) async fn announce(state: &AppState, id: ConversationId, change: Conve
         ConversationChange::Assign(to) => tell_others(state, id, to).await,
         _ => tell_others(state, id, by).await,
     }
-    if matches!(change, ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_)) {
-        take_back_texts::after_taking(state, id, by).await;
+    match change {
+        ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) => {
+            take_back_texts::after_taking(state, id, by).await;
+        }
+        ConversationChange::Assign(to) => take_back_texts::after_taking(state, id, to).await,
+        _ => {}
     }
     if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {
         follow_up::settle(state, id, by).await;

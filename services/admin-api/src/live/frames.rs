@@ -119,6 +119,8 @@ pub(crate) enum ServerFrame<'a> {
         /// Where.
         conversation_id: ConversationId,
     },
+    /// Users, absences or turns have changed: they are to be read again.
+    People,
     /// Who has the panel open; after `welcome`, and whenever it changes.
     Presence {
         /// Each once, by name.

@@ -123,7 +123,10 @@ impl PanelNotifier {
         } else if let Some(said) = hint::of_presence(hint) {
             self.presence.apply(said, Instant::now());
             self.show_presence(false);
-        } else if hint::is_people_changed(hint) || hint.is_resync() {
+        } else if hint::is_people_changed(hint) {
+            self.panels.post(&Frame::json(&ServerFrame::People));
+            self.is_refresh_due = true;
+        } else if hint.is_resync() {
             self.is_refresh_due = true;
         }
     }

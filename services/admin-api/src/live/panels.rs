@@ -77,8 +77,8 @@ impl Panels {
         inner.presence = Some(frame);
     }
 
-    pub(super) fn is_available(&self, user: UserId) -> bool {
-        self.lock().available.contains(&user)
+    pub(super) fn available(&self) -> Vec<UserId> {
+        self.lock().available.clone()
     }
 
     pub(super) fn is_empty(&self) -> bool {

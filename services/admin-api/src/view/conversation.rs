@@ -1,8 +1,12 @@
+use std::collections::HashMap;
+
+use deskbell_domain::GroupId;
 use deskbell_domain::conversations::body::mailto_uri;
 use deskbell_domain::conversations::files::{FileAddresses, FileView};
 use deskbell_domain::conversations::search::Hit;
 use deskbell_domain::conversations::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
+use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};
@@ -55,6 +59,14 @@ pub(crate) struct ConversationView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     hand_over: Option<HandOverView>,
+    /// Set while it is offered to somebody at their desk. It is nobody's until they answer or claim it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    offer: Option<Offer>,
+    /// Set where there are several groups.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    group_id: Option<GroupId>,
     first_reply_at: Option<Timestamp>,
     closed_at: Option<Timestamp>,
     /// How often people were told again that the customer waits.
@@ -99,6 +111,14 @@ pub(crate) struct PreviewView {
     body: String,
 }
 
+/// A chat that was handed out.
+#[derive(Debug, Serialize, ToSchema)]
+struct Offer {
+    to: Person,
+    /// When it goes on to the next.
+    until: Timestamp,
+}
+
 impl ConversationView {
     /// Keeps the order of `conversations`.
     pub(crate) async fn all(
@@ -108,7 +128,9 @@ impl ConversationView {
         now: Timestamp,
         default_country: Country,
     ) -> StoreResult<Vec<Self>> {
-        let country = store.settings().await?.settings.country.unwrap_or(default_country);
+        let NotificationSettings { country, routing, .. } = store.settings().await?.settings;
+        let country = country.unwrap_or(default_country);
+        let offers = if routing.share.on { store.open_offers().await? } else { HashMap::new() };
         let ids: Vec<ConversationId> = conversations.iter().map(|conversation| conversation.id).collect();
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
@@ -116,7 +138,15 @@ impl ConversationView {
         let shown = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
             let presence = Presence::at(now, online_until.get(&conversation.id).copied());
-            Self::new(conversation, preview, (presence, ReachView::new(reach, now)), names, country)
+            let is_free = conversation.assignee().is_none() && conversation.needs_answer_since().is_some();
+            let offer = offers.get(&conversation.id).filter(|_| is_free);
+            let group = routing.group(conversation.group_id).filter(|_| routing.groups.len() > 1);
+            Self {
+                offer: offer
+                    .map(|(to, at)| Offer { to: names.person(*to), until: routing.share.offer_ends_at(*at) }),
+                group_id: group.map(|group| group.id),
+                ..Self::new(conversation, preview, (presence, ReachView::new(reach, now)), names, country)
+            }
         });
         Ok(shown.collect())
     }
@@ -165,6 +195,8 @@ impl ConversationView {
             assignee,
             taker,
             hand_over: hand_over.map(|(id, by)| HandOverView { id, by: names.person(by) }),
+            offer: None,
+            group_id: None,
             hit: None,
             first_words: None,
             first_reply_at: conversation.first_reply_at,

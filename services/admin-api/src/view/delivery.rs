@@ -6,7 +6,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::body::masked_address;
 use deskbell_domain::delivery::{
-    AttemptOutcome, BESIDE_TEXTS, Delivery, DeliveryReason, DeliveryState, Resend,
+    AttemptOutcome, Delivery, DeliveryReason, DeliveryState, MAIL, PUSH, Resend,
 };
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
@@ -47,7 +47,7 @@ pub(crate) struct DeliveryView {
     pub(crate) customer: Option<String>,
     /// Null when there was nobody to tell.
     recipient: Option<DeliveredTo>,
-    /// `twilio`, `dry_run`, `mail`, or `push` for an alert in the app.
+    /// `twilio`, `dry_run`, `mail`, `call`, or `push` for an alert in the app. A call is delivered once 1 is pressed.
     provider: String,
     kind: NoticeKind,
     state: DeliveryState,
@@ -62,6 +62,8 @@ pub(crate) struct DeliveryView {
     explanation: Option<Explanation>,
     resend: Option<Resend>,
     due_at: Timestamp,
+    /// Whether it waits until its recipient is back. `due_at` is then only when that is looked at next.
+    waits_for_return: bool,
     created_at: Timestamp,
     /// When it came to stand where it stands.
     updated_at: Timestamp,
@@ -162,7 +164,9 @@ impl DeliveryView {
             },
             explanation: while_away(&delivery)
                 .or(behind_alert(&delivery))
+                .or(not_in_turn(&delivery))
                 .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
+            waits_for_return: while_away(&delivery).is_some(),
             text_after_s: delivery.text_after_s,
             shown_at: delivery.shown_at,
             seen_at: delivery.seen_at,
@@ -193,7 +197,7 @@ impl DeliveryView {
 
     /// Whether no further status is expected.
     pub(crate) fn is_done(&self) -> bool {
-        self.step.is_last() || (BESIDE_TEXTS.contains(&&*self.provider) && self.step == Step::Sent)
+        self.step.is_last() || ([MAIL, PUSH].contains(&&*self.provider) && self.step == Step::Sent)
     }
 }
 
@@ -206,6 +210,11 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
         Some(Some(code)) => (code.title, reason.remedy()),
     };
     Explanation { title: title.to_owned(), remedy }
+}
+
+fn not_in_turn(text: &Delivery) -> Option<Explanation> {
+    let name = text.facts.on_duty.as_ref()?;
+    Some(Explanation { title: format!("{name} is on duty."), remedy: DeliveryReason::NotInTurn.remedy() })
 }
 
 fn while_away(notice: &Delivery) -> Option<Explanation> {

@@ -48,6 +48,7 @@ mod panel;
 mod passkeys;
 mod quick_replies;
 mod recipients;
+mod routing;
 mod session;
 mod settings;
 mod setup;

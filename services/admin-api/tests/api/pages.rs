@@ -60,6 +60,7 @@ async fn what_strangers_write_is_only_ever_text(app: TestApp) {
     add_recipient(&app).await;
     for payload in CORPUS {
         let visitor = Visitor {
+            group_id: None,
             name: Some(payload.to_owned()),
             email: Some(payload.to_owned()),
             phone: Some(payload.to_owned()),

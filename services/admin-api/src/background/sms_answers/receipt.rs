@@ -66,6 +66,9 @@ fn outcome<'a>(
             };
             (Some(customer), format!("{who} the chat with {}", whole(customer)))
         }
+        SettledAnswer::Closed(customer) => {
+            (Some(customer), format!("a colleague has closed the chat with {}", whole(customer)))
+        }
         SettledAnswer::Asked { offered, has_words, wants_number_alone, is_dropped } => {
             let holder = match &offered[..] {
                 [(_, one)] => colleague_with(&one.conversation, answer, names),

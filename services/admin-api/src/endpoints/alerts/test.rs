@@ -62,6 +62,6 @@ pub(crate) async fn handle(
         due_at,
         text_after_s: 0,
     };
-    state.store.plan_alert(&Delivery::planned(alert, now)).await.map_err(store_problem)?;
+    state.store.plan_test(&Delivery::planned(alert, now)).await.map_err(store_problem)?;
     Ok(HttpResponse::Accepted().json(TestAlertPlanned { event_id, due_at }))
 }

@@ -88,7 +88,7 @@ pub(crate) async fn handle(
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        away_until: None,
+        absences: Vec::new(),
         created_at: state.now(),
     };
     let target = format!("recipient:{}", recipient.id);

@@ -14,8 +14,8 @@ use crate::state::AppState;
 use crate::view::cost::Cost;
 
 /// The same length as a real token.
-const EXAMPLE_TOKEN: &str = "Ab3dEf6hIj9lMn2pQr5tUv";
-const EXAMPLE_CUSTOMER: &str = "Maria Lopez";
+pub(crate) const EXAMPLE_TOKEN: &str = "Ab3dEf6hIj9lMn2pQr5tUv";
+pub(crate) const EXAMPLE_CUSTOMER: &str = "Maria Lopez";
 const EXAMPLE_BODY: &str = "Hello, my sink is leaking. Can you come today?";
 
 /// What to word; what is left out is taken from the settings, or made up.

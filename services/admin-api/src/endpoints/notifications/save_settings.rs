@@ -2,11 +2,11 @@ use actix_web::web::{Data, Json};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_http::{JsonBody, Problem, RequestTrace};
 use deskbell_live::hint;
-use deskbell_store::SettingsChange;
+use deskbell_store::model::admin::{SettingsChange, VersionedSettings};
 use serde_json::Value;
 
 use super::settings_body::SettingsBody;
-use crate::access::AdminUser;
+use crate::access::{AdminUser, CurrentUser};
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
@@ -27,27 +27,33 @@ pub(crate) async fn handle(
     body.customer_texts.get_or_insert_with(|| before.settings.customer_texts.clone());
     body.mail_customers.get_or_insert(before.settings.mail_customers);
     body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
-    let settings = NotificationSettings::try_from(body)?;
+    let settings = NotificationSettings { routing: before.settings.routing.clone(), ..body.try_into()? };
+    let version =
+        change_settings(&state, (&admin, trace), "settings.update", &before, (&settings, version)).await?;
+    Ok(Json(SettingsBody::new(settings, version, state.site.default_country)))
+}
+
+/// Replaces `before`, if that is still of the client's version. Returns the new version.
+pub(crate) async fn change_settings(
+    state: &AppState,
+    (admin, trace): (&CurrentUser, RequestTrace),
+    action: &'static str,
+    before: &VersionedSettings,
+    (settings, version): (&NotificationSettings, i64),
+) -> Result<i64, Problem> {
     if before.version != version {
         return Err(changed_meanwhile(before.version));
     }
-    let detail = audit::difference(&as_json(&before.settings), &as_json(&settings));
-    let entry =
-        audit::entry(&*state.clock, &admin.actor(), "settings.update", "settings:notifications", detail);
+    let detail = audit::difference(&as_json(&before.settings), &as_json(settings));
+    let entry = audit::entry(&*state.clock, &admin.actor(), action, "settings:notifications", detail);
     let event = events::settings_changed(&*state.clock, trace);
-    let change = SettingsChange {
-        settings: &settings,
-        version,
-        entry: &entry,
-        event: &event,
-        now: state.now(),
-        lease_until: state.lease_until(),
-    };
+    let (now, lease_until) = (state.now(), state.lease_until());
+    let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };
     let saved = state.store.change_settings(&change).await.map_err(store_problem)?;
     let version = saved.ok_or_else(|| changed_meanwhile(version.saturating_add(1)))?;
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
-    Ok(Json(SettingsBody::new(settings, version, state.site.default_country)))
+    Ok(version)
 }
 
 fn changed_meanwhile(version: i64) -> Problem {

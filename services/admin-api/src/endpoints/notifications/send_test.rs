@@ -26,7 +26,7 @@ pub(crate) struct SendTest {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TestSent {
     /// Names the test: see `GET /api/v1/notifications/test/{event_id}`.
-    event_id: EventId,
+    pub(crate) event_id: EventId,
 }
 
 /// Send a test notification

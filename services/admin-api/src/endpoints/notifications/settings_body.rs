@@ -155,6 +155,7 @@ impl TryFrom<SettingsBody> for NotificationSettings {
             currency: body.currency.parse().map_err(|error: CurrencyError| {
                 Problem::invalid_field("/currency", format!("must be {error}"))
             })?,
+            routing: deskbell_domain::routing::Routing::default(),
         };
         match settings.validate() {
             Ok(()) => Ok(settings),

@@ -1,0 +1,107 @@
+use std::time::Duration;
+
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use deskbell_domain::people::absence::Absence;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::{AbsenceId, RecipientId, Timestamp};
+use deskbell_http::{JsonBody, Problem};
+use deskbell_live::hint;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::background::duty;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::duty::{AbsenceView, ShiftView};
+
+const AHEAD_MAX: Duration = Duration::from_secs(2 * 365 * 86_400);
+
+/// To take over is to enter an absence of whoever is on duty, with oneself as `instead_id`. That ends one's own absence.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewAbsence {
+    recipient_id: RecipientId,
+    /// Who has their turns meanwhile; absent is the next in turn.
+    instead_id: Option<RecipientId>,
+    /// Now if it is absent or has passed.
+    from: Option<Timestamp>,
+    /// Within two years.
+    until: Timestamp,
+}
+
+/// An absence, and what follows from it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct AbsenceAdded {
+    absence: AbsenceView,
+    /// The shifts that it has changed; empty if it changes none.
+    shifts: Vec<ShiftView>,
+}
+
+/// Say that somebody is away
+///
+/// Where there are groups, they are told of no chat meanwhile, unless nobody else can be. Without groups, emergencies still ring.
+#[utoipa::path(post, path = "/api/v1/absences", operation_id = "add_absence", tag = "notifications",
+    request_body = NewAbsence, responses((status = 201, description = "Entered.", body = AbsenceAdded))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    JsonBody(body): JsonBody<NewAbsence>,
+) -> Result<HttpResponse, Problem> {
+    let (now, store) = (state.now(), &state.store);
+    let (from, until) = (body.from.unwrap_or(now).max(now), body.until);
+    let absence = Absence {
+        id: AbsenceId::mint(&*state.clock),
+        instead: body.instead_id,
+        from,
+        until,
+        created_by: Some(user.id),
+    };
+    let before = store.recipients().await.map_err(store_problem)?;
+    let view = AbsenceView::new(body.check(&before, from, now)?, &absence, &before);
+    let entry = audit::entry(
+        &*state.clock,
+        &user.actor(),
+        "absence.add",
+        format!("recipient:{}", body.recipient_id),
+        view.about(),
+    );
+    if !store.add_absence(body.recipient_id, &absence, &entry).await.map_err(store_problem)? {
+        return Err(Problem::conflict("too_many_absences", "they have 50 absences ahead: remove one first"));
+    }
+    hint::publish_people_changed(&state.bus);
+    duty::look_now(&state).await;
+    let settings = store.settings().await.map_err(store_problem)?.settings;
+    let unchanged = ShiftView::all(&settings, &before, from, until);
+    let mut shifts =
+        ShiftView::all(&settings, &store.recipients().await.map_err(store_problem)?, from, until);
+    shifts.retain(|shift| !unchanged.contains(shift));
+    Ok(HttpResponse::Created().json(AbsenceAdded { absence: view, shifts }))
+}
+
+impl NewAbsence {
+    /// Returns who is away.
+    fn check<'a>(
+        &self,
+        recipients: &'a [Recipient],
+        from: Timestamp,
+        now: Timestamp,
+    ) -> Result<&'a Recipient, Problem> {
+        let find = |id| recipients.iter().find(|person| person.id == id);
+        if self.until <= from || self.until > now.plus(AHEAD_MAX) {
+            return Err(Problem::invalid_field(
+                "/until",
+                "must be after its beginning, and within the next two years",
+            ));
+        }
+        if self.instead_id.is_some_and(|id| id == self.recipient_id || find(id).is_none()) {
+            return Err(Problem::invalid_field("/instead_id", "must be somebody else of the list"));
+        }
+        find(self.recipient_id)
+            .ok_or_else(|| Problem::invalid_field("/recipient_id", "must be somebody of the list"))
+    }
+}

@@ -1,0 +1,61 @@
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::{ConversationId, GroupId};
+use deskbell_http::{JsonBody, Problem, RequestTrace};
+use deskbell_live::hint::{self, ConversationActivity};
+use serde::Deserialize;
+use serde_json::json;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::problems::{no_such_conversation, store_problem};
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+use crate::{audit, events};
+
+/// Whose it is to be.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PassOn {
+    group_id: GroupId,
+}
+
+/// Pass a conversation on to another group
+///
+/// It is nobody's then, and the group is told of it as of a new chat. If it is theirs already, nothing happens.
+#[utoipa::path(post, path = "/api/v1/conversations/{id}/pass-on", operation_id = "pass_conversation_on", tag = "conversations",
+    params(("id" = Uuid, Path)), request_body = PassOn, responses((status = 200, description = "It is theirs.", body = ConversationView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    trace: RequestTrace,
+    id: Path<ConversationId>,
+    JsonBody(body): JsonBody<PassOn>,
+) -> Result<Json<ConversationView>, Problem> {
+    let (store, clock) = (&state.store, &*state.clock);
+    let chat = store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    let routing = store.settings().await.map_err(store_problem)?.settings.routing;
+    let group = routing.groups.iter().find(|group| group.id == body.group_id);
+    let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "names no group"))?;
+    if routing.group(chat.group_id) == Some(group) {
+        return ConversationView::one(&state, chat).await.map(Json);
+    }
+    state.limits.passes.check(&user.id)?;
+    let first = store.messages(*id, 0, 1).await.map_err(store_problem)?.messages.pop();
+    let event = events::passed_on(clock, &chat, &first.ok_or_else(no_such_conversation)?, group.id, trace);
+    let entry = audit::entry(
+        clock,
+        &user.actor(),
+        "conversation.pass_on",
+        audit::of_conversation(*id),
+        json!({ "group": group.name }),
+    );
+    let passed =
+        store.pass_on(*id, group.id, &event, &entry, state.lease_until()).await.map_err(store_problem)?;
+    let passed =
+        passed.ok_or_else(|| Problem::conflict("conversation_closed", "it is closed: reopen it first"))?;
+    state.publish(event);
+    hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
+    ConversationView::one(&state, passed).await.map(Json)
+}

@@ -1,0 +1,61 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::routing::rehearsal::{Question, rehearse};
+use deskbell_http::{JsonBody, Problem};
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::rehearsal::RehearsalView;
+use crate::view::routing::RoutingBody;
+
+/// A customer who writes, and is never answered.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = RehearsalQuestion)]
+pub(crate) struct Asked {
+    /// On the company's wall clock; now if absent.
+    #[schema(example = "2026-12-27T03:00")]
+    at: Option<String>,
+    #[validate(length(max = 4000))]
+    #[schema(max_length = 4000)]
+    message: String,
+    #[validate(length(max = 2000))]
+    #[schema(max_length = 2000)]
+    page_url: Option<String>,
+    /// Whether they mark it as urgent.
+    #[serde(default)]
+    urgent: bool,
+    /// In place of the stored one.
+    routing: Option<RoutingBody>,
+}
+
+/// Ask who would be told
+///
+/// The rules that tell people answer it. Nothing is stored or sent.
+#[utoipa::path(post, path = "/api/v1/routing/rehearse", operation_id = "rehearse", tag = "notifications",
+    request_body = Asked, responses((status = 200, description = "What would happen.", body = RehearsalView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    JsonBody(asked): JsonBody<Asked>,
+) -> Result<Json<RehearsalView>, Problem> {
+    let mut settings = state.store.settings().await.map_err(store_problem)?.settings;
+    if let Some(routing) = asked.routing {
+        settings.routing = routing.checked(&state, "/routing").await?;
+    }
+    let clock = settings.clock(state.site.default_country, state.now());
+    let at = asked.at.map_or(Some(state.now()), |at| clock.read(&at));
+    let at = at
+        .ok_or_else(|| Problem::invalid_field("/at", "must be a day and a time, such as 2026-12-27T03:00"))?;
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let question = Question {
+        at,
+        message: &asked.message,
+        page_url: asked.page_url.as_deref(),
+        is_marked: asked.urgent,
+    };
+    let rehearsal = rehearse(question, &settings, &recipients);
+    RehearsalView::read(&state, &settings, question, &rehearsal).await.map(Json).map_err(store_problem)
+}

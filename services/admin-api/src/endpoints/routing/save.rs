@@ -1,0 +1,42 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_http::{JsonBody, Problem, RequestTrace};
+use deskbell_live::hint;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::AdminUser;
+use crate::background::duty;
+use crate::endpoints::notifications::save_settings::change_settings;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::routing::{RoutingBody, StoredRouting};
+
+/// The routing as it is to be.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct SaveRouting {
+    /// As it was read; 409 if somebody was faster.
+    version: i64,
+    routing: RoutingBody,
+}
+
+/// Change who is told of a chat
+#[utoipa::path(put, path = "/api/v1/routing", operation_id = "save_routing", tag = "notifications",
+    request_body = SaveRouting, responses((status = 200, description = "As it is now.", body = StoredRouting))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    trace: RequestTrace,
+    JsonBody(body): JsonBody<SaveRouting>,
+) -> Result<Json<StoredRouting>, Problem> {
+    let routing = body.routing.checked(&state, "/routing").await?;
+    let before = state.store.settings().await.map_err(store_problem)?;
+    let settings = NotificationSettings { routing, ..before.settings.clone() };
+    change_settings(&state, (&admin, trace), "routing.update", &before, (&settings, body.version)).await?;
+    hint::publish_people_changed(&state.bus);
+    duty::look_now(&state).await;
+    StoredRouting::read(&state).await.map(Json).map_err(store_problem)
+}

@@ -1,0 +1,14 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::routing::StoredRouting;
+
+/// Show who is told of a chat
+#[utoipa::path(get, path = "/api/v1/routing", operation_id = "show_routing", tag = "notifications",
+    responses((status = 200, description = "Groups, steps and handing out.", body = StoredRouting))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<StoredRouting>, Problem> {
+    StoredRouting::read(&state).await.map(Json).map_err(store_problem)
+}

@@ -1,0 +1,58 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::delivery::{CALL, Delivery, NewDelivery};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{DeliveryId, EventId, RecipientId};
+use deskbell_http::Problem;
+use serde_json::json;
+
+use crate::access::AdminUser;
+use crate::audit;
+use crate::endpoints::notifications::send_test::TestSent;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Call a recipient, to try it out
+///
+/// It counts towards the tests of an hour.
+#[utoipa::path(post, path = "/api/v1/notifications/recipients/{id}/call", operation_id = "test_call", tag = "notifications",
+    params(("id" = Uuid, Path)), responses((status = 202, description = "Under way.", body = TestSent))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    id: Path<RecipientId>,
+) -> Result<HttpResponse, Problem> {
+    let (store, clock, now) = (&state.store, &*state.clock, state.now());
+    let recipient =
+        store.recipients().await.map_err(store_problem)?.into_iter().find(|person| person.id == *id);
+    let recipient = recipient.ok_or_else(|| Problem::not_found("there is no such recipient"))?;
+    if store.calling().await.map_err(store_problem)?.is_none() {
+        return Err(Problem::conflict(
+            "no_caller",
+            "this server has no number to call from: set TWILIO_CALL_NUMBER",
+        ));
+    }
+    state.limits.tests.check(&())?;
+    let (event_id, business_name) =
+        (EventId::mint(clock), store.settings().await.map_err(store_problem)?.settings.business_name);
+    let call = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id,
+        conversation_id: None,
+        recipient: Some((&recipient).into()),
+        provider: CALL,
+        kind: NoticeKind::Test,
+        facts: NoticeFacts { business_name, ..NoticeFacts::default() },
+        suppressed: None,
+        due_at: now,
+        text_after_s: 0,
+    };
+    let detail = json!({ "event_id": event_id, "recipient_id": recipient.id });
+    let entry =
+        audit::entry(clock, &admin.actor(), "notifications.test_call", format!("event:{event_id}"), detail);
+    store.write_audit(&entry).await.map_err(store_problem)?;
+    store.plan_test(&Delivery::planned(call, now)).await.map_err(store_problem)?;
+    Ok(HttpResponse::Accepted().json(TestSent { event_id }))
+}

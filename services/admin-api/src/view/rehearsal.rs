@@ -1,0 +1,143 @@
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::auto_answer::FirstMessage;
+use deskbell_domain::conversations::body::preview;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::calls::Calling;
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::wording::{CallText, ComposeInput, SmsText};
+use deskbell_domain::routing::rehearsal::{Question, Rehearsal, Round};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_store::StoreResult;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::duty::NamedRecipient;
+use crate::endpoints::notifications::preview::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
+use crate::state::AppState;
+
+/// What would happen, until somebody answers, takes the chat or presses 1.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Rehearsal)]
+pub(crate) struct RehearsalView {
+    /// When the customer writes.
+    at: Timestamp,
+    kind: NoticeType,
+    /// The urgent word that the message has.
+    word: Option<String>,
+    /// The name of the chat's group; null without groups.
+    group: Option<String>,
+    /// The automatic answers.
+    customer_reads: Vec<String>,
+    /// One for each notice, with everybody on the list.
+    steps: Vec<RehearsedStep>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct RehearsedStep {
+    at: Timestamp,
+    after_s: u64,
+    told: Vec<Told>,
+    not_told: Vec<NotTold>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[schema(as = RehearsedNotice)]
+struct Told {
+    recipient: NamedRecipient,
+    by: Way,
+    /// Later than its step if it waits for quiet hours to end. Who has the app is alerted then, and texted as they have chosen.
+    at: Timestamp,
+    text: String,
+}
+
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = RehearsedWay)]
+enum Way {
+    Sms,
+    Call,
+}
+
+#[derive(Serialize, ToSchema)]
+#[schema(as = RehearsedSilence)]
+struct NotTold {
+    recipient: NamedRecipient,
+    reason: DeliveryReason,
+    explanation: String,
+}
+
+struct Wording<'a> {
+    settings: &'a NotificationSettings,
+    question: Question<'a>,
+    link: String,
+    calling: Option<Calling>,
+}
+
+impl RehearsalView {
+    pub(crate) async fn read(
+        state: &AppState,
+        settings: &NotificationSettings,
+        question: Question<'_>,
+        rehearsal: &Rehearsal<'_>,
+    ) -> StoreResult<Self> {
+        let link = format!("{}/r/{EXAMPLE_TOKEN}", state.site.url);
+        let wording = Wording { settings, question, link, calling: state.store.calling().await? };
+        let is_alerted =
+            rehearsal.rounds[0].people.iter().any(|fate| fate.text.is_ok_and(|(kind, _)| kind.is_urgent()));
+        let first = FirstMessage {
+            at: question.at,
+            is_urgent: rehearsal.first.urgency.is_some(),
+            is_alerted,
+            locale: None,
+        };
+        let (rules, _) = state.store.auto_rules(state.site.default_country).await?;
+        Ok(Self {
+            customer_reads: rules.rehearse(first).into_iter().map(|answer| answer.text).collect(),
+            at: question.at,
+            kind: rehearsal.first.kind,
+            word: settings.urgent_words.matches(question.message).map(str::to_owned),
+            group: rehearsal.group.map(|group| group.name.clone()),
+            steps: rehearsal.rounds.iter().map(|round| wording.step(round)).collect(),
+        })
+    }
+}
+
+impl Wording<'_> {
+    fn step(&self, round: &Round<'_>) -> RehearsedStep {
+        let facts = NoticeFacts {
+            business_name: self.settings.business_name.clone(),
+            customer_name: Some(EXAMPLE_CUSTOMER.to_owned()),
+            preview: preview(self.question.message, 200),
+            waiting_s: round.notice.waited_s,
+            ..NoticeFacts::default()
+        };
+        let input = |kind: NoticeKind, at: Timestamp| {
+            ComposeInput::new((kind, &facts), at.since(round.at), &self.link, self.settings.other_scripts)
+        };
+        let (mut told, mut not_told) = (Vec::new(), Vec::new());
+        for fate in &round.people {
+            let recipient = NamedRecipient::from(fate.recipient);
+            match fate.text {
+                Ok((kind, at)) => {
+                    let text = SmsText::compose(&input(kind, at)).into_body();
+                    told.push(Told { recipient: recipient.clone(), by: Way::Sms, at, text });
+                }
+                Err(reason) => {
+                    let explanation = fate.on_duty.map_or_else(
+                        || reason.title().to_owned(),
+                        |other| format!("{} is on duty.", other.name),
+                    );
+                    not_told.push(NotTold { recipient: recipient.clone(), reason, explanation });
+                }
+            }
+            if let Some(at) = fate.call_at.filter(|_| self.calling.is_some()) {
+                let text = CallText::notice(&input(round.notice.kind, at), self.calling)
+                    .to_string()
+                    .replace('\n', " ");
+                told.push(Told { recipient, by: Way::Call, at, text });
+            }
+        }
+        RehearsedStep { at: round.at, after_s: round.at.since(self.question.at).as_secs(), told, not_told }
+    }
+}

@@ -1,0 +1,64 @@
+use deskbell_domain::notices::calls::Calling;
+use deskbell_domain::routing::{Group, InvalidRouting, Routing, Sharing, UrgentSteps};
+use deskbell_http::Problem;
+use deskbell_store::StoreResult;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::state::AppState;
+
+/// Who is told of a chat, and who gets it. Without groups, everybody is told at once.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Routing)]
+pub(crate) struct RoutingBody {
+    groups: Vec<Group>,
+    urgent: UrgentSteps,
+    share: Sharing,
+}
+
+impl RoutingBody {
+    /// `pointer` is where it stands in the request.
+    pub(crate) async fn checked(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
+        let recipients = state.store.recipients().await.map_err(crate::problems::store_problem)?;
+        let Self { groups, urgent, share } = self;
+        let invalid =
+            |InvalidRouting { field, must }| Problem::invalid_field(format!("{pointer}{field}"), must);
+        Routing { groups, urgent, share }.checked(&recipients).map_err(invalid)
+    }
+}
+
+/// The routing, and what it depends on.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct StoredRouting {
+    /// That of the notification settings.
+    version: i64,
+    routing: RoutingBody,
+    /// In which turns change and rehearsals are asked for; null is UTC, since the company has named none.
+    time_zone: Option<String>,
+    /// Whether the notifier has a number to call from.
+    can_call: bool,
+    /// Whether Twilio can tell this server that somebody has pressed 1.
+    hears_keys: bool,
+    /// The number that calls, in E.164, if this service knows it.
+    call_number: Option<String>,
+}
+
+impl StoredRouting {
+    pub(crate) async fn read(state: &AppState) -> StoreResult<Self> {
+        let (stored, recipients) = (state.store.settings().await?, state.store.recipients().await?);
+        let (time_zone, calling) = (stored.settings.known_time_zone(), state.store.calling().await?);
+        let Routing { mut groups, urgent, share } = stored.settings.routing;
+        for group in &mut groups {
+            group.members = group.members_among(&recipients).iter().map(|member| member.id).collect();
+        }
+        Ok(Self {
+            version: stored.version,
+            routing: RoutingBody { groups, urgent, share },
+            time_zone: time_zone.map(String::from),
+            can_call: calling.is_some(),
+            hears_keys: calling == Some(Calling::WithKeys),
+            call_number: state.site.call_number.clone(),
+        })
+    }
+}
