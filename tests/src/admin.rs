@@ -83,6 +83,13 @@ impl Admin {
     }
 
     /// Sends an answer and has it texted at once.
+    pub async fn change_routing(&self, change: impl FnOnce(&mut Value)) {
+        let mut stored = self.get("/api/v1/routing").await;
+        change(&mut stored["routing"]);
+        let body = json!({ "version": stored["version"], "routing": stored["routing"] });
+        self.send(Method::PUT, "/api/v1/routing", Some(&body)).await.succeeded();
+    }
+
     pub async fn answer_now(&self, id: Uuid, words: &str) {
         let answer = json!({ "client_message_id": Uuid::new_v4(), "body": words });
         self.post(&format!("/api/v1/conversations/{id}/messages"), &answer).await;

@@ -12,6 +12,9 @@ use crate::checker::Stored;
 /// Chats with answers that the customer has not read.
 const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
     WHERE conversation_id = reach.conversation_id AND author = 'agent' AND auto IS NULL AND seq > seen_by_visitor)";
+/// The rows of turns that were switched off stay behind.
+const DUTIES: &str =
+    "duties WHERE EXISTS (SELECT 1 FROM settings WHERE CAST(value AS text) LIKE '%\"turns\"%')";
 
 #[derive(Debug, Clone)]
 pub enum Database {
@@ -69,6 +72,7 @@ impl Database {
     pub async fn agenda(&self, now: i64) -> Agenda {
         let columns = format!(
             "'due', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)) \
+               + (SELECT count(*) FROM {DUTIES} AND until_at <= {now}) \
                + (SELECT count(*) FROM sms_answers WHERE state = 'new') \
              + (SELECT count(*) FROM recipients WHERE disabled_reason IS NOT NULL AND NOT unreachable_told) \
              + (SELECT count(*) FROM customer_texts) \
@@ -84,6 +88,7 @@ impl Database {
                + (SELECT count(*) FROM conversations WHERE auto_due_at <= {now}), \
              'next', (SELECT min(at) FROM ( \
                SELECT next_at AS at FROM deliveries WHERE state = 'ready' \
+               UNION ALL SELECT until_at FROM {DUTIES} \
                UNION ALL SELECT look_at FROM {UNSEEN} \
                UNION ALL SELECT unassigned_due_at FROM conversations WHERE unassigned_due_at IS NOT NULL \
                UNION ALL SELECT auto_due_at FROM conversations WHERE auto_due_at IS NOT NULL \
@@ -102,7 +107,7 @@ impl Database {
         let events = format!("'id', {}, 'name', name, 'published_at', published_at", id("id"));
         let deliveries = format!(
             "'id', {}, 'event_id', {}, 'conversation_id', {}, 'phone', phone, 'kind', kind, 'provider', provider, \
-             'state', state, 'reason', reason, 'resend', resend",
+             'state', state, 'reason', coalesce(reason, new_reason), 'resend', resend",
             id("id"),
             id("event_id"),
             id("conversation_id")
@@ -115,6 +120,7 @@ impl Database {
             recorded: self.rows(&recorded, "FROM inbox").await,
             deliveries: self.rows(&deliveries, "FROM deliveries ORDER BY id").await,
             attempts: self.rows(&attempts, "FROM attempts ORDER BY id").await,
+            passes: self.rows("'target', target", "FROM audit WHERE action = 'conversation.pass_on'").await,
         }
     }
 

@@ -307,6 +307,7 @@ impl Deployment {
             (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.mails());
         let stored = self.database().all().await;
         texts.extend(mails.into_iter().map(|mail| checker::Text::of_mail(mail, &stored)));
+        texts.extend(self.twilio.calls().into_iter().map(checker::Text::of_call));
         Facts { sent, stored, texts }
     }
 

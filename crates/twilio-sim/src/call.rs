@@ -58,6 +58,7 @@ pub struct SimCall {
     pub said: String,
     /// What was said after each key.
     pub replies: Vec<String>,
+    pub status_callback: Option<String>,
 }
 
 impl From<&PhoneCall> for SimCall {
@@ -69,6 +70,7 @@ impl From<&PhoneCall> for SimCall {
             status: call.status.as_str().to_owned(),
             said: call.said.clone(),
             replies: call.replies.clone(),
+            status_callback: call.status_callback.clone(),
         }
     }
 }

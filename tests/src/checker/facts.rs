@@ -1,5 +1,5 @@
 use deskbell_testkit::ReceivedMail;
-use deskbell_twilio_sim::AcceptedMessage;
+use deskbell_twilio_sim::{AcceptedMessage, SimCall};
 use serde::Deserialize;
 use serde_json::Value;
 use uuid::Uuid;
@@ -22,6 +22,14 @@ pub struct Stored {
     pub recorded: Vec<RecordedEvent>,
     pub deliveries: Vec<Delivery>,
     pub attempts: Vec<Attempt>,
+    pub passes: Vec<Pass>,
+}
+
+/// A chat was passed on to another group, and so announced again.
+#[derive(Debug, Clone, Deserialize)]
+pub struct Pass {
+    /// As the audit log names it.
+    pub target: String,
 }
 
 #[derive(Debug, Clone, Deserialize)]
@@ -67,7 +75,7 @@ pub struct Attempt {
     pub delivery_id: Uuid,
 }
 
-/// An SMS accepted by Twilio, or a mail accepted by the mail server.
+/// An SMS or a call accepted by Twilio, or a mail accepted by the mail server.
 #[derive(Debug, Clone)]
 pub struct Text {
     pub sid: String,
@@ -77,6 +85,11 @@ pub struct Text {
 }
 
 impl Text {
+    pub(crate) fn of_call(call: SimCall) -> Self {
+        let attempt_id = call.status_callback.and_then(|url| attempt_of(url.trim_end_matches("/status")));
+        Self { sid: call.sid, attempt_id, to: call.to }
+    }
+
     /// A mail identifies only its delivery, so any attempt of that delivery is used.
     pub(crate) fn of_mail(mail: ReceivedMail, stored: &Stored) -> Self {
         let sid = mail.header("Message-ID").unwrap_or_default();

@@ -37,7 +37,10 @@ pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
     }
     let begun: BTreeSet<Uuid> = facts.stored.messages.iter().map(|message| message.conversation_id).collect();
     let unannounced = begun.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));
-    let twice = announced.iter().filter(|(_, events)| events.len() > 1).map(|(id, _)| id);
+    let passes = |id: &Uuid| {
+        facts.stored.passes.iter().filter(|pass| pass.target == format!("conversation:{id}")).count()
+    };
+    let twice = announced.iter().filter(|(id, events)| events.len() > 1 + passes(id)).map(|(id, _)| id);
     unannounced
         .map(|id| Violation::Unannounced(*id))
         .chain(twice.map(|id| Violation::AnnouncedTwice(*id)))
@@ -54,8 +57,8 @@ fn planned_twice(deliveries: &[Delivery]) -> Vec<Violation> {
     let mut seen = HashSet::new();
     // Two recipients may have one number; then one of them is told, and the other notice is suppressed.
     let live = deliveries.iter().filter(|delivery| delivery.state != "suppressed");
-    let doubled =
-        live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone, is_alert(delivery))));
+    let way = |delivery: &Delivery| (is_alert(delivery), delivery.provider == "call");
+    let doubled = live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone, way(delivery))));
     doubled.map(|delivery| Violation::PlannedTwice(delivery.event_id)).collect()
 }
 

@@ -33,6 +33,7 @@ fn sound() -> Facts {
             messages: vec![message(FIRST, "a", 1), message(SECOND, "b", 2)],
             events: vec![Event { id: EVENT, name: "new_chat".to_owned(), published_at: Some(json!(1)) }],
             recorded: vec![RecordedEvent { id: EVENT }],
+            passes: Vec::new(),
             deliveries: vec![Delivery {
                 id: NOTICE,
                 event_id: EVENT,

@@ -3,6 +3,7 @@
 
 mod actions;
 mod apps;
+mod turns;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -47,6 +48,7 @@ pub struct Company {
     /// How many texts are already in the transcript.
     texts: usize,
     mails: usize,
+    calls: usize,
     auto_answers: usize,
     last_text_at: Timestamp,
     told: String,
@@ -82,6 +84,7 @@ impl Company {
             look_at_alerts: false,
             texts: 0,
             mails: 0,
+            calls: 0,
             auto_answers: 0,
             last_text_at: Timestamp::default(),
             told: String::new(),
@@ -120,7 +123,7 @@ impl Company {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
             Some((_, event))
-                if ["SMS", "alert to", "text to", "mail to", "automatic to"]
+                if ["SMS", "alert to", "call to", "text to", "mail to", "automatic to"]
                     .iter()
                     .any(|what| event.starts_with(what))
                     || event.contains(" reads: ") => {}
@@ -254,6 +257,7 @@ impl Company {
             let line = format!("{}    SMS{from} to {}: {words}", &now.to_string()[11..16], people.join(", "));
             self.told.extend([&*line, "\n"]);
         }
+        self.tell_of_calls();
         self.tell_of_mails();
         self.tell_of_auto_answers().await;
         next

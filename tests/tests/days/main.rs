@@ -13,7 +13,7 @@ const FIRST_DAY: &str = "2026-02-03";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_days_of_a_company() {
-    lived_through(include_str!("three_days.txt"), Setup::ordinary()).await;
+    lived_through(two_companies().0, Setup::ordinary()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -43,6 +43,17 @@ async fn a_text_follows_each_alert_that_nobody_has_looked_at() {
     lived_through(include_str!("app.txt"), Setup::ordinary()).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_company_that_takes_turns_is_called_at_night() {
+    lived_through(two_companies().1, Setup::ordinary()).await;
+}
+
+fn two_companies() -> (&'static str, &'static str) {
+    let both = include_str!("three_days.txt");
+    let (first, second) = both.split_at(both.find("\nANOTHER COMPANY").expect("there are two"));
+    (first, second.trim_start())
+}
+
 /// What people do by SMS in the three days, and what they do instead when they have the app.
 const IN_THE_APP: [(&str, &str); 7] = [
     ("Sam texts: Yes, how", "Sam answers Jo: Yes, how"),
@@ -56,7 +67,7 @@ const IN_THE_APP: [(&str, &str); 7] = [
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_readme_says_how_many_texts_the_app_saves() {
-    let without = include_str!("three_days.txt");
+    let (without, _) = two_companies();
     let mut company = Company::open(FIRST_DAY, Setup::ordinary()).await;
     company.look_at_alerts = true;
     for person in ["Sam", "Mia", "Leo"] {

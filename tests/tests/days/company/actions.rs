@@ -27,6 +27,9 @@ impl Company {
             ["Desk", "answers", customer] => self.answer_at_the_desk(customer, words).await,
             ["Desk", verb @ ("blocks" | "unblocks")] => self.block(words, verb == "blocks").await,
             ["Desk", "closes"] => self.close_strangers().await,
+            ["Desk", "sets", "turns"] => self.set_turns(words).await,
+            [person, "stands", "in", "for", other] => self.stand_in(person, other, words).await,
+            [person, "picks", "up"] => self.pick_up(person, words).await,
             [person, "installs", "the", "app"] => self.install(person, words).await,
             [person, "answers", customer] if self.apps.contains_key(person) => {
                 self.use_app(person, "answers", customer, words).await;

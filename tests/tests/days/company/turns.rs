@@ -1,0 +1,64 @@
+//! Taking turns, and the calls that ring.
+
+use std::collections::BTreeMap;
+
+use deskbell_domain::Clock as _;
+use deskbell_twilio_sim::PickUp;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use super::{Company, PEOPLE, phone};
+
+impl Company {
+    /// `names` is like "Mia, Leo", or "nobody". Turns change daily at 8, and emergencies are called after 3 minutes.
+    pub(super) async fn set_turns(&self, names: &str) {
+        let mut members = Vec::new();
+        for name in names.split(", ").filter(|name| *name != "nobody") {
+            members.push(self.id_of(name).await);
+        }
+        let turns = json!({ "every": "day", "since": self.day.to_string()[..10], "at": "08:00" });
+        let group = json!({ "id": Uuid::new_v4(), "name": "Plumbers", "members": members, "turns": turns });
+        let change = |routing: &mut Value| {
+            routing["groups"] = if members.is_empty() { json!([]) } else { json!([group]) };
+            routing["urgent"]["call_after_min"] = json!(3);
+        };
+        self.deskbell.admin().await.change_routing(change).await;
+    }
+
+    /// `until` is like "until 20:00".
+    pub(super) async fn stand_in(&self, person: &str, other: &str, until: &str) {
+        let until = self.at(until.trim_start_matches("until "));
+        let absence = json!({ "recipient_id": self.id_of(other).await, "instead_id": self.id_of(person).await, "until": until });
+        self.deskbell.admin().await.post("/api/v1/absences", &absence).await;
+    }
+
+    /// `how` is a key, or "voicemail".
+    pub(super) async fn pick_up(&self, person: &str, how: &str) {
+        let call = self.deskbell.twilio.calls().into_iter().rfind(|call| call.to == phone(person));
+        let how = how.parse().map_or(PickUp::Voicemail, PickUp::Press);
+        self.deskbell.twilio.pick_up(&call.expect("their phone rings").sid, how).await;
+    }
+
+    pub(super) fn tell_of_calls(&mut self) {
+        let calls = self.deskbell.twilio.calls().split_off(self.calls);
+        self.calls += calls.len();
+        let mut heard: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for (name, number) in PEOPLE {
+            for call in calls.iter().filter(|call| call.to == number) {
+                heard.entry(&call.said).or_default().push(name);
+            }
+        }
+        for (words, people) in heard {
+            self.told += &format!(
+                "{}    call to {}: {words}\n",
+                &self.clock.now().to_string()[11..16],
+                people.join(", ")
+            );
+        }
+    }
+
+    async fn id_of(&self, name: &str) -> Value {
+        let listed = self.deskbell.admin().await.recipients().await;
+        listed.into_iter().find(|person| person["name"] == name).expect("they are on the list")["id"].take()
+    }
+}

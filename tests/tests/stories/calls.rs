@@ -1,0 +1,95 @@
+//! Phone calls about emergencies. `days/three_days.txt` has what takes minutes.
+
+use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, eventually, stories};
+use deskbell_twilio_sim::{FaultKind, FaultSpec, PickUp, SimCall};
+use serde_json::{Value, json};
+
+stories! {
+    a_key_takes_the_chat_and_voicemail_does_not,
+    a_call_whose_answer_is_lost_is_found_and_a_refused_one_holds_no_text_up,
+}
+
+async fn call(deskbell: &Deployment, place: usize) -> SimCall {
+    eventually("a phone rings", SOON, async || deskbell.twilio.calls().into_iter().nth(place)).await
+}
+
+async fn emergency(deskbell: &Deployment, words: &str) -> Chat {
+    deskbell.admin().await.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
+    deskbell.website.begin(Opening::saying(words).by("Maria")).await
+}
+
+async fn call_in(deskbell: &Deployment, chat: &Chat, state: &str) -> Value {
+    let admin = deskbell.admin().await;
+    let is_meant = |row: &Value| row["provider"] == "call" && row["state"] == state;
+    eventually(state, SOON, async || admin.deliveries_of(chat).await.into_iter().find(is_meant)).await
+}
+
+/// As if the calls so far had been made ten minutes ago.
+async fn let_the_gap_pass(deskbell: &Deployment) {
+    let earlier = if matches!(deskbell.database(), deskbell_e2e::Database::Postgres(_)) {
+        "interval '10 minutes'"
+    } else {
+        "600000000"
+    };
+    deskbell.database().execute(&format!("UPDATE attempts SET started_at = started_at - {earlier}")).await;
+}
+
+async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let first = emergency(deskbell, "Burst pipe <Hangup/> & more, see evil.example.com").await;
+    let SimCall { sid, to, said, .. } = call(deskbell, 0).await;
+    assert_eq!(to, OWNER);
+    assert!(said.contains("Maria writes: Burst pipe <Hangup/> & more, see Press 1"), "{said}");
+    deskbell.twilio.pick_up(&sid, PickUp::Voicemail).await;
+    assert_eq!(call_in(deskbell, &first, "undelivered").await["reason"], "no_key");
+
+    let_the_gap_pass(deskbell).await;
+    let second = emergency(deskbell, "It smells of gas").await;
+    let sid = call(deskbell, 1).await.sid;
+    deskbell.twilio.pick_up(&sid, PickUp::Press('2')).await;
+    deskbell.twilio.pick_up(&sid, PickUp::Press('1')).await;
+    let replies = call(deskbell, 1).await.replies;
+    assert!(replies[0].contains("It smells of gas") && replies[1].starts_with("Thank you"), "{replies:?}");
+    call_in(deskbell, &second, "delivered").await;
+    assert!(deskbell.texts(OWNER, 3).await[2].body.contains("/r/"), "the chat comes as a text");
+    let taker =
+        async |chat: &Chat| admin.get(&format!("/api/v1/conversations/{}", chat.id)).await["taker"].take();
+    assert_eq!((taker(&first).await, taker(&second).await), (json!(null), json!("Owner")));
+
+    let third = emergency(deskbell, "The cellar is flooded").await;
+    call_in(deskbell, &third, "ready").await;
+    admin.post(&format!("/api/v1/conversations/{}/claim", third.id), &json!({})).await;
+    let_the_gap_pass(deskbell).await;
+    deskbell.database().execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
+    assert_eq!(call_in(deskbell, &third, "suppressed").await["reason"], "taken_up");
+
+    let owner = admin.recipients().await[0]["id"].take();
+    let path = format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("an id"));
+    admin.post(&path, &json!({})).await;
+    assert!(call(deskbell, 2).await.said.starts_with("A test call"));
+}
+
+async fn a_call_whose_answer_is_lost_is_found_and_a_refused_one_holds_no_text_up(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let owner = admin.recipients().await[0]["id"].take();
+    let path = format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("an id"));
+    eventually("it can call", SOON, async || {
+        (admin.get("/api/v1/routing").await["hears_keys"] == true).then_some(())
+    })
+    .await;
+    let tried = async |fault: FaultSpec, state: &str| {
+        deskbell.twilio.script_fault(FaultSpec { times: Some(1), ..fault });
+        let test = admin.post(&path, &json!({})).await["event_id"].take();
+        let test = format!("/api/v1/notifications/test/{}", test.as_str().expect("an id"));
+        eventually(state, SOON, async || {
+            Some(admin.get(&test).await["deliveries"][0].take()).filter(|row| row["state"] == state)
+        })
+        .await
+    };
+    let refusal = FaultSpec { status: Some(400), code: Some(21_210), ..FaultSpec::new(FaultKind::ApiError) };
+    assert_eq!(tried(refusal, "failed").await["reason"], "call_refused");
+    tried(FaultSpec::new(FaultKind::AcceptThenDrop), "accepted").await;
+    assert_eq!(deskbell.twilio.calls().len(), 1);
+    deskbell.website.begin(Opening::saying("My tap drips")).await;
+    deskbell.texts(OWNER, 1).await;
+}
