@@ -2,12 +2,14 @@
 import { ALERTS } from "./alerts.ts";
 import { AUTO_ANSWERS } from "./auto-answers.ts";
 import { BUSINESS } from "./business.ts";
+import { DUTY } from "./duty.ts";
 import { FILES } from "./files.ts";
 import { INBOX } from "./inbox.ts";
 import { NOTIFICATIONS } from "./notifications.ts";
 import { OPERATIONS } from "./operations.ts";
 import { PEOPLE } from "./people.ts";
 import type { FakeRoute } from "./route.ts";
+import { ROUTING } from "./routing.ts";
 import { SESSION } from "./session.ts";
 import { SETUP } from "./setup.ts";
 import { SITE } from "./site.ts";
@@ -23,5 +25,7 @@ export const ROUTES: readonly FakeRoute[] = [
   ...BUSINESS,
   ...AUTO_ANSWERS,
   ...NOTIFICATIONS,
+  ...ROUTING,
+  ...DUTY,
   ...SETUP,
 ];

@@ -67,6 +67,7 @@ export const KINDS: { readonly [Name in NoticeKind]: Name extends NoticeType ? C
   follow_up: { title: "Remind me", inChat: ": they wanted to be reminded", standsAlone: true },
   handed_over: { title: "Handed over", inChat: ": the chat was handed to them", standsAlone: true },
   answer_receipt: { title: "Answer by SMS", inChat: ": what became of an answer by SMS" },
+  on_duty: { title: "On duty", inChat: ": their turn begins" },
   daily_limit: { title: "Daily limit", inChat: ": the daily limit runs out" },
   recipient_unreachable: {
     title: "A phone stopped getting texts",
