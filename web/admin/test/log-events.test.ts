@@ -25,6 +25,7 @@ const to = (name: string, rest: Partial<Delivery> = {}): Delivery => ({
   updated_at: "2026-11-23T14:02:03Z",
   attempts: [],
   text_after_s: 0,
+  waits_for_return: false,
   ...rest,
 });
 

@@ -97,6 +97,7 @@ function notices(
     conversation_id,
     provider: "twilio",
     text_after_s: 0,
+    waits_for_return: false,
     kind,
     due_at: ago(minutesAgo),
     created_at: ago(minutesAgo),

@@ -63,6 +63,7 @@ export class Notices {
       disabled_reason: null,
       texts_fail: false,
       has_device: false,
+      alerts_fail: false,
       text_after_s: 0,
       user_id: null,
       away_until: null,
@@ -85,6 +86,7 @@ export class Notices {
       id: randomUUID(),
       event_id: randomUUID(),
       text_after_s: 0,
+      waits_for_return: false,
       conversation_id: null,
       recipient: recipient && {
         id: recipient.id,

@@ -91,7 +91,8 @@ const CHATS: Readonly<Record<string, Action>> = {
   "conversation.assign": (facts) => {
     const { to } = facts.detail;
     if (!to) return [say`left ${chat(facts)} to whoever takes it`];
-    return [to === facts.who ? say`took ${chat(facts)}` : say`gave ${chat(facts)} to ${plain(to)}`];
+    const name = facts.names.get(plain(to)) ?? plain(to);
+    return [name === facts.who ? say`took ${chat(facts)}` : say`gave ${chat(facts)} to ${name}`];
   },
   "conversation.end_wait": (facts) => [say`said that ${customer(facts)} needs no answer`],
   "conversation.send_now": (facts) => [say`texted ${customer(facts)} at night`],

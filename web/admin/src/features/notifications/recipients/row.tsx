@@ -57,7 +57,8 @@ export function Row({ recipient, isNew, readOnly, onTest, menu }: Props) {
   );
 }
 
-function appWords({ text_after_s }: Recipient): string {
+function appWords({ text_after_s, alerts_fail }: Recipient): string {
+  if (alerts_fail) return "Alerts to one of their devices are refused: see Health";
   return text_after_s === 0
     ? "Alerts in the app too"
     : `Alerts in the app, the text ${duration(text_after_s)} later`;
