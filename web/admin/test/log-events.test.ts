@@ -36,6 +36,7 @@ it("an event is one, also with another in between", () => {
 
 describe("the outcome", () => {
   const failed = { step: "failed" } as const;
+  const call = (rest: Partial<Delivery>) => to("Sam", { provider: "call", ...rest });
   const stopped = to("Ben", { step: "not_sent", reason: "recipient_disabled" });
   const cases: [string, LogEvent, number][] = [
     [
@@ -73,6 +74,13 @@ describe("the outcome", () => {
     ["may not have reached Sam", [to("Sam", { step: "unknown" })], 1],
     ["not known", [to("Sam", { step: "unknown", acknowledged_at: AT })], 0],
     ["not sent", [to("Sam", { step: "not_sent", reason: "answered" })], 0],
+    ["sent to Sam", [to("Sam", { step: "sent" }), to("Ben", { step: "not_sent", reason: "away" })], 0],
+    ["did not reach Sam", [to("Sam", failed), to("Ben", { step: "not_sent", reason: "not_in_turn" })], 1],
+    ["did not reach Sam", [to("Sam", failed), call({ ...failed, reason: "no_key" })], 1],
+    ["Sam, in 3 s · called Sam", [to("Sam"), call({ ...failed, reason: "not_picked_up" })], 0],
+    ["Sam, in 3 s · Sam pressed 1", [to("Sam"), call({})], 0],
+    ["the call did not reach Sam", [to("Sam"), call({ ...failed, reason: "call_refused" })], 1],
+    ["call to Sam: rang, nobody pressed 1", [call({ ...failed, reason: "no_key" })], 0],
   ];
   it.each(cases)("is “%s”", (words, event, missed) => {
     expect(outcomeOf(event, Date.parse(AT))).toBe(`New chat · ${words}`);

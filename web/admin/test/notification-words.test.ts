@@ -1,10 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { resent, when } from "../src/features/notifications/log/when.ts";
+import { wishes } from "../src/features/notifications/recipients/wishes.ts";
 import { notificationsSearch } from "../src/features/notifications/search.ts";
 import { stagesOf } from "../src/features/notifications/test/steps.ts";
 import type { Delivery, Step } from "../src/features/notifications/types.ts";
-import { price, readable, STEPS, sum, times, wishes, written } from "../src/features/notifications/words.ts";
+import { price, readable, STEPS, sum, times, written } from "../src/features/notifications/words.ts";
 import { setCountry } from "../src/ui/locale.ts";
 
 describe("money", () => {

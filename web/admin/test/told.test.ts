@@ -30,3 +30,8 @@ test("an alert is no text, and one that failed is no failed text", () => {
   expect(line("Sam failed push", "Sam delivered")).toMatch(/^Texted Sam/);
   expect(line("Sam failed push", "Sam not_sent")).toBe("Nobody was texted");
 });
+
+test("a call is no text, and one that failed is no failed text", () => {
+  expect(line("Sam sent", "Sam delivered call", "Ana not_sent")).toBe("Texted Sam · Called Sam · 1 not");
+  expect(line("Sam failed call", "Sam not_sent")).toBe("Nobody was texted");
+});

@@ -12,8 +12,18 @@ export function isPush({ provider }: Delivery): boolean {
   return provider === "push";
 }
 
+/** A phone call: "delivered" once 1 is pressed. */
+export function isCall({ provider }: Delivery): boolean {
+  return provider === "call";
+}
+
+/** A call that was made and not taken. That is no fault: the next step follows. */
+export function isUnanswered({ reason }: Delivery): boolean {
+  return reason === "no_key" || reason === "not_picked_up";
+}
+
 export function isText(delivery: Delivery): boolean {
-  return !isMail(delivery) && !isPush(delivery);
+  return !isMail(delivery) && !isPush(delivery) && !isCall(delivery);
 }
 
 export function arrivedAt(delivery: Delivery): string {

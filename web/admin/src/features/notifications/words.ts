@@ -1,8 +1,7 @@
 /** Steps, reasons and prices in words for people. */
 import { locale } from "../../ui/locale.ts";
-import { KINDS, TYPES } from "./kinds.ts";
-import type { Attempt, Delivery, DisabledReason, Money, NoticeType, Step } from "./types.ts";
-import { isForCustomer, isMail, isPush } from "./way.ts";
+import type { Delivery, Money, Step } from "./types.ts";
+import { isCall, isForCustomer, isMail, isPush, isUnanswered } from "./way.ts";
 
 export const NO_MAIL = "No mail is sent yet. Ask whoever runs the server to set it up.";
 
@@ -28,38 +27,18 @@ export const STEP_WORDS: Record<Step, { title: string }> = {
   simulated: { title: "Not really sent" },
 };
 
-/** How a request to the provider ended, as long as the provider itself has said nothing of the text. */
-export const ATTEMPT_WORDS: Record<NonNullable<Attempt["outcome"]>, string> = {
-  accepted: "accepted",
-  not_sent: "no connection to the provider",
-  rate_limited: "too many at once",
-  rejected: "refused",
-  ambiguous: "no clear answer",
-  interrupted: "broken off",
-  simulated: "not really sent",
+const CALL_WORDS: Partial<Record<Step, string>> = {
+  sending: "Calling",
+  sent: "Calling",
+  delivered: "Pressed 1",
+  not_sent: "Not called",
 };
 
-/** Why somebody is not texted any more, and what would change that. */
-export const DISABLED_WORDS: Record<DisabledReason, { title: string; remedy: string; done: string }> = {
-  opted_out: {
-    title: "Answered STOP",
-    remedy: "No text gets through until START is texted back from this phone.",
-    done: "START was texted",
-  },
-  bad_number: {
-    title: "Cannot be texted",
-    remedy: "It is a landline, or a number that is gone. Correct it, then switch it on again.",
-    done: "Switch on again",
-  },
-};
-
-/** `null` stands for every type. */
-export function wishes(types: readonly NoticeType[] | null | undefined): string {
-  if (!types || types.length === TYPES.length) return "Every kind";
-  if (types.length === 0) return "Nothing but tests";
-  return TYPES.filter((type) => types.includes(type))
-    .map((type) => KINDS[type].short)
-    .join(", ");
+export function stepTitle(delivery: Delivery): string {
+  const { step, reason } = delivery;
+  if (isUnanswered(delivery))
+    return reason === "no_key" ? "Rang, nobody pressed 1" : "Busy, or nobody picked up";
+  return (isCall(delivery) && CALL_WORDS[step]) || STEP_WORDS[step].title;
 }
 
 /** "$0.0083", "€12.40". */
@@ -104,10 +83,11 @@ export function spent({ segments, cost }: { segments: number; cost?: Money | nul
   return `${counted(segments, "text")}${cost ? `, ${sum(cost)}` : ""}`;
 }
 
-/** One person may get an alert, a text and a mail. Customers choose their own name, which may be that of a colleague. */
+/** One person may get an alert, a text, a call and a mail. Customers choose their own name, which may be that of a colleague. */
 export function addressee(delivery: Delivery): string {
   const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "Nobody");
   if (isPush(delivery)) return `App · ${name}`;
+  if (isCall(delivery)) return `${name}, by call`;
   return isMail(delivery) ? `${name}, by mail` : name;
 }
 

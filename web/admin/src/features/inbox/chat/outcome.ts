@@ -1,8 +1,17 @@
-/** What became of an alert, a text or a mail, as a chat says it. */
+/** What became of an alert, a text, a call or a mail, as a chat says it. */
 import type { Delivery } from "../../../api/types.ts";
 import { kindNamed } from "../../notifications/kinds.ts";
 import { goesOutAt } from "../../notifications/waiting.ts";
-import { arrivedAt, isForCustomer, isMail, isPush, isText } from "../../notifications/way.ts";
+import {
+  arrivedAt,
+  isCall,
+  isForCustomer,
+  isMail,
+  isPush,
+  isText,
+  isUnanswered,
+} from "../../notifications/way.ts";
+import { addressee, stepTitle } from "../../notifications/words.ts";
 import { exactTime } from "../time.ts";
 
 /** The heading over deliveries of one kind. */
@@ -10,6 +19,7 @@ export function kindOf(...deliveries: readonly Delivery[]): string {
   const ways = [
     deliveries.some(isPush) && "alert",
     deliveries.some(isText) && "text",
+    deliveries.some(isCall) && "call",
     deliveries.some(isMail) && "mail",
   ];
   const way = new Intl.ListFormat("en-GB").format(ways.filter((one) => one !== false));
@@ -28,14 +38,17 @@ export interface Outcome {
 export function outcomeOf(delivery: Delivery): Outcome {
   const { recipient, step, explanation, code } = delivery;
   const byMail = isMail(delivery);
-  const who = isForCustomer(delivery)
-    ? (recipient?.phone ?? "Customer")
-    : `${isPush(delivery) ? "App · " : ""}${recipient?.name ?? "Nobody"}${byMail ? ", by mail" : ""}`;
+  const who = isForCustomer(delivery) ? (recipient?.phone ?? "Customer") : addressee(delivery);
   const at = exactTime(arrivedAt(delivery));
   const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
   // What to do about a phone that fails is written for recipients. Of a customer, "Not reached" says it.
   const remedy = isForCustomer(delivery) && step === "failed" ? null : (explanation?.remedy ?? null);
   const plain = (text: string): Outcome => ({ who, text, remedy: null, tone: "plain" });
+  if (
+    isUnanswered(delivery) ||
+    (isCall(delivery) && ["sending", "sent", "delivered", "not_sent"].includes(step))
+  )
+    return plain(`${stepTitle(delivery).toLowerCase()}${step === "not_sent" ? why : ` ${at}`}`);
   switch (step) {
     case "queued": {
       const later = goesOutAt(delivery);

@@ -1,6 +1,6 @@
 /** Notices in a few words: "Texted Sam and Ana in 3 s · 3 people not told". Pure. */
 import type { Delivery } from "../../../api/types.ts";
-import { isMail, isPush, isText } from "../../notifications/way.ts";
+import { isCall, isMail, isPush, isText, isUnanswered } from "../../notifications/way.ts";
 
 const NAMES_MAX = 3;
 const hasLeft = ({ step }: Delivery) => step === "sending" || step === "sent" || step === "delivered";
@@ -22,7 +22,7 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
   hasFailed: boolean;
 } {
   const personOf = ({ recipient }: Delivery) => recipient?.id ?? recipient?.name;
-  let rest = deliveries.filter(personOf);
+  let rest = deliveries.filter((one) => personOf(one) && !isCall(one));
   const parts: string[] = [];
   for (const [words, applies] of WAYS) {
     const people = new Map(rest.filter(applies).map((one) => [personOf(one), one.recipient?.name ?? ""]));
@@ -32,6 +32,9 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
         `${words} ${listed([...people.values()])}${words === "Texted" ? took(deliveries, people.size) : ""}`,
       );
   }
+  const called = deliveries.filter((one) => isCall(one) && (hasLeft(one) || isUnanswered(one)));
+  if (called.length > 0)
+    parts.push(`Called ${listed([...new Set(called.map((one) => one.recipient?.name ?? ""))])}`);
   const count = new Set(rest.map(personOf)).size;
   const hasFailed = rest.some((one) => one.step === "failed" && !isPush(one));
   if (parts.length === 0)

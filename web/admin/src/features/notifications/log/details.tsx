@@ -4,17 +4,28 @@ import { useWritten } from "../number.ts";
 import type { Attempt, Delivery } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
 import { isPush, isText } from "../way.ts";
-import { ATTEMPT_WORDS, addressee, counted, STEP_WORDS } from "../words.ts";
+import { addressee, counted, stepTitle } from "../words.ts";
 import styles from "./details.module.css";
 import { resent } from "./when.ts";
 
+/** How a request to the provider ended, as long as the provider itself has said nothing of the text. */
+const ATTEMPT_WORDS: Record<NonNullable<Attempt["outcome"]>, string> = {
+  accepted: "accepted",
+  not_sent: "no connection to the provider",
+  rate_limited: "too many at once",
+  rejected: "refused",
+  ambiguous: "no clear answer",
+  interrupted: "broken off",
+  simulated: "not really sent",
+};
+
 export function Details({ delivery }: { delivery: Delivery }) {
   const written = useWritten();
-  const { recipient, created_at, updated_at, step, code, resend, attempts } = delivery;
+  const { recipient, created_at, updated_at, code, resend, attempts } = delivery;
   const later = goesOutAt(delivery);
   const facts = [
     `Came up ${exactly(created_at)}`,
-    `${STEP_WORDS[step].title} ${exactly(updated_at)}`,
+    `${stepTitle(delivery)} ${exactly(updated_at)}`,
     later && `Goes out ${exactly(later)}`,
     resend && attempts.length > 1 && `Sent once more: ${resent(resend)}`,
     code && `code ${code}`,

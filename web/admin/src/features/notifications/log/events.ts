@@ -1,10 +1,10 @@
-/** The alerts, texts and mails of one event together, and what came of them in a few words. */
+/** The alerts, texts, calls and mails of one event together, and what came of them in a few words. */
 import { KINDS } from "../kinds.ts";
 import type { Delivery, Step } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { arrivedAt, isForCustomer, isMail, isPush } from "../way.ts";
-import { STEP_WORDS, STEPS } from "../words.ts";
-import { took, when } from "./when.ts";
+import { isCall, isForCustomer, isMail, isPush, isUnanswered } from "../way.ts";
+import { STEP_WORDS, STEPS, stepTitle } from "../words.ts";
+import { secondsTaken, took, when } from "./when.ts";
 
 export type LogEvent = readonly [Delivery, ...Delivery[]];
 
@@ -21,12 +21,14 @@ export function eventsOf(deliveries: readonly Delivery[]): LogEvent[] {
 /** Nobody needed the text, or the company wants none. */
 const NOT_WANTED: readonly Delivery["reason"][] = [
   "answered",
+  "away",
   "blocked",
   "customer_texts_off",
   "kept_for_answers",
   "mail_off",
   "many_chats",
   "no_number",
+  "not_in_turn",
   "overtaken",
   "recipient_removed",
   "same_number",
@@ -39,13 +41,13 @@ const NOT_WANTED: readonly Delivery["reason"][] = [
 
 const goesOut = ({ step }: Delivery) => !["failed", "unknown", "not_sent"].includes(step);
 
-/** An alert that no device has shown has told nobody. */
-const tells = (one: Delivery) => (isPush(one) ? one.step === "delivered" : goesOut(one));
+/** An alert that no device has shown has told nobody, nor has a call without the key. */
+const tells = (one: Delivery) => (isPush(one) || isCall(one) ? one.step === "delivered" : goesOut(one));
 
 /** Where an alert did not arrive, the person's text says how it ended. */
 function decisive(event: LogEvent): Delivery[] {
   const hasOtherWay = ({ recipient }: Delivery) =>
-    event.some((one) => !isPush(one) && one.recipient?.id === recipient?.id);
+    event.some((one) => !isPush(one) && !isCall(one) && one.recipient?.id === recipient?.id);
   return event.filter((one) => !isPush(one) || tells(one) || !hasOtherWay(one));
 }
 
@@ -53,6 +55,7 @@ function decisive(event: LogEvent): Delivery[] {
 export function missedOf(event: LogEvent): Delivery[] {
   const isAnybodyTold = event.some(tells);
   return decisive(event).filter((one) => {
+    if (isCall(one)) return one.step === "failed" && !isUnanswered(one);
     if (goesOut(one) || one.acknowledged_at || NOT_WANTED.includes(one.reason)) return false;
     return one.step !== "not_sent" || !isAnybodyTold;
   });
@@ -71,7 +74,7 @@ function customerOf(event: LogEvent): string | undefined {
 /** "Urgent chat · Lena, in 3 s", "New chat · did not reach Ben". */
 export function outcomeOf(event: LogEvent, now: number): string {
   const [missed, ...more] = missedOf(event);
-  const words = missed ? missedWords([missed, ...more], event) : furthestWords(event, now);
+  const words = missed ? missedWords([missed, ...more], event) : toldWords(event, now);
   if (customerOf(event)) return `${KINDS[event[0].kind].title} · ${words}`;
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
@@ -87,7 +90,7 @@ function missedWords(missed: LogEvent, event: LogEvent): string {
   const verb = missed.every(({ step }) => step === "unknown") ? "may not have reached" : "did not reach";
   if (people > 1) return `${verb} ${people} people`;
   const hasOtherWay = event.some((one) => tells(one) && one.recipient?.id === first.recipient?.id);
-  return `${hasOtherWay ? `the ${isMail(first) ? "mail" : "text"} ` : ""}${verb} ${nameOf(first)}`;
+  return `${hasOtherWay ? `the ${isCall(first) ? "call" : isMail(first) ? "mail" : "text"} ` : ""}${verb} ${nameOf(first)}`;
 }
 
 function namesOf([first, ...more]: LogEvent): string {
@@ -104,6 +107,22 @@ function furthestOf(event: LogEvent): Delivery[] {
     .filter(
       (one, index, all) => all.findIndex((other) => other.recipient?.id === one.recipient?.id) === index,
     );
+}
+
+function toldWords(event: LogEvent, now: number): string {
+  const [first, ...more] = event.filter((one) => !isCall(one));
+  const calls = event.filter(isCall);
+  const [called, ...alsoCalled] = calls.filter(
+    (one) => isUnanswered(one) || ["sending", "sent"].includes(one.step),
+  );
+  const taken = calls.find(tells);
+  const ofCalls = taken
+    ? `${nameOf(taken)} pressed 1`
+    : called && `called ${namesOf([called, ...alsoCalled])}`;
+  if (first) return [furthestWords([first, ...more], now), ofCalls].filter(Boolean).join(" · ");
+  return taken || calls.length > 1
+    ? (ofCalls ?? "nobody was called")
+    : `call to ${nameOf(event[0])}: ${stepTitle(event[0]).toLowerCase()}`;
 }
 
 function furthestWords(event: LogEvent, now: number): string {

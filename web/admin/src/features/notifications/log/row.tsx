@@ -7,8 +7,8 @@ import { exactly } from "../../../ui/when.ts";
 import { useWritten } from "../number.ts";
 import type { Delivery } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { alertsFirst, arrivedAt, isMail, isPush, isText } from "../way.ts";
-import { addressee, STEP_WORDS } from "../words.ts";
+import { alertsFirst, arrivedAt, isCall, isMail, isPush, isText, isUnanswered } from "../way.ts";
+import { addressee, stepTitle } from "../words.ts";
 import { Details } from "./details.tsx";
 import { type LogEvent, missedOf, outcomeOf, titleOf } from "./events.ts";
 import styles from "./row.module.css";
@@ -79,7 +79,7 @@ function People({ event }: { event: LogEvent }) {
 }
 
 function Happened({ delivery, isMissed }: { delivery: Delivery; isMissed: boolean }) {
-  const { explanation } = delivery;
+  const explanation = isUnanswered(delivery) ? null : delivery.explanation;
   const fallback = isMissed && !explanation ? "Call them, and check their number or address." : null;
   const remedy = explanation?.remedy === "Nothing to do." ? null : (explanation?.remedy ?? fallback);
   return (
@@ -99,7 +99,8 @@ function stepWords(delivery: Delivery): string {
   if (later) return `Goes out ${when(later, Date.now())}`;
   if (isPush(delivery) && step === "delivered") return `Arrived ${when(arrivedAt(delivery), Date.now())}`;
   if (isPush(delivery) && step === "sent") return `Sent ${when(updated_at, Date.now())}, not shown yet`;
-  if (step === "not_sent" && !isPush(delivery)) return isMail(delivery) ? "Not mailed" : "Not texted";
-  const { title } = STEP_WORDS[step];
+  if (step === "not_sent" && !isPush(delivery) && !isCall(delivery))
+    return isMail(delivery) ? "Not mailed" : "Not texted";
+  const title = stepTitle(delivery);
   return step === "delivered" || step === "sent" ? `${title} ${when(updated_at, Date.now())}` : title;
 }

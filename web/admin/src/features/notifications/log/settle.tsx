@@ -7,7 +7,7 @@ import { toastError } from "../../../ui/toast.tsx";
 import { exactly } from "../../../ui/when.ts";
 import { healthQuery } from "../../health/queries.ts";
 import type { Delivery } from "../types.ts";
-import { isForCustomer } from "../way.ts";
+import { isCall, isForCustomer } from "../way.ts";
 
 /** With any other reason nobody needs the text any more. */
 const TO_SEE_TO = ["never_found", "provider_silent"];
@@ -24,7 +24,8 @@ export function Settle({ delivery }: { delivery: Delivery }) {
         queries.invalidateQueries(healthQuery),
       ]),
   });
-  if (isForCustomer(delivery) || state !== "unknown" || !TO_SEE_TO.includes(reason ?? "")) return null;
+  if (isForCustomer(delivery) || isCall(delivery) || state !== "unknown" || !TO_SEE_TO.includes(reason ?? ""))
+    return null;
   if (acknowledged_at) return <p>Settled: {exactly(acknowledged_at)}</p>;
   return (
     <div>

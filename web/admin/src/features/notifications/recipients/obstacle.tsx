@@ -3,10 +3,23 @@ import { Link } from "@tanstack/react-router";
 import type { Tone } from "../../../ui/badge.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { toastError } from "../../../ui/toast.tsx";
-import type { Recipient } from "../types.ts";
-import { DISABLED_WORDS } from "../words.ts";
+import type { DisabledReason, Recipient } from "../types.ts";
 import { useEdit } from "./changes.ts";
 import styles from "./row.module.css";
+
+/** Why somebody is not texted any more, and what would change that. */
+const DISABLED_WORDS: Record<DisabledReason, { title: string; remedy: string; done: string }> = {
+  opted_out: {
+    title: "Answered STOP",
+    remedy: "No text gets through until START is texted back from this phone.",
+    done: "START was texted",
+  },
+  bad_number: {
+    title: "Cannot be texted",
+    remedy: "It is a landline, or a number that is gone. Correct it, then switch it on again.",
+    done: "Switch on again",
+  },
+};
 
 export function obstacleWord(recipient: Recipient): { word: string; tone: Tone } | null {
   const { disabled_reason, verified, texts_fail } = recipient;

@@ -12,10 +12,11 @@ import { TYPES } from "../kinds.ts";
 import { useWritten } from "../number.ts";
 import { summary } from "../settings/nights.ts";
 import type { Recipient } from "../types.ts";
-import { duration, wishes } from "../words.ts";
+import { duration } from "../words.ts";
 import { mailWords } from "./mailed.ts";
 import { Obstacle, obstacleWord } from "./obstacle.tsx";
 import styles from "./row.module.css";
+import { wishes } from "./wishes.ts";
 
 interface Props {
   recipient: Recipient;

@@ -1,0 +1,12 @@
+/** Which kinds of text somebody wants. */
+import { KINDS, TYPES } from "../kinds.ts";
+import type { NoticeType } from "../types.ts";
+
+/** `null` stands for every type. */
+export function wishes(types: readonly NoticeType[] | null | undefined): string {
+  if (!types || types.length === TYPES.length) return "Every kind";
+  if (types.length === 0) return "Nothing but tests";
+  return TYPES.filter((type) => types.includes(type))
+    .map((type) => KINDS[type].short)
+    .join(", ");
+}
