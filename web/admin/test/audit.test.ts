@@ -164,3 +164,22 @@ test("a filter looks at what is said, and where it was done", () => {
   expect([found(" PLUMBING dana"), found("dana", "/hours")]).toEqual([true, true]);
   expect([found("dana", "/team"), found("luis")]).toEqual([false, false]);
 });
+
+test("who is told is said in the words of its tab, also from and to how it is at first", () => {
+  const turns = { every: "week", since: "2026-12-21", at: "08:00" };
+  const routing = {
+    groups: [{ id: "g", name: "General", members: ["7"], turns, pages: [], words: [] }],
+    urgent: { owner_after_min: 3, everybody_after_min: 10, call_after_min: 3 },
+    share: { on: false, most: 4, back_after_min: 2 },
+  };
+  const changed = (from: unknown, to: unknown) => said(line("routing.update", { routing: { from, to } }));
+  expect(changed(null, routing)).toEqual([
+    expect.stringMatching(/^Dana let Lena take turns, changing every Monday at 0?8:00$/),
+    "Dana changed “Call” from never to after 3 minutes",
+  ]);
+  expect(changed(routing, null)[0]).toBe("Dana went back to telling everybody at once");
+  const away = { name: "Lena", instead: "Ben", from: "2026-12-21T12:00:00Z", until: "2026-12-28T12:00:00Z" };
+  expect(said(line("absence.add", away))[0]).toMatch(
+    /^Dana entered that Lena is away from .* until .*, and Ben stands in$/,
+  );
+});

@@ -3,6 +3,7 @@ import { fileIn } from "../inbox/words.ts";
 import { changeIn, parts, type Tellers } from "./differences.ts";
 import type { Line, Names } from "./names.ts";
 import { quickReplies } from "./quick-replies.ts";
+import { ROUTING } from "./routing.ts";
 import { type Sentence, say } from "./sentence.ts";
 import { ofRecipient, ofUser, role } from "./settings.ts";
 import { type Fields, itemsOf, plain, quoted } from "./values.ts";
@@ -94,6 +95,7 @@ const CHATS: Readonly<Record<string, Action>> = {
     const name = facts.names.get(plain(to)) ?? plain(to);
     return [name === facts.who ? say`took ${chat(facts)}` : say`gave ${chat(facts)} to ${name}`];
   },
+  "conversation.pass_on": (facts) => [say`passed ${chat(facts)} on to ${plain(facts.detail.group)}`],
   "conversation.end_wait": (facts) => [say`said that ${customer(facts)} needs no answer`],
   "conversation.send_now": (facts) => [say`texted ${customer(facts)} at night`],
   "conversation.edit_contact": (facts) => [say`changed the details of ${customer(facts)}`],
@@ -114,6 +116,7 @@ export const ACTIONS: Readonly<Record<string, Action>> = {
   ...PEOPLE,
   ...TEXTS,
   ...CHATS,
+  ...ROUTING,
   "auto_answers.update": () => [say`changed the automatic answers`],
   "quick_replies.update": quickReplies,
 };
