@@ -4,6 +4,7 @@ import { alertsOf } from "../fake/admin/alerts.ts";
 import { ago, type Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { installation, type Office, officeOf } from "../fake/admin/office.ts";
+import { routingOf } from "../fake/admin/routing.ts";
 import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
@@ -74,6 +75,24 @@ const PAGES: Row[] = [
         .slice(0, 3)
         .map((one) => noticesOf(desk).text("new_chat", one, 1, { customer: one.name })),
     shows: { "[aria-label=Texts] *": [SCRIPT, IMAGE, SVG] },
+  },
+  {
+    path: "/notifications/who-is-told",
+    fill: (_, desk) => {
+      const members = recipients(desk).map(({ id }) => id);
+      const turns = { every: "week", since: "2026-12-21", at: "08:00" } as const;
+      routingOf(desk).routing.groups = [
+        { id: crypto.randomUUID(), name: SCRIPT, members, turns },
+        { id: crypto.randomUUID(), name: IMAGE, members: members.slice(0, 1), words: [SVG] },
+      ];
+    },
+    shows: { "#rehearsal bdi": PAYLOADS, "#turns li bdi": PAYLOADS },
+    steps: [{ take: (page) => page.getByText("Groups: 2").click(), until: "Remove this group" }],
+    agent: {
+      reads: ["Only an administrator can change these settings.", "Text to Dana Whitfield"],
+      noButton: /./,
+      locked: [/^Call$/],
+    },
   },
   {
     path: "/quick-replies",

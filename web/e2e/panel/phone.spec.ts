@@ -95,7 +95,7 @@ test("the shortcut asks before one is away; own quiet hours and the contact are 
   await expect(page).toHaveURL(`${server.url}/phone`);
 
   const download = page.waitForEvent("download");
-  await button(page, "Save Deskbell's number").click();
+  await button(page, "Save as contact").click();
   expect(await readFile(await (await download).path(), "utf8")).toContain("TEL;TYPE=CELL:+14155550100\r\n");
 
   await page.getByRole("radio", { name: "My own" }).check({ force: true });

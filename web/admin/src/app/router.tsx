@@ -189,6 +189,15 @@ const notifications = createRoute({
   ),
 });
 
+const whoIsTold = createRoute({
+  getParentRoute: () => shell,
+  path: "/notifications/who-is-told",
+  component: lazyRouteComponent(
+    part(() => import("../features/routing/page.tsx")),
+    "RoutingPage",
+  ),
+});
+
 const quickReplies = createRoute({
   getParentRoute: () => shell,
   path: "/quick-replies",
@@ -205,7 +214,14 @@ const routes = root.addChildren([
   login,
   invite,
   setup,
-  shell.addChildren([...office, notifications, quickReplies, home, inbox.addChildren([noChat, chat])]),
+  shell.addChildren([
+    ...office,
+    notifications,
+    whoIsTold,
+    quickReplies,
+    home,
+    inbox.addChildren([noChat, chat]),
+  ]),
 ]);
 
 export const router = createRouter({

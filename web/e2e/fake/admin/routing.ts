@@ -1,7 +1,10 @@
 /** Who is told of a chat. */
+import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
-import { ok, route } from "./route.ts";
+import { noticesOf } from "./notices.ts";
+import { officeOf } from "./office.ts";
+import { ok, problem, route } from "./route.ts";
 
 const STORED = new WeakMap<Desk, Schemas["StoredRouting"]>();
 
@@ -19,8 +22,86 @@ export function routingOf(desk: Desk): Schemas["StoredRouting"] {
     hears_keys: true,
     call_number: "+14155550100",
   };
+  stored.version = officeOf(desk).settings.version;
   STORED.set(desk, stored);
   return stored;
 }
 
-export const ROUTING = [route("GET", "/routing", ({ desk }) => ok(routingOf(desk)))];
+/** Not the server's rules: the first group's first member is always on duty, and the company's clock is New York's in winter. */
+function rehearse(desk: Desk, question: Schemas["RehearsalQuestion"]): Schemas["Rehearsal"] {
+  const { groups, urgent } = question.routing ?? routingOf(desk).routing;
+  const group =
+    groups.find(({ pages }) => pages?.some((page) => question.page_url?.startsWith(page))) ?? groups[0];
+  const people = noticesOf(desk).recipients.map(({ id, name }) => ({ id, name }));
+  const onDuty = people.find(({ id }) => id === group?.members[0]);
+  const word = /burst pipe/i.test(question.message) ? "burst pipe" : null;
+  const after = (minutes: number) =>
+    new Date(Date.parse(`${question.at}-05:00`) + minutes * 60_000).toISOString();
+  const step = (minutes: number): Schemas["RehearsedStep"] => {
+    const at = after(minutes);
+    const isDue = (from: number | null | undefined) => minutes >= (from ?? Number.POSITIVE_INFINITY);
+    const texted = onDuty && !isDue(urgent.everybody_after_min) ? [onDuty] : people;
+    const called = word && isDue(urgent.call_after_min) ? texted : [];
+    return {
+      at,
+      after_s: minutes * 60,
+      told: [
+        ...texted.map((recipient) => ({
+          recipient,
+          by: "sms" as const,
+          at,
+          text: `Maria: ${question.message}`,
+        })),
+        ...called.map((recipient) => ({
+          recipient,
+          by: "call" as const,
+          at,
+          text: "Emergency for Harbor Plumbing.",
+        })),
+      ],
+      not_told: people
+        .filter((one) => !texted.includes(one))
+        .map((recipient) => ({
+          recipient,
+          reason: "not_in_turn",
+          explanation: `${onDuty?.name} is on duty.`,
+        })),
+    };
+  };
+  return {
+    at: after(0),
+    kind: word ? "urgent_chat" : "new_chat",
+    word,
+    group: group?.name ?? null,
+    customer_reads: word ? ["We are being texted now, day or night."] : [],
+    steps: [0, 3, 10, 30, 1_745, 1_805, 1_865].map(step),
+  };
+}
+
+export const ROUTING = [
+  route("GET", "/routing", ({ desk }) => ok(routingOf(desk))),
+  route("PUT", "/routing", ({ desk, body }) => {
+    if (body.version !== routingOf(desk).version)
+      return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
+    routingOf(desk).routing = body.routing as Schemas["Routing"];
+    officeOf(desk).settings.version += 1;
+    return ok(routingOf(desk));
+  }),
+  route("POST", "/routing/rehearse", ({ desk, body }) =>
+    ok(rehearse(desk, body as Schemas["RehearsalQuestion"])),
+  ),
+  route("POST", "/notifications/recipients/{id}/call", ({ desk, params }) => {
+    const notices = noticesOf(desk);
+    const recipient = notices.recipients.find(({ id }) => id === params.id);
+    if (!recipient) return problem(404, "not_found", "there is no such recipient");
+    const event_id = randomUUID();
+    notices.tests.add(event_id);
+    notices.text("test_notification", recipient, 0, {
+      event_id,
+      provider: "call",
+      state: "sent",
+      step: "sent",
+    });
+    return { status: 202, body: { event_id } };
+  }),
+];

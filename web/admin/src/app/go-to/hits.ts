@@ -129,7 +129,12 @@ function person(key: string, label: string, hint: string, link: NavigateOptions)
 /** Pages, and once something is typed the settings on them. Those whose label has it come first. */
 function settings(typed: string, isAdmin: boolean): readonly Hit[] {
   const profile = { to: "/profile", label: "Your profile", icon: "person" } as const;
-  const pages = [...groupsFor(isAdmin).flatMap((group) => group.places), profile];
+  const whoIsTold = { to: "/notifications/who-is-told", label: "Who is told", icon: "sms" } as const;
+  const pages = [
+    ...groupsFor(isAdmin).flatMap((group) => group.places),
+    profile,
+    ...(typed ? [whoIsTold] : []),
+  ];
   const all = pages.flatMap(({ to, label: page, icon }) => [
     { icon, label: page, hint: "", also: "", link: { to } },
     ...(typed ? (SETTINGS[to] ?? []) : []).map(([hash, label, also]) => ({

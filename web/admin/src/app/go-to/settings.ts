@@ -11,6 +11,13 @@ export const SETTINGS: Readonly<Record<string, readonly (readonly [string, strin
     ["preview", "What a text says", "wording"],
     ["blocked", "Blocked numbers", "spam unblock"],
   ],
+  "/notifications/who-is-told": [
+    ["rehearsal", "The rehearsal", "who would be texted try what if"],
+    ["turns", "Taking turns", "on duty on call rota schedule shift week"],
+    ["emergency", "In an emergency", "phone call ring wake escalate owner"],
+    ["groups", "Groups", "department routing by page words"],
+    ["desks", "Handing out chats at desks", "assign distribute round robin"],
+  ],
   "/phone": [
     ["alerts", "Alerts and test alarm", "app install push notifications ring devices"],
     ["alone", "When I want to be left alone", "away my own quiet hours"],

@@ -16,6 +16,7 @@ import { QuietHours } from "./settings/quiet-hours.tsx";
 import { UrgentWords } from "./settings/urgent-words.tsx";
 import { OnSwitch } from "./status/on-switch.tsx";
 import { useStatus } from "./status/status.tsx";
+import { Tabs } from "./tabs.tsx";
 import { useTest } from "./test/run.ts";
 import { SendTest, TestSection } from "./test/section.tsx";
 
@@ -40,6 +41,7 @@ export function NotificationsPage() {
           }
         />
         {status.remedy}
+        <Tabs />
         <div className="columns">
           <div className={styles.aside}>
             <Recipients
@@ -47,6 +49,7 @@ export function NotificationsPage() {
               recipients={recipients}
               readOnly={readOnly}
               onTest={({ id }) => test.start(id)}
+              onCall={({ id }) => test.call(id)}
             />
           </div>
           <div className={styles.main}>

@@ -1,13 +1,14 @@
 /** What an app from the stores could do and this one cannot, and what covers it. */
-import { Button } from "../../ui/button.tsx";
+import { Link } from "@tanstack/react-router";
 import { Fold } from "../../ui/fold.tsx";
 import { Section } from "../../ui/section.tsx";
+import { SaveContact } from "../notifications/recipients/save-contact.tsx";
 import styles from "./page.module.css";
 
 const LIMITS = [
   [
     "Ring on a silenced phone",
-    "Not here. The text can, once you have saved Deskbell's number as said above.",
+    "Not here. A call or a text can, once you have saved Deskbell's number as said above.",
   ],
   ["Break through a Focus or “Do not disturb”", "Not by itself. Allow Deskbell there, or its saved number."],
   [
@@ -30,21 +31,16 @@ export function Limits({ number }: { number: string | null | undefined }) {
     <Section
       title="When your phone is silent"
       anchor="silent"
-      text="An alert makes no sound then. A text can, if Deskbell's number is one of your contacts."
+      text="An alert makes no sound then. A call or a text can, if Deskbell's number is one of your contacts."
     >
       <div className={styles.stack}>
-        {number ? (
-          <div>
-            <Button onClick={() => saveContact(number)}>Save Deskbell's number</Button>
-          </div>
-        ) : (
-          <p>Save the number that Deskbell's texts come from as a contact.</p>
-        )}
+        <SaveContact textNumber={number} />
         <p>
-          <b>iPhone:</b> in the contact, choose Edit → Text Tone → Emergency Bypass.
-        </p>
-        <p>
-          <b>Android:</b> star the contact, and let starred people through “Do not disturb”.
+          A call can wake you where a text does not. Whether emergencies are called is set under{" "}
+          <Link to="/notifications/who-is-told" hash="emergency">
+            Who is told
+          </Link>
+          .
         </p>
         <Fold title="What an app from the stores could do">
           <dl className={styles.limits}>
@@ -59,17 +55,4 @@ export function Limits({ number }: { number: string | null | undefined }) {
       </div>
     </Section>
   );
-}
-
-function saveContact(number: string): void {
-  const lines = [
-    "BEGIN:VCARD",
-    "VERSION:3.0",
-    "N:Deskbell;;;;",
-    "FN:Deskbell",
-    `TEL;TYPE=CELL:${number}`,
-    "END:VCARD",
-  ];
-  const href = URL.createObjectURL(new Blob([`${lines.join("\r\n")}\r\n`], { type: "text/vcard" }));
-  Object.assign(document.createElement("a"), { href, download: "Deskbell.vcf" }).click();
 }

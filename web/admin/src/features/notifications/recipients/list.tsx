@@ -3,30 +3,35 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Confirm } from "../../../ui/confirm.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
 import type { MenuEntry } from "../../../ui/menu-button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Sortable } from "../../../ui/sortable.tsx";
+import { routingQuery } from "../../duty/data.ts";
 import { recipientsQuery, sendersQuery } from "../data.ts";
 import { reachOf } from "../status/reach.ts";
 import type { Recipient, Settings } from "../types.ts";
 import { remove, useOrder } from "./changes.ts";
+import dialogStyles from "./dialog.module.css";
 import { RecipientDialog } from "./dialog.tsx";
 import styles from "./row.module.css";
 import { Row } from "./row.tsx";
+import { SaveContact } from "./save-contact.tsx";
 
 interface Props {
   settings: Settings;
   recipients: readonly Recipient[];
   readOnly: boolean;
   onTest: (recipient: Recipient) => void;
+  onCall: (recipient: Recipient) => void;
 }
 
 interface Asked {
-  what: "edit" | "remove";
+  what: "edit" | "contact" | "remove";
   recipient: Recipient | null;
 }
 
-export function Recipients({ settings, recipients, readOnly, onTest }: Props) {
+export function Recipients({ settings, recipients, readOnly, onTest, onCall }: Props) {
   const queries = useQueryClient();
   const order = useOrder();
   // A dialog that closes still shows what it was about.
@@ -39,7 +44,9 @@ export function Recipients({ settings, recipients, readOnly, onTest }: Props) {
   };
   const close = () => setOpen(false);
   const hasOwner = recipients.some(({ role }) => role === "owner");
-  const reach = reachOf(settings, recipients, useQuery(sendersQuery).data);
+  const { data: senders } = useQuery(sendersQuery);
+  const reach = reachOf(settings, recipients, senders);
+  const cannotCall = useQuery(routingQuery).data?.can_call === false;
   const add = () => ask({ what: "edit", recipient: null });
   const menuOf = (recipient: Recipient, index: number): MenuEntry[][] => {
     const move = (to: number) => ({
@@ -50,6 +57,14 @@ export function Recipients({ settings, recipients, readOnly, onTest }: Props) {
       [
         { label: "Edit", icon: "edit", run: () => ask({ what: "edit", recipient }) },
         { label: "Send a test", icon: "send", run: () => onTest(recipient) },
+        {
+          label: "Call me now",
+          icon: "phone",
+          disabled: cannotCall,
+          hint: cannotCall ? "No number to call from" : undefined,
+          run: () => onCall(recipient),
+        },
+        { label: "Save as contact", icon: "person", run: () => ask({ what: "contact", recipient }) },
       ],
       recipients.length > 1
         ? [
@@ -104,6 +119,21 @@ export function Recipients({ settings, recipients, readOnly, onTest }: Props) {
         onAdded={setAddedId}
         onClose={close}
       />
+      <Dialog
+        open={open && asked.what === "contact"}
+        onOpenChange={(next) => !next && close()}
+        title="Save as contact"
+        description={
+          <>
+            A silenced phone only rings if Deskbell is a contact that may break through. Do this on the phone
+            of <bdi>{asked.recipient?.name}</bdi>, or send them the file.
+          </>
+        }
+      >
+        <div className={dialogStyles.form}>
+          <SaveContact textNumber={senders?.company_number} />
+        </div>
+      </Dialog>
       <Confirm
         open={open && asked.what === "remove"}
         onClose={close}

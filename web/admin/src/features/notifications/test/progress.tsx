@@ -5,8 +5,9 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { useNow } from "../../../ui/time.tsx";
 import { TEST_GIVEN_UP_AFTER_MS, testQuery } from "../data.ts";
 import type { Delivery } from "../types.ts";
-import { alertsFirst } from "../way.ts";
-import { addressee, STEP_WORDS } from "../words.ts";
+import { alertsFirst, isCall } from "../way.ts";
+import { addressee, stepTitle } from "../words.ts";
+import { CallResult } from "./call-result.tsx";
 import styles from "./progress.module.css";
 import { Result } from "./result.tsx";
 import type { Test } from "./run.ts";
@@ -35,11 +36,15 @@ export function Progress({ test: { eventId, startedAt } }: { test: Test }) {
         </p>
       )}
       {error && deliveries.length === 0 && <Notice kind="bad">{error.message}</Notice>}
-      {deliveries.map((delivery) => (
-        <Result key={delivery.id} delivery={delivery} late={passed > LONG_MS} />
-      ))}
+      {deliveries.map((delivery) =>
+        isCall(delivery) ? (
+          <CallResult key={delivery.id} delivery={delivery} />
+        ) : (
+          <Result key={delivery.id} delivery={delivery} late={passed > LONG_MS} />
+        ),
+      )}
       <p className="unseen" role="status">
-        {deliveries.map((one) => `${addressee(one)}: ${STEP_WORDS[one.step].title}`).join(". ")}
+        {deliveries.map((one) => `${addressee(one)}: ${stepTitle(one)}`).join(". ")}
       </p>
       {passed > TEST_GIVEN_UP_AFTER_MS && !data?.done && (
         <p className={styles.small}>This is not followed any longer. “What was sent” has the last word.</p>

@@ -7,6 +7,8 @@ export interface Test {
   startedAt: number;
   /** Of whom it asks; null: everybody. */
   recipientId: string | null;
+  /** A call in place of a text. */
+  isCall?: boolean;
 }
 
 const KEY = ["last-test"];
@@ -20,17 +22,26 @@ export function useTest() {
     gcTime: Number.POSITIVE_INFINITY,
   });
   const start = useMutation({
-    mutationFn: async (recipientId: string | null): Promise<Test> => {
+    mutationFn: async ({
+      recipientId,
+      isCall = false,
+    }: Pick<Test, "recipientId" | "isCall">): Promise<Test> => {
       const { event_id } = await the(
-        api.POST("/api/v1/notifications/test", { body: recipientId ? { recipient_id: recipientId } : {} }),
+        isCall && recipientId
+          ? api.POST("/api/v1/notifications/recipients/{id}/call", { params: { path: { id: recipientId } } })
+          : api.POST("/api/v1/notifications/test", {
+              body: recipientId ? { recipient_id: recipientId } : {},
+            }),
       );
-      return { eventId: event_id, startedAt: Date.now(), recipientId };
+      return { eventId: event_id, startedAt: Date.now(), recipientId, isCall };
     },
     onSuccess: (test) => queries.setQueryData(KEY, test),
   });
   return {
     last: start.isPending ? null : (last ?? null),
-    start: start.mutate,
+    start: (recipientId: string | null) => start.mutate({ recipientId }),
+    call: (recipientId: string) => start.mutate({ recipientId, isCall: true }),
+    isCall: (start.variables ?? last)?.isCall === true,
     /** Changes whenever one is asked for. */
     starts: start.submittedAt,
     forget: () => {

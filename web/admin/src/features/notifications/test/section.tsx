@@ -24,7 +24,7 @@ export function SendTest({ recipients, test }: { recipients: readonly Recipient[
   );
 }
 
-export function TestSection({ test: { last, isStarting, error, starts, forget } }: { test: Test }) {
+export function TestSection({ test: { last, isStarting, error, starts, forget, isCall } }: { test: Test }) {
   useEffect(() => {
     if (starts) document.getElementById("test")?.scrollIntoView({ block: "nearest", behavior: scrolling() });
   }, [starts]);
@@ -34,7 +34,7 @@ export function TestSection({ test: { last, isStarting, error, starts, forget } 
       <Section
         title="Test"
         anchor="test"
-        text="A real text, followed to the phone. A few an hour, since each costs money."
+        text={`A real ${isCall ? "call" : "text"}, followed to the phone. A few an hour, since each costs money.`}
         actions={<IconButton icon="close" label="Hide the test" onClick={forget} />}
       >
         {error && <Notice kind="bad">{error.message}</Notice>}

@@ -1,0 +1,36 @@
+/** The numbers that text and call as one contact, and how it gets through to a silenced phone. */
+import { useQuery } from "@tanstack/react-query";
+import { Button } from "../../../ui/button.tsx";
+import { routingQuery } from "../../duty/data.ts";
+import { settingsQuery } from "../data.ts";
+import { contactCard } from "./contact-card.ts";
+
+export function SaveContact({ textNumber }: { textNumber: string | null | undefined }) {
+  const company = useQuery(settingsQuery).data?.business_name ?? "";
+  const { data: routing, isPending } = useQuery(routingQuery);
+  const numbers = [...new Set([textNumber, routing?.call_number])].filter((one) => typeof one === "string");
+  const save = () => {
+    const href = URL.createObjectURL(new Blob([contactCard(company, numbers)], { type: "text/vcard" }));
+    Object.assign(document.createElement("a"), { href, download: "Deskbell.vcf" }).click();
+  };
+  return (
+    <>
+      {numbers.length > 0 ? (
+        <div>
+          <Button busy={isPending} onClick={save}>
+            Save as contact
+          </Button>
+        </div>
+      ) : (
+        <p>Save the number that Deskbell's texts and calls come from as a contact.</p>
+      )}
+      <p>
+        <b>iPhone:</b> in the contact, choose Edit → Ringtone → Emergency Bypass. For texts, do the same under
+        Text Tone.
+      </p>
+      <p>
+        <b>Android:</b> star the contact, and allow starred people in Do Not Disturb.
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,132 @@
+/** What the rehearsal has worked out, minute by minute. */
+import { Fragment } from "react";
+import { Fold } from "../../ui/fold.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import styles from "./answer.module.css";
+import { type Moment, timeline } from "./timeline.ts";
+import type { Rehearsed, StoredRouting } from "./types.ts";
+import { DAY_MS, dateOf, dayWords, timeWords, WEEKDAYS, wallClock, weekdayOf } from "./wall-clock.ts";
+
+const LIST = new Intl.ListFormat("en-GB");
+const REPEATS_NAMED_MAX = 3;
+
+interface Props {
+  rehearsed: Rehearsed;
+  stored: StoredRouting;
+  hasGroups: boolean;
+  /** It answers the question before this one. */
+  isOld: boolean;
+}
+
+export function Answer({ rehearsed, stored, hasGroups, isOld }: Props) {
+  const { kind, word, group, customer_reads, steps } = rehearsed;
+  const wall = (at: string) => wallClock(Date.parse(at), stored.time_zone ?? "UTC");
+  const start = wall(rehearsed.at);
+  const when = (at: string) => {
+    const then = wall(at);
+    if (dateOf(then) === dateOf(start)) return timeWords(then);
+    const day = then - start < 6 * DAY_MS ? WEEKDAYS[weekdayOf(then)]?.slice(0, 3) : dayWords(then);
+    return `${day} ${timeWords(then)}`;
+  };
+  const moments = timeline(steps);
+  const [first] = moments;
+  const isAtOnce = !group && first?.notTold.length === 0 && first.told.every((one) => !one.waitsUntil);
+  const notices = steps.flatMap(({ told }) => told);
+  const wordings = notices.filter(
+    (one, index) => notices.findIndex(({ text }) => text === one.text) === index,
+  );
+  const canPress = stored.hears_keys && notices.some(({ by }) => by === "call");
+  return (
+    <div className={styles.answer}>
+      <div className={styles.answer} aria-live="polite" aria-busy={isOld}>
+        <p>
+          <b>{kind === "urgent_chat" ? "Urgent" : "Not urgent"}</b>
+          {kind === "urgent_chat" && word && (
+            <>
+              , because of “<bdi>{word}</bdi>”
+            </>
+          )}
+          . {kind === "offline_hours" && "You are closed then. "}
+          {hasGroups && group && (
+            <>
+              It is for <bdi>{group}</bdi>.{" "}
+            </>
+          )}
+          {isAtOnce && "Everybody is told at once."}
+        </p>
+        <ol className={styles.timeline} aria-label={`From ${dayWords(start)}`}>
+          {moments.map((moment) => (
+            <Step key={moment.at} moment={moment} when={when} />
+          ))}
+        </ol>
+        {customer_reads.map((text) => (
+          <p key={text} className={styles.soft}>
+            The customer reads: “<bdi>{text}</bdi>”
+          </p>
+        ))}
+        <p className={styles.soft}>
+          It ends as soon as somebody{" "}
+          {canPress ? "answers, takes the chat or presses 1" : "answers or takes the chat"}.
+        </p>
+      </div>
+      {wordings.length > 0 && (
+        <Fold title="What they would read or hear">
+          {wordings.map(({ by, at, text }) => (
+            <p key={text}>
+              <small>
+                {by === "call" ? "Call" : "Text"}, {when(at)}
+              </small>
+              <br />
+              <bdi>{text}</bdi>
+            </p>
+          ))}
+        </Fold>
+      )}
+    </div>
+  );
+}
+
+function Step({
+  moment: { at, told, notTold, again },
+  when,
+}: {
+  moment: Moment;
+  when: (at: string) => string;
+}) {
+  const times = again.map(when);
+  return (
+    <li>
+      <time dateTime={at}>{when(at)}</time>
+      <div>
+        {told.map(({ by, waitsUntil, names }) => (
+          <p key={`${by} ${waitsUntil}`} className={styles.told}>
+            <Icon name={by === "call" ? "phone" : "sms"} size={18} />
+            <span>
+              {by === "call" ? "Call" : "Text"} to <Names names={names} />
+              {waitsUntil && `, held back until ${when(waitsUntil)}`}
+            </span>
+          </p>
+        ))}
+        {notTold.map(({ why, names }) => (
+          <small key={why}>
+            Not to <Names names={names} />: <bdi>{why}</bdi>
+          </small>
+        ))}
+        {times.length > 0 && (
+          <small>
+            {times.length > REPEATS_NAMED_MAX
+              ? `The same again at ${times[0]}, and ${times.length - 1} more times until ${times.at(-1)}.`
+              : `The same again at ${LIST.format(times)}.`}
+          </small>
+        )}
+      </div>
+    </li>
+  );
+}
+
+function Names({ names }: { names: readonly string[] }) {
+  return LIST.formatToParts(names).map(({ type, value }, index) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: two people may have one name
+    <Fragment key={index}>{type === "element" ? <bdi>{value}</bdi> : value}</Fragment>
+  ));
+}

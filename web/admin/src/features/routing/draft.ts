@@ -1,0 +1,37 @@
+/** What is changed and not saved. All else follows the server. */
+import { useState } from "react";
+import { same } from "../notifications/settings/merge.ts";
+import { type Edit, type Field, fieldsOf } from "./save.ts";
+import type { Routing } from "./types.ts";
+
+const only = (routing: Partial<Routing>, fields: readonly Field[]): Partial<Routing> =>
+  Object.fromEntries(fields.map((field) => [field, routing[field]]));
+
+function differing({ base, change }: Edit): Edit {
+  const fields = fieldsOf(change).filter((field) => !same(base[field], change[field]));
+  return { base: only(base, fields), change: only(change, fields) };
+}
+
+export function useDraft(stored: Routing) {
+  const [typed, setTyped] = useState<Edit>({ base: {}, change: {} });
+  const edit = differing(typed);
+  return {
+    edit,
+    value: { ...stored, ...edit.change },
+    set: (change: Partial<Routing>) =>
+      setTyped((before) => ({
+        base: { ...before.base, ...only(stored, fieldsOf(change)), ...differing(before).base },
+        change: { ...before.change, ...change },
+      })),
+    /** What was edited further while it was saved stays. */
+    saved: (sent: Partial<Routing>, now: Routing) =>
+      setTyped(({ base, change }) => {
+        const left = fieldsOf(change).filter((field) => !same(change[field], sent[field]));
+        return { base: { ...base, ...only(now, fieldsOf(sent)) }, change: only(change, left) };
+      }),
+    discard: (fields = fieldsOf(typed.change)) => {
+      const left = fieldsOf(typed.change).filter((field) => !fields.includes(field));
+      setTyped({ base: typed.base, change: only(typed.change, left) });
+    },
+  };
+}

@@ -1,0 +1,31 @@
+/** What is wrong with the routing, by the path that the server would name. */
+import { Problem } from "../../api/problem.ts";
+import type { Routing } from "./types.ts";
+
+export type Faults = Readonly<Record<string, string>>;
+
+const LIST_MAX = 50;
+
+export function faultsOf({ groups, share }: Routing): Faults {
+  const faults: Record<string, string> = {};
+  const names = groups.map(({ name }) => name.trim().toLowerCase());
+  groups.forEach((group, place) => {
+    const path = `groups/${place}`;
+    if (names[place] === "") faults[`${path}/name`] = "Give the group a name.";
+    else if (names.indexOf(names[place] ?? "") < place)
+      faults[`${path}/name`] = "Another group has this name. Choose another.";
+    if (group.members.length === 0) faults[`${path}/members`] = "Add at least one person.";
+    for (const list of ["members", "pages", "words"] as const)
+      if ((group[list]?.length ?? 0) > LIST_MAX) faults[`${path}/${list}`] = `Keep ${LIST_MAX} at most.`;
+  });
+  if (!(share.most >= 1 && share.most <= 20)) faults["share/most"] = "Enter a number from 1 to 20.";
+  if (!(share.back_after_min >= 1 && share.back_after_min <= 30))
+    faults["share/back_after_min"] = "Enter a number from 1 to 30.";
+  return faults;
+}
+
+/** What is wrong with one entry of a list stands under the list. */
+export function refusedBy(error: Error | null): Faults {
+  const fields = Object.entries(Problem.is(error) ? error.fields : {});
+  return Object.fromEntries(fields.map(([path, words]) => [path.replace(/^routing\/|\/\d+$/g, ""), words]));
+}

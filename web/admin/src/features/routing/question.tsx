@@ -1,0 +1,88 @@
+/** Three ready questions for the rehearsal, and a free one. */
+import { SelectField, TextField } from "../../ui/field.tsx";
+import { zoneName } from "../business/time-zones.ts";
+import styles from "./page.module.css";
+import { nextDate, reading, timeWords, WEEKDAYS } from "./wall-clock.ts";
+
+const READY = [
+  { about: "a burst pipe", weekday: 6, time: "03:00", message: "Burst pipe, water everywhere" },
+  { about: "a quote", weekday: 1, time: "10:00", message: "Could you give me a quote?" },
+  { about: "a visit", weekday: 4, time: "22:30", message: "Could somebody come next week?" },
+] as const;
+
+export interface Question {
+  /** Which of the ready ones it is; null for the free one. */
+  ready: string | null;
+  date: string;
+  time: string;
+  message: string;
+  page: string;
+}
+
+function readyQuestion({ about, weekday, time, message }: (typeof READY)[number], today: number): Question {
+  return { ready: about, date: nextDate(weekday, today), time, message, page: "" };
+}
+
+export const firstQuestion = (today: number) => readyQuestion(READY[0], today);
+
+interface Props {
+  question: Question;
+  onChange: (question: Question) => void;
+  today: number;
+  zone: string;
+  hasGroups: boolean;
+}
+
+export function Ask({ question, onChange, today, zone, hasGroups }: Props) {
+  const typed = (name: "date" | "time" | "message" | "page") => ({
+    value: question[name],
+    onChange: ({ target }: { target: HTMLInputElement }) => onChange({ ...question, [name]: target.value }),
+  });
+  return (
+    <>
+      <SelectField
+        label="Who is texted"
+        value={question.ready ?? ""}
+        onChange={({ target }) => {
+          const chosen = READY.find(({ about }) => about === target.value);
+          onChange(chosen ? readyQuestion(chosen, today) : { ...question, ready: null });
+        }}
+      >
+        {READY.map(({ about, weekday, time }) => (
+          <option key={about} value={about}>
+            on {WEEKDAYS[weekday]} at {timeWords(reading("2000-01-01", time))} for {about}?
+          </option>
+        ))}
+        <option value="">Your own question…</option>
+      </SelectField>
+      {question.ready === null && (
+        <>
+          <div className={styles.fields}>
+            <TextField label="Day" type="date" max="2099-12-31" {...typed("date")} />
+            <TextField
+              label="Time"
+              type="time"
+              hint={zone === "UTC" ? zone : `${zoneName(zone)} time`}
+              {...typed("time")}
+            />
+          </div>
+          <TextField
+            label="What the customer writes"
+            autoComplete="off"
+            maxLength={1000}
+            {...typed("message")}
+          />
+          {hasGroups && (
+            <TextField
+              label="On which page"
+              hint="Optional, such as /electric."
+              autoComplete="off"
+              maxLength={2000}
+              {...typed("page")}
+            />
+          )}
+        </>
+      )}
+    </>
+  );
+}

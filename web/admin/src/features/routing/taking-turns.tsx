@@ -1,0 +1,98 @@
+/** Who is told first. With several groups, this is the first one. */
+import { Link } from "@tanstack/react-router";
+import { Button } from "../../ui/button.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Section } from "../../ui/section.tsx";
+import { useNow } from "../../ui/time.tsx";
+import type { Part } from "./form.tsx";
+import { Members } from "./members.tsx";
+import styles from "./page.module.css";
+import { firstGroup, takingTurns } from "./rota.ts";
+import { TurnFields } from "./turn-fields.tsx";
+import type { Group } from "./types.ts";
+import { wallClock } from "./wall-clock.ts";
+
+export function TakingTurns(part: Part) {
+  const [first, ...further] = part.value.groups;
+  return (
+    <Section
+      title="Taking turns"
+      anchor="turns"
+      text={
+        first &&
+        further.length > 0 && (
+          <>
+            In <bdi className={styles.name}>{first.name}</bdi>. The others are under “Groups”.
+          </>
+        )
+      }
+    >
+      <div className={styles.stack}>
+        <GroupTurns {...part} place={0} />
+        {!part.stored.time_zone && part.value.groups.some(({ turns }) => turns) && (
+          <Notice kind="warning">
+            Turns change in UTC, since the company has no time zone yet.{" "}
+            <Link to="/hours" hash="business">
+              Set the time zone
+            </Link>
+          </Notice>
+        )}
+      </div>
+      {/* Schedule */}
+    </Section>
+  );
+}
+
+/** The people of one group and their turns. Without groups, everybody. */
+export function GroupTurns({
+  stored,
+  value,
+  set,
+  faults,
+  recipients,
+  readOnly,
+  place,
+}: Part & { place: number }) {
+  const now = wallClock(useNow(), stored.time_zone ?? "UTC");
+  const { groups } = value;
+  const group = groups[place];
+  const isOnly = groups.length <= 1;
+  const onChange = (next: Group) => set({ groups: group ? groups.with(place, next) : [next] });
+  const turns = group?.turns;
+  const toggle = () => {
+    if (!turns) onChange(takingTurns(group ?? firstGroup(recipients), now));
+    else set({ groups: isOnly ? [] : groups.with(place, { ...group, turns: null }) });
+  };
+  const editing = { recipients, readOnly, now, onChange };
+  return (
+    <>
+      <div className={styles.line}>
+        <p>
+          {!group && <b>Everybody is told at once.</b>}
+          {group && (turns ? "Whoever is on duty is told first." : "These people are told at once.")}
+        </p>
+        {/* One button for both ways, so that it keeps the focus. */}
+        {!readOnly && (group || recipients.length > 1) && (
+          <Button small onClick={toggle}>
+            {turns ? `Tell ${isOnly ? "everybody" : "all of them"} at once` : "Take turns…"}
+          </Button>
+        )}
+        {!readOnly && group && !turns && isOnly && (
+          <Button small onClick={() => set({ groups: [] })}>
+            Tell everybody at once
+          </Button>
+        )}
+      </div>
+      {!group && !readOnly && recipients.length < 2 && (
+        <p className={styles.soft}>
+          Turns need two people.{" "}
+          <Link to="/notifications" hash="people">
+            Add a phone number
+          </Link>
+        </p>
+      )}
+      {group && <Members {...editing} group={group} error={faults[`groups/${place}/members`]} />}
+      {turns && <TurnFields {...editing} group={group} turns={turns} zone={stored.time_zone} />}
+    </>
+  );
+}

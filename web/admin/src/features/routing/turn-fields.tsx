@@ -1,0 +1,86 @@
+/** When turns change, and whose turn that makes it. */
+import { useState } from "react";
+import { SelectField, TextField } from "../../ui/field.tsx";
+import { zoneName } from "../business/time-zones.ts";
+import { type Editing, nameOf } from "./members.tsx";
+import styles from "./page.module.css";
+import { changed, givenTo, onWeekday, turnAt } from "./rota.ts";
+import type { Turns } from "./types.ts";
+import { dayWords, reading, timeWords, WEEKDAYS, weekdayOf } from "./wall-clock.ts";
+
+export function TurnFields(props: Editing & { turns: Turns; zone: string | null | undefined }) {
+  const { group, turns, recipients, readOnly, now, zone, onChange } = props;
+  // A time that is being typed is no time yet.
+  const [isTimeEmpty, setTimeEmpty] = useState(false);
+  const { members } = group;
+  if (members.length === 0) return null;
+  const set = (next: Turns) => onChange(changed(group, { turns: next }, now));
+  const { place, until } = turnAt(turns, members.length, now);
+  const name = (at: number) => <bdi>{nameOf(members[at % members.length], recipients)}</bdi>;
+  return (
+    <>
+      <div className={styles.fields}>
+        <SelectField
+          label="Turns change"
+          disabled={readOnly}
+          value={turns.every}
+          onChange={({ target }) =>
+            set(
+              target.value === "day" ? { ...turns, every: "day" } : onWeekday({ ...turns, every: "week" }, 0),
+            )
+          }
+        >
+          <option value="week">every week</option>
+          <option value="day">every day</option>
+        </SelectField>
+        {turns.every === "week" && (
+          <SelectField
+            label="On"
+            disabled={readOnly}
+            value={weekdayOf(reading(turns.since))}
+            onChange={({ target }) => set(onWeekday(turns, Number(target.value)))}
+          >
+            {WEEKDAYS.map((day, index) => (
+              <option key={day} value={index}>
+                {day}
+              </option>
+            ))}
+          </SelectField>
+        )}
+        <TextField
+          label="At"
+          type="time"
+          readOnly={readOnly}
+          value={isTimeEmpty ? "" : turns.at}
+          onBlur={() => setTimeEmpty(false)}
+          onChange={({ target }) => {
+            setTimeEmpty(target.value === "");
+            if (target.value) set({ ...turns, at: target.value });
+          }}
+        />
+        <SelectField
+          label="Whose turn it is"
+          disabled={readOnly}
+          value={members[place]}
+          onChange={({ target }) => onChange(givenTo(group, target.value, now))}
+        >
+          {members.map((id) => (
+            <option key={id} value={id}>
+              {nameOf(id, recipients)}
+            </option>
+          ))}
+        </SelectField>
+      </div>
+      <p role="status">
+        <b>{name(place)}</b> is on duty now, unless away
+        {members.length > 1 && (
+          <>
+            . {name(place + 1)} follows on {dayWords(until)} at {timeWords(until)},{" "}
+            {zone ? `${zoneName(zone)} time` : "UTC"}
+          </>
+        )}
+        . Whoever's turn begins gets a text.
+      </p>
+    </>
+  );
+}

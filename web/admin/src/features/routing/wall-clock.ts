@@ -1,0 +1,43 @@
+/** The company's wall clock. A reading of it is a number: the instant at which a clock in UTC would show the same. */
+import { locale } from "../../ui/locale.ts";
+
+export const DAY_MS = 86_400_000;
+export const WEEKDAYS = [
+  "Monday",
+  "Tuesday",
+  "Wednesday",
+  "Thursday",
+  "Friday",
+  "Saturday",
+  "Sunday",
+] as const;
+
+export function wallClock(instant: number, timeZone: string): number {
+  // Swedish writes "2026-12-27 03:00:00".
+  return Date.parse(`${new Date(instant).toLocaleString("sv", { timeZone }).replace(" ", "T")}Z`);
+}
+
+export const reading = (date: string, time = "00:00") => Date.parse(`${date}T${time}Z`);
+export const dateOf = (wall: number) => new Date(wall).toISOString().slice(0, 10);
+
+/** Monday is 0. */
+export const weekdayOf = (wall: number) => (new Date(wall).getUTCDay() + 6) % 7;
+
+/** The first such day after today. */
+export function nextDate(weekday: number, now: number): string {
+  return dateOf(now + (((weekday - weekdayOf(now) + 6) % 7) + 1) * DAY_MS);
+}
+
+export function timeWords(wall: number): string {
+  return new Date(wall).toLocaleTimeString(locale(), { timeStyle: "short", timeZone: "UTC" });
+}
+
+/** "Monday 28 Dec". */
+export function dayWords(wall: number): string {
+  const date = new Date(wall).toLocaleDateString(locale(), {
+    day: "numeric",
+    month: "short",
+    timeZone: "UTC",
+  });
+  return `${WEEKDAYS[weekdayOf(wall)]} ${date}`;
+}

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { changed, newGroup, onWeekday, takingTurns, turnAt } from "../src/features/routing/rota.ts";
+import type { Group, Turns } from "../src/features/routing/types.ts";
+import { reading, wallClock } from "../src/features/routing/wall-clock.ts";
+
+const turns: Turns = { every: "week", since: "2026-12-14", at: "08:00" };
+const group: Group = { ...newGroup("Plumbers", ["sam", "ana", "ben"]), turns };
+const SATURDAY = reading("2026-12-26", "12:00");
+
+function duty({ turns, members }: Group, now = SATURDAY) {
+  if (!turns) return null;
+  const { place, until } = turnAt(turns, members.length, now);
+  return `${members[place]} until ${new Date(until).toISOString().slice(0, 16)}`;
+}
+
+test("turns change by the company's clock, also before the first one", () => {
+  const at = (instant: string) => duty(group, wallClock(Date.parse(instant), "America/New_York"));
+  expect(at("2026-12-28T12:59Z")).toBe("ana until 2026-12-28T08:00");
+  expect(at("2026-12-28T13:00Z")).toBe("ben until 2027-01-04T08:00");
+  expect(at("2026-10-26T12:00Z")).toBe("ben until 2026-11-02T08:00");
+});
+
+test("new turns begin with the first member, also on a Monday before they change", () => {
+  const early = reading("2026-12-28", "07:00");
+  expect(duty(takingTurns({ ...group, turns: null }, early), early)).toBe("sam until 2026-12-28T08:00");
+});
+
+test.each<[Partial<Group>, string]>([
+  [{ members: ["ana", "ben", "sam"] }, "ana until 2026-12-28T08:00"],
+  [{ members: ["ana", "ben"] }, "ana until 2026-12-28T08:00"],
+  [{ members: ["sam", "ben"] }, "ben until 2026-12-28T08:00"],
+  [{ turns: onWeekday(turns, 6) }, "ana until 2026-12-27T08:00"],
+  [{ turns: { ...turns, every: "day", at: "18:00" } }, "ana until 2026-12-26T18:00"],
+])("after %j it is %s", (change, expected) => {
+  expect(duty(changed(group, change, SATURDAY))).toBe(expected);
+});
+
+test("an order that is put back is no change", () => {
+  const moved = changed(group, { members: ["ana", "sam", "ben"] }, SATURDAY);
+  expect(changed(moved, { members: group.members }, SATURDAY)).toEqual(group);
+});

@@ -1,0 +1,149 @@
+/** The tab "Who is told", and calls wherever deliveries are shown. */
+import { readFile } from "node:fs/promises";
+import type { Page } from "@playwright/test";
+import type { Desk } from "../fake/admin/desk.ts";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { officeOf } from "../fake/admin/office.ts";
+import { routingOf } from "../fake/admin/routing.ts";
+import { expect, test } from "./fixtures.ts";
+
+const PATH = "/notifications/who-is-told";
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+function team(desk: Desk) {
+  const notices = noticesOf(desk);
+  return {
+    sam: notices.recipient("Sam", "+14155550101", { role: "owner" }),
+    ana: notices.recipient("Ana", "+14155550102"),
+    ben: notices.recipient("Ben", "+14155550103"),
+  };
+}
+
+test("turns, calls and groups are rehearsed before they are saved", async ({ page, server, desk }) => {
+  const { sam, ana, ben } = team(desk);
+  await page.goto(`${server.url}${PATH}`);
+  const rehearsal = page.getByRole("region", { name: "The rehearsal" });
+  await expect(rehearsal).toContainText("Urgent, because of “burst pipe”. Everybody is told at once.");
+  await expect(rehearsal.getByRole("listitem")).toHaveText([
+    /3:00.*Text to Sam, Ana and Ben.*5 more times until Mon 10:05/,
+  ]);
+
+  await press(page, "Take turns…");
+  await page.getByLabel("Call", { exact: true }).selectOption("after 3 minutes");
+  await expect(rehearsal.getByRole("listitem")).toHaveText([
+    /Text to SamNot to Ana and Ben: Sam is on duty/,
+    /3:03.*Call to Sam/,
+    /3:10.*Text to Sam, Ana and Ben/,
+  ]);
+  await expect(rehearsal).toContainText("takes the chat or presses 1");
+  await page.getByRole("button", { name: "Move Sam" }).press("ArrowDown");
+  await page.getByLabel("On", { exact: true }).selectOption("Friday");
+  await expect(page.getByText("is on duty now")).toContainText(/^Sam is on duty now.*Ben follows on Friday/);
+
+  await page.locator("summary", { hasText: "Groups" }).click();
+  await press(page, "Add a group");
+  await page.keyboard.type("Electricians");
+  const added = page.getByRole("group", { name: "Electricians" });
+  await added.getByRole("textbox", { name: "Pages" }).fill("/electric");
+  await press(page, "Save");
+  await expect(added).toContainText("Add at least one person.");
+  await added.getByRole("button", { name: "Add Ben" }).click();
+  await page.getByLabel("Who is texted").selectOption("Your own question…");
+  await page.getByLabel("On which page").fill("/electric/fuses");
+  await expect(rehearsal).toContainText("It is for Electricians.");
+  expect(routingOf(desk).routing.groups).toEqual([]);
+
+  await press(page, "Save");
+  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+  expect(routingOf(desk).routing).toMatchObject({
+    groups: [
+      { members: [ana.id, sam.id, ben.id], turns: { every: "week", at: "08:00" } },
+      { name: "Electricians", members: [ben.id], pages: ["/electric"] },
+    ],
+    urgent: { call_after_min: 3 },
+  });
+});
+
+test("a colleague's change is kept, and asked about only if it is of the same thing", async ({
+  page,
+  server,
+  desk,
+}) => {
+  team(desk);
+  const stored = routingOf(desk);
+  const colleague = (change: Partial<typeof stored.routing>) => {
+    stored.routing = { ...stored.routing, ...change };
+    officeOf(desk).settings.version += 1;
+  };
+  const call = page.getByLabel("Call", { exact: true });
+  await page.goto(`${server.url}${PATH}`);
+  await call.selectOption("at once");
+  colleague({ share: { on: true, most: 2, back_after_min: 2 } });
+  await press(page, "Save");
+  await expect(page.getByText("Handing out chats at desks: on")).toBeVisible();
+  expect(stored.routing).toMatchObject({ urgent: { call_after_min: 0 }, share: { on: true } });
+
+  await call.selectOption("after 3 minutes");
+  colleague({ urgent: { ...stored.routing.urgent, call_after_min: 30 } });
+  await press(page, "Save");
+  await press(page, "Keep theirs");
+  await expect(call).toHaveValue("30");
+
+  await call.selectOption("never");
+  colleague({ urgent: { ...stored.routing.urgent, call_after_min: 10 } });
+  await press(page, "Save");
+  await press(page, "Use mine");
+  await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
+  expect(stored.routing.urgent.call_after_min).toBeNull();
+
+  await page.getByRole("link", { name: "Texts and settings" }).click();
+  const saved = page.waitForResponse((answer) => answer.request().method() === "PUT");
+  await page.getByRole("switch", { name: "Texts are on" }).click();
+  expect((await saved).status()).toBe(200);
+});
+
+test("what the server lacks is said", async ({ page, server, desk }) => {
+  team(desk);
+  Object.assign(routingOf(desk), { can_call: false, time_zone: null });
+  await page.goto(`${server.url}${PATH}`);
+  await expect(page.getByLabel("Call", { exact: true })).toBeDisabled();
+  await expect(page.getByText("no number to call from")).toBeVisible();
+  await press(page, "Take turns…");
+  await expect(page.getByText("Turns change in UTC")).toBeVisible();
+  await press(page, "Tell everybody at once");
+  await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
+});
+
+test("a call is tried out, saved as a contact, and never counted as a text", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { sam, ana } = team(desk);
+  const notices = noticesOf(desk);
+  notices.companyNumber = "+14155550111";
+  officeOf(desk).settings.business_name = "Pipes, Taps; Co";
+  const event = { event_id: crypto.randomUUID(), customer: "Maria" };
+  notices.text("urgent_chat", sam, 5, event);
+  notices.text("urgent_chat", ana, 5, { ...event, step: "not_sent", reason: "not_in_turn" });
+  notices.text("urgent_chat", sam, 4, { ...event, provider: "call", step: "failed", reason: "no_key" });
+  await page.goto(`${server.url}/notifications`);
+  await expect(page.getByText("Texts arrive. The last one: to Sam")).toBeVisible();
+  await page.getByRole("button", { name: /Sam, in 3 s · called Sam/ }).click();
+  await expect(page.getByText("Rang, nobody pressed 1", { exact: true })).toBeVisible();
+
+  await press(page, "More for Ana");
+  await page.getByRole("menuitem", { name: "Call me now" }).click();
+  const result = page.getByRole("region", { name: "Ana, by call" });
+  await expect(result).toContainText("Calling");
+  notices.testGets("Ana", "delivered");
+  await expect(result).toContainText("Pressed 1. Calls reach this phone.");
+
+  await press(page, "More for Ana");
+  await page.getByRole("menuitem", { name: "Save as contact" }).click();
+  const download = page.waitForEvent("download");
+  await press(page, "Save as contact");
+  expect(await readFile(await (await download).path(), "utf8")).toContain(
+    "ORG:Pipes\\, Taps\\; Co\r\nTEL;TYPE=CELL:+14155550111\r\nTEL;TYPE=CELL:+14155550100\r\n",
+  );
+});
