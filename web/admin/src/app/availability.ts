@@ -15,7 +15,10 @@ export function useAvailability() {
   const change = useMutation({
     mutationFn: (away_until: string | null) =>
       the<Me>(api.PUT("/api/v1/me/availability", { body: { away_until } })),
-    onSuccess: (me) => queries.setQueryData(meQuery.queryKey, me),
+    onSuccess: (me) => {
+      queries.setQueryData(meQuery.queryKey, me);
+      void queries.invalidateQueries({ queryKey: ["duty"] });
+    },
     onError: (error) => toastError("Your availability was not changed", error),
   });
   const { mutate } = change;

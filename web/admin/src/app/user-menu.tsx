@@ -14,10 +14,12 @@ import { useMe } from "./session.ts";
 import styles from "./sidebar.module.css";
 
 const LogOutDialog = lazy(part(() => import("./log-out-dialog.tsx")));
+const AwayDialog = lazy(part(() => import("../features/duty/parts.ts").then((parts) => parts.awayDialog())));
 
 export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
   const { name } = useMe();
   const [isAsked, ask] = useState(false);
+  const [isLeaving, setLeaving] = useState(false);
   const { away, state, choices } = useAvailability();
   const online = useOnlineEntry();
   const isPhone = useIsPhone();
@@ -38,7 +40,7 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
           isPhone
             ? withoutTab.map(({ to, label, icon }) => ({ icon, label, run: () => void navigate({ to }) }))
             : [],
-          choices.map((choice) => ({ ...choice, ...online })),
+          [...choices, { icon: "calendar", label: "Away for longer…", run: () => setLeaving(true) }],
           [
             { icon: "person", label: "Your profile", run: () => void navigate({ to: "/profile" }) },
             {
@@ -61,6 +63,11 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
           {away ? "Away" : "More"}
         </span>
       </MenuButton>
+      {isLeaving && (
+        <Late onMissing={toastMissing}>
+          <AwayDialog onClose={() => setLeaving(false)} />
+        </Late>
+      )}
       {isAsked && (
         <Late onMissing={toastMissing}>
           <LogOutDialog run={logOut} onClose={() => ask(false)} />

@@ -1,4 +1,95 @@
-/** Who is on duty, and who is away. */
-import { ok, route } from "./route.ts";
+/** Who is on duty, and who is away. Turns are of equal length here: summer time does not move them. */
+import { randomUUID } from "node:crypto";
+import type { Schemas } from "@deskbell/api-client/admin";
+import type { Desk } from "./desk.ts";
+import { noticesOf } from "./notices.ts";
+import { created, nothing, ok, route } from "./route.ts";
+import { routingOf } from "./routing.ts";
 
-export const DUTY = [route("GET", "/duty", () => ok({ shifts: [], absences: [] }))];
+type Shift = Schemas["Shift"];
+type Named = Schemas["NamedRecipient"];
+
+const DAY_MS = 86_400_000;
+const STORED = new WeakMap<Desk, { absences: Schemas["Absence"][]; now: () => number }>();
+
+/** A test changes what this gives. */
+export function dutyOf(desk: Desk) {
+  const stored = STORED.get(desk) ?? { absences: [], now: Date.now };
+  STORED.set(desk, stored);
+  return stored;
+}
+
+const iso = (at: number) => new Date(at).toISOString();
+
+function named(desk: Desk, wanted: unknown): Named | null {
+  const found = noticesOf(desk).recipients.find(({ id }) => id === wanted);
+  return found ? { id: found.id, name: found.name } : null;
+}
+
+/** The person, or whom they have named. */
+function there(desk: Desk, id: string | undefined, at: number, asked: string[] = []): Named | null {
+  if (!id || asked.includes(id)) return null;
+  const away = dutyOf(desk).absences.findLast(
+    ({ recipient, from, until }) => recipient.id === id && Date.parse(from) <= at && at < Date.parse(until),
+  );
+  return away ? there(desk, away.instead?.id, at, [...asked, id]) : named(desk, id);
+}
+
+function shiftsOf(
+  desk: Desk,
+  { id, members, turns }: Schemas["Group"],
+  from: number,
+  until: number,
+): Shift[] {
+  if (!turns || members.length === 0) return [];
+  const timeZone = routingOf(desk).time_zone ?? "UTC";
+  const zone = new Date(turns.since).toLocaleString("en", { timeZone, timeZoneName: "longOffset" });
+  const first = Date.parse(`${turns.since}T${turns.at}${zone.split("GMT")[1] || "Z"}`);
+  const length = turns.every === "week" ? 7 * DAY_MS : DAY_MS;
+  const edges = dutyOf(desk).absences.flatMap((one) => [Date.parse(one.from), Date.parse(one.until)]);
+  const shifts: Shift[] = [];
+  for (let at = from; at < until; ) {
+    const turn = Math.floor((at - first) / length);
+    const end = Math.min(until, first + (turn + 1) * length, ...edges.filter((edge) => edge > at));
+    const order = members.map((_, place) => members.at((turn + place) % members.length));
+    const recipient = order.map((member) => there(desk, member, at)).find(Boolean) ?? null;
+    const in_place_of = recipient?.id === order[0] ? null : named(desk, order[0]);
+    const last = shifts.at(-1);
+    if (last && last.recipient?.id === recipient?.id && last.in_place_of?.id === in_place_of?.id)
+      last.until = iso(end);
+    else shifts.push({ group_id: id, recipient, in_place_of, from: iso(at), until: iso(end) });
+    at = end;
+  }
+  return shifts;
+}
+
+const shifts = (desk: Desk, from: number, until: number) =>
+  routingOf(desk).routing.groups.flatMap((group) => shiftsOf(desk, group, from, until));
+
+export const DUTY = [
+  route("GET", "/duty", ({ desk }) => {
+    const now = dutyOf(desk).now();
+    const absences = dutyOf(desk).absences.filter(({ until }) => Date.parse(until) > now);
+    return ok<Schemas["Duty"]>({ shifts: shifts(desk, now, now + 100 * DAY_MS), absences });
+  }),
+  route("POST", "/absences", ({ desk, body }) => {
+    const from = Math.max(dutyOf(desk).now(), Date.parse(String(body.from)) || 0);
+    const until = Date.parse(String(body.until));
+    const [recipient, instead] = [named(desk, body.recipient_id) as Named, named(desk, body.instead_id)];
+    const absence = { id: randomUUID(), recipient, instead, from: iso(from), until: iso(until) };
+    const before = shifts(desk, from, until).map((shift) => JSON.stringify(shift));
+    dutyOf(desk).absences.push(absence);
+    const changed = shifts(desk, from, until).filter((shift) => !before.includes(JSON.stringify(shift)));
+    return created<Schemas["AbsenceAdded"]>({ absence, shifts: changed });
+  }),
+  route("DELETE", "/absences/{id}", ({ desk, params }) => {
+    dutyOf(desk).absences = dutyOf(desk).absences.filter(({ id }) => id !== params.id);
+    return nothing;
+  }),
+  route("POST", "/conversations/{id}/pass-on", ({ desk, params: { id = "" }, body }) => {
+    const group = routingOf(desk).routing.groups.find((one) => one.id === body.group_id);
+    const detail = { group: group?.name };
+    desk.note(id, { type: "change", actor: desk.me.email, action: "conversation.pass_on", detail });
+    return ok(desk.change(id, { group_id: String(body.group_id), assignee: null, taker: null }));
+  }),
+];

@@ -7,6 +7,7 @@ import { HAS_KEYBOARD, useShortcuts } from "../../app/shortcuts.ts";
 import { usePageTitle } from "../../ui/page-title.ts";
 import { Late, part } from "../../ui/part.tsx";
 import { toastMissing } from "../../ui/toast.tsx";
+import { DutyPlace } from "../duty/place.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { isFocusLost } from "./focus.ts";
 import { ChatList } from "./list/chat-list.tsx";
@@ -44,6 +45,7 @@ export function InboxPage() {
       <ConnectionNotice />
       <section className={styles.list} aria-label="Chats">
         <ListHeader inbox={inbox} />
+        <DutyPlace />
         {!HAS_KEYBOARD.matches && (
           <Late>
             <AppCard />

@@ -1,0 +1,90 @@
+/** Who is away on which days, and who stands in. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import { useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { DialogActions } from "../../ui/dialog.tsx";
+import { SelectField, TextField } from "../../ui/field.tsx";
+import { needed, useForm } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import styles from "./duty.module.css";
+import { backAt, type Named } from "./shifts.ts";
+import { Unlinked } from "./unlinked.tsx";
+import { type Known, useAddAbsence } from "./use-duty.ts";
+
+interface Props {
+  known: Known;
+  onAdded: (added: Schemas["AbsenceAdded"]) => void;
+  onClose: () => void;
+}
+
+export function AwayForm({ known, onAdded, onClose }: Props) {
+  const { people, own, groups, shifts, clock, now } = known;
+  const today = clock.wall(now).slice(0, 10);
+  const [draft, setDraft] = useState({ who: own?.id ?? "", first: today, last: "", instead: "" });
+  const { who, first } = draft;
+  const [last, instead] = [draft.last || first, draft.instead === who ? "" : draft.instead];
+  const [from, until] = [clock.instant(`${first}T00:00`), backAt(last, who, groups, clock)];
+  const add = useAddAbsence();
+  const faults = {
+    recipient_id: needed(who, "Choose who is away."),
+    from: Number.isNaN(from) ? "Choose a date." : undefined,
+    until: lastDayFault(first, last, today, until),
+  };
+  const { form, errorOf, trouble } = useForm(faults, add.error, () => {
+    const span = { from: new Date(from).toISOString(), until: new Date(until).toISOString() };
+    add.mutate({ recipient_id: who, instead_id: instead || null, ...span }, { onSuccess: onAdded });
+  });
+  const field = (name: keyof typeof draft) => ({
+    value: draft[name],
+    onChange: ({ target }: { target: { value: string } }) => setDraft({ ...draft, [name]: target.value }),
+  });
+  const option = ({ id, name }: Named) => (
+    <option key={id} value={id}>
+      {id === own?.id ? `${name} (you)` : name}
+    </option>
+  );
+  const back = faults.until ? "" : `Back ${clock.exactly(until)}${clock.where(now)}. `;
+  if (people.length === 0) return <Unlinked onLeave={onClose} />;
+  return (
+    <form {...form} className={styles.fields}>
+      {!own && <Unlinked onLeave={onClose} />}
+      <SelectField label="Who" error={errorOf("recipient_id")} {...field("who")}>
+        {!own && <option value="">Choose…</option>}
+        {people.map(option)}
+      </SelectField>
+      <TextField label="First day" type="date" min={today} error={errorOf("from")} {...field("first")} />
+      <TextField
+        label="Last day"
+        hint={back + (draft.last ? "" : "Leave it empty for one day.")}
+        type="date"
+        min={first}
+        error={errorOf("until")}
+        {...field("last")}
+      />
+      {shifts.length > 0 && (
+        <SelectField label="Instead" {...field("instead")} value={instead}>
+          <option value="">The next in turn</option>
+          {people.filter(({ id }) => id !== who).map(option)}
+        </SelectField>
+      )}
+      <small>
+        {groups.length > 0
+          ? "Whoever is away is told of no chat, unless nobody else can be."
+          : "Emergencies still ring. Ordinary chats are left to colleagues, or wait for a return within a day."}
+      </small>
+      {trouble && <Notice kind="bad">{trouble}</Notice>}
+      <DialogActions>
+        <Button onClick={onClose}>Cancel</Button>
+        <Button look="primary" type="submit" busy={add.isPending}>
+          Save
+        </Button>
+      </DialogActions>
+    </form>
+  );
+}
+
+function lastDayFault(first: string, last: string, today: string, until: number): string | undefined {
+  if (Number.isNaN(until)) return "Choose a date.";
+  if (last < first) return "Choose a day after the first one, or leave this empty.";
+  return last < today ? "This day has passed. Check the year." : undefined;
+}

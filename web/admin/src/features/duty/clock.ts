@@ -1,0 +1,70 @@
+/** The company's wall clock, by which turns change wherever the browser is. */
+import { locale } from "../../ui/locale.ts";
+import { local } from "../business/open-now.ts";
+import { ownTimeZone, zoneName } from "../business/time-zones.ts";
+
+export const DAY_MS = 86_400_000;
+
+type Instant = string | number;
+
+const twoDigits = (number: number) => String(number).padStart(2, "0");
+
+export class CompanyClock {
+  readonly zone: string;
+
+  constructor(zone: string | null | undefined) {
+    this.zone = zone ?? "UTC";
+  }
+
+  /** "2026-12-28T08:00", as a field for date and time has it. */
+  wall(at: Instant): string {
+    const { date, minute } = local(new Date(at), this.zone);
+    return `${date}T${twoDigits(Math.floor(minute / 60))}:${twoDigits(minute % 60)}`;
+  }
+
+  /** When the wall shows this; `NaN` if it is no date. A time that is skipped or comes twice is read as the server reads it. */
+  instant(wall: string): number {
+    const shown = Date.parse(`${wall}Z`);
+    if (!/^2\d{3}-/.test(wall) || Number.isNaN(shown)) return Number.NaN;
+    const withOffsetOf = (at: number) => shown - (Date.parse(`${this.wall(at)}Z`) - at);
+    const [before, after] = [withOffsetOf(shown - DAY_MS), withOffsetOf(shown + DAY_MS)];
+    return this.wall(before) !== wall && this.wall(after) === wall ? after : before;
+  }
+
+  /** "28 Dec". */
+  day(at: Instant): string {
+    return this.#words(at, { day: "numeric", month: "short" });
+  }
+
+  time(at: Instant): string {
+    return this.#words(at, { timeStyle: "short" });
+  }
+
+  /** In the panel's language, like "tomorrow". */
+  weekday(at: Instant, length: "long" | "short" = "long"): string {
+    return new Date(at).toLocaleDateString("en", { weekday: length, timeZone: this.zone });
+  }
+
+  /** "Mon 28 Dec, 08:00". */
+  exactly(at: Instant): string {
+    return `${this.weekday(at, "short")} ${this.day(at)}, ${this.time(at)}`;
+  }
+
+  /** After "until": "17:00", "tomorrow 08:00", "Monday 08:00", "4 Jan 08:00". */
+  coming(at: Instant, now: number): string {
+    const midnight = (one: Instant) => Date.parse(this.wall(one).slice(0, 10));
+    const days = (midnight(at) - midnight(now)) / DAY_MS;
+    if (days <= 0) return this.time(at);
+    return `${days === 1 ? "tomorrow" : days < 7 ? this.weekday(at) : this.day(at)} ${this.time(at)}`;
+  }
+
+  /** " (New York time)" for whoever's own clock shows another time. */
+  where(now: number): string {
+    const isOwn = new CompanyClock(ownTimeZone()).wall(now) === this.wall(now);
+    return isOwn ? "" : ` (${zoneName(this.zone)} time)`;
+  }
+
+  #words(at: Instant, how: Intl.DateTimeFormatOptions): string {
+    return new Date(at).toLocaleString(locale(), { ...how, timeZone: this.zone });
+  }
+}

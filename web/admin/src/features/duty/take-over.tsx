@@ -1,0 +1,99 @@
+/** "I take over": whoever is on duty is away from now on, and oneself stands in. */
+import { useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { useForm } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { DAY_MS } from "./clock.ts";
+import styles from "./duty.module.css";
+import { hasBegun, type Named, type OnDuty } from "./shifts.ts";
+import { Unlinked } from "./unlinked.tsx";
+import { type Known, useAddAbsence, useRemoveAbsences } from "./use-duty.ts";
+
+interface Props {
+  duty: OnDuty;
+  known: Known;
+  onClose: () => void;
+}
+
+export function TakeOver(props: Props) {
+  const { duty, known, onClose } = props;
+  const { recipient, in_place_of } = duty.shift;
+  const [own, from] = [known.own, recipient ?? in_place_of];
+  return (
+    <Dialog open onOpenChange={onClose} title="I take over">
+      {!own && <Unlinked onLeave={onClose} />}
+      {own && own.id === in_place_of?.id && <ComeBack {...props} />}
+      {own && own.id !== in_place_of?.id && from && <Until {...props} own={own} from={from} />}
+    </Dialog>
+  );
+}
+
+function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: Named }) {
+  const { clock, now } = known;
+  // With all away, a stand-in counts for one person's turn only.
+  const end = duty.shift.recipient ? duty.until : duty.shift.until;
+  const [wall, setWall] = useState(clock.wall(end ?? now + DAY_MS));
+  const add = useAddAbsence();
+  // A field has no seconds, and what is left of them would be a turn of its own.
+  const until = end && wall === clock.wall(end) ? Date.parse(end) : clock.instant(wall);
+  const fault = () => {
+    if (!(until > now)) return "Choose a time that is still to come.";
+    if (end && until > Date.parse(end)) return `This turn ends ${clock.exactly(end)}. Choose no later time.`;
+    return undefined;
+  };
+  const onSuccess = () => {
+    toast({ title: `You have taken over until ${clock.coming(until, now)}` });
+    onClose();
+  };
+  const { form, errorOf, trouble } = useForm({ until: fault() }, add.error, () =>
+    add.mutate(
+      { recipient_id: from.id, instead_id: own.id, until: new Date(until).toISOString() },
+      { onSuccess },
+    ),
+  );
+  return (
+    <form {...form} className={styles.fields}>
+      <TextField
+        label={`Until${clock.where(now)}`}
+        hint={duty.shift.recipient && `${from.name} counts as away until then.`}
+        type="datetime-local"
+        value={wall}
+        error={errorOf("until")}
+        onChange={({ target }) => setWall(target.value)}
+      />
+      {trouble && <Notice kind="bad">{trouble}</Notice>}
+      <DialogActions>
+        <Button onClick={onClose}>Cancel</Button>
+        <Button look="primary" type="submit" busy={add.isPending}>
+          Take over
+        </Button>
+      </DialogActions>
+    </form>
+  );
+}
+
+/** To take one's own turn back, nobody else has to be away. */
+function ComeBack({ known, onClose }: Props) {
+  const { absences, own } = known;
+  const remove = useRemoveAbsences(known);
+  const begun = absences.filter((one) => one.recipient.id === own?.id && hasBegun(one, known));
+  return (
+    <>
+      <p>It is your own turn, and you are entered as away.</p>
+      {remove.error && <Notice kind="bad">{remove.error.message}</Notice>}
+      <DialogActions>
+        <Button onClick={onClose}>Cancel</Button>
+        <Button
+          look="primary"
+          busy={remove.isPending}
+          onClick={() => remove.mutate(begun, { onSuccess: onClose })}
+        >
+          Back now
+        </Button>
+      </DialogActions>
+    </>
+  );
+}
