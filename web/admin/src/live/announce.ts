@@ -1,4 +1,4 @@
-/** Tells of chats that begin to need an answer, are handed to oneself, or that one wanted to be reminded of: in one tab, and once until somebody of the company has looked. */
+/** Tells of chats that begin to need an answer, are handed or offered to oneself, or that one wanted to be reminded of: in one tab, and once until somebody of the company has looked. */
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation, FollowUp } from "../api/types.ts";
@@ -25,25 +25,32 @@ interface World {
 }
 
 const SHOWN_MS = 30_000;
-const knownHandOvers = new Set<string>();
+/** An offer that comes so soon after the customer's message shares its sound. */
+const AT_ONCE_MS = 5_000;
+/** Hand-overs and offers. */
+const known = new Set<string>();
 
 /** To be called before the lists know how the chat is now. */
 export function announce(chat: Conversation, world: World): void {
-  const { id, waiting_since, seen_by_agent } = chat;
+  const { id, waiting_since, seen_by_agent, offer } = chat;
   const handOver = handedTo(world.userId, chat);
-  if (handOver && !knownHandOvers.has(handOver.id)) {
-    knownHandOvers.add(handOver.id);
+  if (handOver && !known.has(handOver.id)) {
+    known.add(handOver.id);
     call(chat, handOver.id, `${handOver.by.name} handed you the chat with ${nameOf(chat)}`, world);
     return;
   }
   const before = flat(world.queries.getQueryData(waitingQuery.queryKey)).find((one) => one.id === id);
-  if (needsLook(chat, before))
-    ring(
-      chat,
-      `${id}:${waiting_since}:${seen_by_agent}`,
-      insteadOfPreview(chat) ?? chat.preview?.body ?? "",
-      world,
-    );
+  const waitKey = `${id}:${waiting_since}:${seen_by_agent}`;
+  const offerKey = `${id}:${offer?.until}`;
+  if (offer?.to.id === world.userId && !known.has(offerKey)) {
+    known.add(offerKey);
+    const isAtOnce = Date.now() - Date.parse(waiting_since ?? "") < AT_ONCE_MS;
+    call(chat, isAtOnce ? waitKey : offerKey, `For you: the chat with ${nameOf(chat)}`, world);
+    return;
+  }
+  if (offer && offer.to.id !== world.userId && before?.offer?.to.id === world.userId)
+    toast({ title: `Went on to ${offer.to.name}`, text: `The chat with ${nameOf(chat)}` });
+  if (needsLook(chat, before)) ring(chat, waitKey, notReached(chat) ?? chat.preview?.body ?? "", world);
 }
 
 /** Timers of more than 24 days would go off at once. */

@@ -195,6 +195,7 @@ function claim(desk: Call["desk"], chat: string) {
   const { id, name, email } = desk.me;
   desk.note(chat, { type: "change", actor: email, action: "conversation.claim", detail: {} });
   delete desk.find(chat).hand_over;
+  delete desk.find(chat).offer;
   return desk.change(chat, { assignee: { id, name }, status: "open", urgent_since: null });
 }
 

@@ -105,6 +105,8 @@ export function changeOf(
     case "conversation.assign":
       if (!whom) return `${who} gave the chat back`;
       return whom === who ? `${who} took the chat` : `${who} gave the chat to ${whom}`;
+    case "conversation.pass_on":
+      return `${who} passed the chat on to ${(detail as { group: string }).group}`;
     case "conversation.end_wait":
       return `${who}: no answer needed`;
     case "conversation.send_now":

@@ -4,13 +4,14 @@ import { type KeyboardEvent, lazy, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
-import { useIsOffline } from "../../../app/network.ts";
+import { useMe } from "../../../app/session.ts";
 import { HAS_KEYBOARD, isTypingHeld, useAnswerField } from "../../../app/shortcuts.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Late, part } from "../../../ui/part.tsx";
 import { toastError, toastMissing } from "../../../ui/toast.tsx";
+import { useActions } from "../actions.ts";
 import { type Draft, type Kind, useDraft } from "../drafts.ts";
 import { Intake } from "../files/intake.tsx";
 import { Tray } from "../files/tray.tsx";
@@ -47,13 +48,15 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const picker = useRef<HTMLInputElement>(null);
   const [isRecording, setRecording] = useState(false);
   const hasFiles = isReply && chosen.forAnswer.length > 0;
-  const isOffline = useIsOffline();
+  const acceptOffer = useAcceptOffer(conversation);
   const left = BODY_MAX - text.trim().length;
 
   const write = (next: string) => {
     setText(next);
     box.current?.focus();
-    if (isReply && next && !next.startsWith("/")) engine.dispatch({ type: "typed", conversationId: id });
+    if (!isReply || !next || next.startsWith("/")) return;
+    engine.dispatch({ type: "typed", conversationId: id });
+    acceptOffer();
   };
   const replies = useQuickReplies(conversation, isReply ? text : null, write);
   const canSend =
@@ -170,6 +173,19 @@ function invitation(conversation: Conversation, isHeld: boolean): string {
   if (isHeld && HAS_KEYBOARD.matches) return `Click here to answer ${nameOf(conversation)}`;
   const way = conversation.visitor_left_at && nextWay(conversation);
   return ["Answer", firstName(conversation.name), way && `by ${way}`].filter(Boolean).join(" ");
+}
+
+/** Takes a chat that is offered to oneself, once for each offer. */
+function useAcceptOffer(conversation: Conversation): () => void {
+  const { offer } = conversation;
+  const me = useMe();
+  const { claim } = useActions();
+  const accepted = useRef("");
+  return () => {
+    if (offer?.to.id !== me.id || accepted.current === offer.until) return;
+    accepted.current = offer.until;
+    claim(conversation);
+  };
 }
 
 /** Notes are saved at once; one that was not saved stays where it was written. What is written next is for the customer. */

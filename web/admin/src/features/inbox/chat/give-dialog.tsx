@@ -6,6 +6,7 @@ import { usersQuery } from "../../../conversations/queries.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { PassOn } from "../../duty/pass-on.tsx";
 import { recipientsQuery } from "../../notifications/data.ts";
 import type { Recipient } from "../../notifications/types.ts";
 import { isTexted } from "../../notifications/way.ts";
@@ -63,6 +64,7 @@ export function GiveDialog({ conversation, actions, onClose }: Props) {
             </span>
           </button>
         ))}
+        <PassOn conversation={conversation} onClose={onClose} />
       </div>
     </Dialog>
   );

@@ -1,5 +1,5 @@
 /** Who the chat is with, where they are, and what can be done with it. */
-
+import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
@@ -10,6 +10,8 @@ import { useLive } from "../../../live/provider.tsx";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ago } from "../../../ui/when.ts";
+import { routingQuery } from "../../duty/data.ts";
+import { Offered } from "../../duty/offered.tsx";
 import { useNow } from "../clock.ts";
 import { isFocusLost } from "../focus.ts";
 import { waited } from "../time.ts";
@@ -76,7 +78,8 @@ function State({ conversation }: { conversation: Conversation }) {
   const isCopy = useLive(({ asOf }) => asOf !== null);
   const now = useNow();
   const me = useMe();
-  const { id, assignee, urgent_since } = conversation;
+  const { id, assignee, urgent_since, offer, group_id } = conversation;
+  const groups = useQuery({ ...routingQuery, enabled: !!group_id }).data?.routing.groups;
   const lookers = useLive(({ agents }) =>
     agents
       .filter((agent) => agent.looking_at === id && agent.id !== me.id)
@@ -86,13 +89,16 @@ function State({ conversation }: { conversation: Conversation }) {
   const keeper = assignee?.id === me.id ? null : keeperOf(conversation);
   const words = [
     keeper && `With ${keeper}`,
+    groups?.find((group) => group.id === group_id)?.name,
     whereabouts({ ...conversation, visitor_online: conversation.visitor_online && !isCopy }, now),
     lookers && `${lookers} ${lookers.includes(" and ") ? "are" : "is"} looking too`,
   ];
   return (
     <small>
       {urgent_since && <span className={styles.urgent}>Urgent</span>}
-      {(urgent_since ? " · " : "") + words.filter(Boolean).join(" · ")}
+      {urgent_since && offer && " · "}
+      {offer && <Offered offer={offer} />}
+      {(urgent_since || offer ? " · " : "") + words.filter(Boolean).join(" · ")}
     </small>
   );
 }

@@ -8,6 +8,7 @@ import { nameOf } from "../../../conversations/name.ts";
 import { waitingIn } from "../../../live/outbox.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Badge } from "../../../ui/badge.tsx";
+import { Offered } from "../../duty/offered.tsx";
 import { settingsQuery } from "../../notifications/data.ts";
 import { useNow } from "../clock.ts";
 import { useHasDraft } from "../drafts.ts";
@@ -123,6 +124,7 @@ function Marks({ conversation }: { conversation: Conversation }) {
           {keeper}
         </Badge>
       )}
+      {conversation.offer && <Offered offer={conversation.offer} />}
       {urgent_since && <Badge tone="bad">Urgent</Badge>}
     </>
   );

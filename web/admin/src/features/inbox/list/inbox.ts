@@ -2,8 +2,10 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { useSearch } from "@tanstack/react-router";
 import type { Conversation, FollowUp } from "../../../api/types.ts";
-import { ANSWERED, flat, sectionsOf, type View, waits } from "../../../conversations/lists.ts";
+import { useMe } from "../../../app/session.ts";
+import { ANSWERED, flat, NEED_ANSWER, sectionsOf, type View, waits } from "../../../conversations/lists.ts";
 import { countsQuery, followUpsQuery, listQuery } from "../../../conversations/queries.ts";
+import { waitingQuery } from "../../../live/announce.ts";
 import { useNow } from "../clock.ts";
 
 export interface Part {
@@ -35,8 +37,10 @@ export function useInbox(): Inbox {
     useInfiniteQuery({ ...listQuery(third?.filter ?? {}), enabled: third !== undefined }),
   ];
   const { data: counts } = useQuery(countsQuery);
+  const isDesk = !q && (view === "all" || view === "mine");
+  const offered = useOffered(isDesk || (!q && view === "nobodys"));
   // Whoever is answered between two answers of the server stands in both for a moment.
-  const seen = new Set<string>();
+  const seen = new Set(offered.conversations.map(({ id }) => id));
   const read = sections.map((section, index): Part => {
     const list = lists[index];
     const conversations = flat(list?.data, seen);
@@ -51,7 +55,7 @@ export function useInbox(): Inbox {
       },
     };
   });
-  const parts = useFollowUpsAmong(read, !q && (view === "all" || view === "mine"));
+  const parts = useFollowUpsAmong([offered, ...read], isDesk);
   const shown = lists.slice(0, sections.length);
   const loading = shown.some((list) => list.isPending);
   const failed = shown.find((list) => list.isError && !list.data);
@@ -64,6 +68,14 @@ export function useInbox(): Inbox {
     state: failed ? "failed" : loading ? "loading" : "ready",
     error: failed?.error ?? null,
   };
+}
+
+/** What is offered to oneself stands on top, also under "Mine", though it is nobody's yet. */
+function useOffered(isWanted: boolean): Part {
+  const me = useMe();
+  const waiting = flat(useInfiniteQuery(waitingQuery).data);
+  const conversations = waiting.filter(({ offer }) => isWanted && offer?.to.id === me.id);
+  return { title: NEED_ANSWER, conversations, hasMore: false, loadMore: () => {} };
 }
 
 /** What is due stands above the answered chats, the rest below. A customer who waits is never put off. */

@@ -1,0 +1,53 @@
+/** Among those whom a chat can be given to: the other groups. */
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { api, the } from "../../api/client.ts";
+import type { Conversation } from "../../api/types.ts";
+import { useMe } from "../../app/session.ts";
+import { learn } from "../../live/news.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { toast, toastError } from "../../ui/toast.tsx";
+import styles from "../inbox/chat/customer.module.css";
+import { routingQuery } from "./data.ts";
+import type { Group } from "./shifts.ts";
+
+export function PassOn({ conversation, onClose }: { conversation: Conversation; onClose: () => void }) {
+  const { id, group_id, status } = conversation;
+  const queries = useQueryClient();
+  const me = useMe();
+  const groups = useQuery(routingQuery).data?.routing.groups ?? [];
+  const { mutate } = useMutation({
+    mutationFn: (group: Group) =>
+      the<Conversation>(
+        api.POST("/api/v1/conversations/{id}/pass-on", {
+          params: { path: { id } },
+          body: { group_id: group.id },
+        }),
+      ),
+    onSuccess: (passed, { name }) => {
+      learn(queries, passed, me.id);
+      void queries.invalidateQueries({ queryKey: ["timeline", id] });
+      toast({ title: `Passed on to ${name}` });
+    },
+    onError: (error) => toastError("The chat could not be passed on", error),
+  });
+  if (!group_id || status === "closed") return null;
+  return groups
+    .filter((group) => group.id !== group_id)
+    .map((group) => (
+      <button
+        key={group.id}
+        type="button"
+        className={styles.choice}
+        onClick={() => {
+          mutate(group);
+          onClose();
+        }}
+      >
+        <Avatar name={group.name} />
+        <span>
+          <bdi>Pass on to {group.name}</bdi>
+          <small>They are told, and anybody can take it</small>
+        </span>
+      </button>
+    ));
+}
