@@ -29,9 +29,11 @@ function named(desk: Desk, wanted: unknown): Named | null {
 /** The person, or whom they have named. */
 function there(desk: Desk, id: string | undefined, at: number, asked: string[] = []): Named | null {
   if (!id || asked.includes(id)) return null;
-  const away = dutyOf(desk).absences.findLast(
-    ({ recipient, from, until }) => recipient.id === id && Date.parse(from) <= at && at < Date.parse(until),
-  );
+  const away = [...dutyOf(desk).absences]
+    .reverse()
+    .find(
+      ({ recipient, from, until }) => recipient.id === id && Date.parse(from) <= at && at < Date.parse(until),
+    );
   return away ? there(desk, away.instead?.id, at, [...asked, id]) : named(desk, id);
 }
 
@@ -88,7 +90,7 @@ export const DUTY = [
   }),
   route("POST", "/conversations/{id}/pass-on", ({ desk, params: { id = "" }, body }) => {
     const group = routingOf(desk).routing.groups.find((one) => one.id === body.group_id);
-    const detail = { group: group?.name };
+    const detail = { group: group?.name } as never;
     desk.note(id, { type: "change", actor: desk.me.email, action: "conversation.pass_on", detail });
     return ok(desk.change(id, { group_id: String(body.group_id), assignee: null, taker: null }));
   }),

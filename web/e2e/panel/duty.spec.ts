@@ -1,0 +1,156 @@
+/** Taking turns, being away, offers and groups. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import type { Desk } from "../fake/admin/desk.ts";
+import { dutyOf } from "../fake/admin/duty.ts";
+import { noticesOf } from "../fake/admin/notices.ts";
+import { routingOf } from "../fake/admin/routing.ts";
+import { listen, told } from "./alerts.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
+import { giveTo } from "./live-chat.ts";
+import { fill } from "./scene.ts";
+
+test.use({ timezoneId: "America/New_York" });
+
+const SATURDAY = Date.parse("2026-12-26T12:00-05:00");
+
+const groupOf = (name: string, members: string[]) => ({
+  id: randomUUID(),
+  name,
+  members,
+  pages: [],
+  words: [],
+});
+
+/** Ben has the week from 21 December; Dana, who is logged in, and Ana follow. */
+async function takeTurns(page: Page, desk: Desk) {
+  const notices = noticesOf(desk);
+  const ben = notices.recipient("Ben", "+14155552671");
+  const dana = notices.recipient("Dana", "+14155552672", { user_id: desk.me.id });
+  const ana = notices.recipient("Ana", "+14155552673");
+  const turns = { every: "week", since: "2026-12-21", at: "08:00" } as const;
+  routingOf(desk).routing.groups = [{ ...groupOf("Plumbers", [ben.id, dana.id, ana.id]), turns }];
+  dutyOf(desk).now = () => SATURDAY;
+  await page.clock.install({ time: SATURDAY });
+  return { ben, dana, ana, line: page.getByRole("list", { name: "On duty" }) };
+}
+
+test("one takes over until the turn ends, and the line follows turns and colleagues", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { ben, dana, ana, line } = await takeTurns(page, desk);
+  await page.goto(`${server.url}/inbox`);
+  await expect(line).toContainText("Ben is on duty until Monday 8:00 AM");
+  await line.getByRole("button", { name: "I take over" }).click();
+  await expect(page.getByLabel("Until")).toHaveValue("2026-12-28T08:00");
+  await page.getByLabel("Until").fill("2026-12-29T08:00");
+  await page.getByRole("button", { name: "Take over", exact: true }).click();
+  await expect(page.getByText("This turn ends Mon Dec 28, 8:00 AM")).toBeVisible();
+  await expectAccessible(page);
+  await page.getByLabel("Until").fill("2026-12-27T09:00");
+  await page.getByRole("button", { name: "Take over", exact: true }).click();
+  await expect(line).toContainText("You are on duty until tomorrow 9:00 AM");
+  await expect(line.getByRole("button", { name: "I am away…" })).toBeFocused();
+  expect(dutyOf(desk).absences).toMatchObject([{ recipient: { id: ben.id }, instead: { id: dana.id } }]);
+
+  await page.clock.fastForward("22:00:00");
+  await expect(line).toContainText("Ben is on duty until tomorrow 8:00 AM");
+  const span = { from: "2026-12-27T14:00:00Z", until: "2026-12-27T22:00:00Z" };
+  for (const recipient of [ben, dana, ana])
+    dutyOf(desk).absences.push({ id: randomUUID(), recipient, ...span });
+  await page.clock.fastForward("01:01");
+  await expect(line).toContainText("Nobody is on duty until 5:00 PM: all are away");
+});
+
+test("a week away is swapped, shown in the weeks, and taken back", async ({ page, server, desk }) => {
+  const { line } = await takeTurns(page, desk);
+  await page.goto(`${server.url}/inbox`);
+  await line.getByRole("button", { name: "Ben is on duty" }).click();
+  await page.getByRole("button", { name: "I am away…" }).click();
+  const away = page.getByRole("dialog", { name: "Away", exact: true });
+  await away.getByLabel("First day").fill("2026-12-28");
+  await away.getByLabel("Last day").fill("2027-01-03");
+  await away.getByLabel("Instead").selectOption("Ana");
+  await expect(away).toContainText("Back Mon Jan 4, 8:00 AM.");
+  await away.getByRole("button", { name: "Save" }).click();
+  await expect(away).toContainText("In return, you take Ana's week from Jan 4?");
+  await away.getByRole("button", { name: "Swap", exact: true }).click();
+  const swapped = ["Dec 28 – Jan 4 Ana (for Dana, away)", "Jan 4 – Jan 11 Dana (for Ana, away)"];
+  await expect(away.getByRole("listitem")).toHaveText(swapped);
+  await away.getByRole("button", { name: "Done" }).click();
+  await expect(line.getByRole("button", { name: "Ben is on duty" })).toBeFocused();
+
+  await page.keyboard.press("Enter");
+  const weeks = page.getByRole("region", { name: "On duty" }).getByRole("listitem");
+  await expect(weeks).toContainText(["Now – Dec 28 Ben", ...swapped, "Feb 1 – Feb 8 Ben"]);
+  await expectAccessible(page);
+  await page.getByRole("button", { name: "Remove (Dana" }).click();
+  await expect(weeks.nth(1)).toHaveText("Dec 28 – Jan 4 Dana");
+});
+
+test("without turns Live Chat shows nothing of them, and a colleague's illness can be entered", async ({
+  page,
+  server,
+  desk,
+}) => {
+  await takeTurns(page, desk);
+  routingOf(desk).routing.groups = [];
+  await page.goto(`${server.url}/inbox`);
+  await page.getByRole("button", { name: "Dana Whitfield, Available" }).click();
+  await page.getByRole("menuitem", { name: "Away for longer…" }).click();
+  await page.getByLabel("Who", { exact: true }).selectOption("Ben");
+  await expect(page.getByLabel("Instead")).toHaveCount(0);
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Ben is away until Sun Dec 27, 12:00 AM. No turn changes.")).toBeVisible();
+  await expect(page.getByText("on duty")).toHaveCount(0);
+});
+
+test("an offer rings, stands on top, goes on, and is taken by the first letter", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const { maria } = fill(desk);
+  const nora = desk.begins("Nora", "Is anybody there?", { minutesAgo: 2, seen_by_agent: 1 }).id;
+  const offerTo = ({ id, name }: Desk["colleague"]) => ({
+    offer: { to: { id, name }, until: new Date(Date.now() + 120_000).toISOString() },
+  });
+  const claims: string[] = [];
+  page.on("request", (request) => request.url().endsWith("/claim") && claims.push(request.url()));
+  await listen(context, "granted");
+  await page.goto(`${server.url}/inbox`);
+  const rows = page.getByRole("region", { name: "Chats" }).getByRole("link");
+  await expect(rows.first()).toContainText("Maria");
+  await expect.poll(() => desk.live.connections).toBe(1);
+
+  desk.change(nora, offerTo(desk.me));
+  await expect(rows.first()).toContainText(/Nora.*For you · 1:\d\d/);
+  await expect.poll(() => told(page)).toEqual(["Nora: For you: the chat with Nora", "sound"]);
+  desk.change(nora, offerTo(desk.colleague));
+  await expect(page.getByRole("dialog", { name: "Went on to Luis Ortega" })).toBeVisible();
+  await expect(rows.filter({ hasText: "Nora" })).toContainText("Offered to Luis");
+
+  await page.getByRole("button", { name: "Mine" }).click();
+  desk.change(maria, offerTo(desk.me));
+  await rows.filter({ hasText: "Maria" }).click();
+  await expect(chatOf(page).locator("header")).toContainText("Urgent · For you");
+  await page.getByRole("textbox", { name: "Answer" }).pressSequentially("Coming");
+  await expect(chatOf(page).locator("header")).not.toContainText("For you");
+  expect(desk.find(maria).assignee?.id).toBe(desk.me.id);
+  expect(claims).toHaveLength(1);
+});
+
+test("a chat names its group, and is passed on to another", async ({ page, server, desk }) => {
+  const { tom } = fill(desk);
+  const plumbers = groupOf("Plumbers", []);
+  routingOf(desk).routing.groups = [plumbers, groupOf("Electricians", [])];
+  desk.change(tom, { group_id: plumbers.id });
+  await page.goto(`${server.url}/inbox/${tom}`);
+  await expect(chatOf(page).locator("header")).toContainText("With Luis Ortega · Plumbers");
+  await giveTo(page, "Pass on to Electricians");
+  await expect(chatOf(page).locator("header small")).toHaveText(/^Electricians/);
+  await expect(chatOf(page)).toContainText("Dana Whitfield passed the chat on to Electricians");
+});
