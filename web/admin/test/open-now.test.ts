@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { dateAfter } from "../src/features/business/holidays.ts";
 import { type Hours, usualHours } from "../src/features/business/hours.ts";
 import { inWords, openNow } from "../src/features/business/open-now.ts";
 
@@ -23,6 +24,13 @@ test.each([
 test("on a holiday no time begins", () => {
   const closed = { ...hours, holidays: ["2026-11-23", "2026-11-24"] };
   expect(words("2026-11-23T15:00:00Z", closed)).toBe("Closed now. Opens Wednesday at 09:00");
+});
+
+test("from a week on, the date is given", () => {
+  vi.stubGlobal("navigator", { language: "en-GB" });
+  const closed = { ...usual, holidays: Array.from({ length: 9 }, (_, day) => dateAfter("2026-12-28", day)) };
+  expect(words("2026-12-30T15:00:00Z", closed)).toBe("Closed now. Opens 6 January at 09:00");
+  expect(words("2026-12-31T15:00:00Z", closed)).toBe("Closed now. Opens Wednesday at 09:00");
 });
 
 test("times that touch are one", () => {

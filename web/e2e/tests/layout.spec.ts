@@ -197,7 +197,7 @@ test("the hours are shown in the visitor's words", async ({ page, server, visito
   server.chat.info = { ...server.chat.info, open: false, open_again_at: "2030-01-07T08:00:00Z" };
   await page.goto(`${server.url}/demo`);
   await visitor.open();
-  await expect(page.locator(".who")).toContainText(/Back Monday/);
+  await expect(page.locator(".who")).toContainText(/Back January 7, 8:00.AM/);
   await expect(page.locator(".notice")).toHaveText("We're away right now.");
 });
 

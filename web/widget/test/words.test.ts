@@ -49,4 +49,7 @@ test("the hour of return names the day unless it is today", () => {
   expect(backAt(at(0), en, "en")).toMatch(/^Back 8:00\sAM$/);
   expect(backAt(at(1), en, "en")).toMatch(/^Back tomorrow 8:00\sAM$/);
   expect(backAt(at(3), en, "en")).toMatch(/^Back \w+day 8:00\sAM$/);
+  expect(backAt(at(6), en, "en")).toMatch(/^Back \w+day 8:00\sAM$/);
+  expect(backAt(at(7), en, "en")).toMatch(/^Back [A-Z]\w+ \d+, 8:00\sAM$/);
+  expect(backAt(at(11), en, "de")).toMatch(/ \d+\. \p{L}+, 0?8:00$/u);
 });

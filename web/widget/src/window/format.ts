@@ -24,15 +24,16 @@ export function day(at: Date, now: Date, locale: string): string {
   return at.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long" });
 }
 
-/** When somebody is there again: the time alone if that is today. */
+/** When somebody is there again: the time alone if that is today, the date from a week on. */
 export function backAt(iso: string, words: Words, locale: string): string {
   const at = new Date(iso);
   const now = new Date();
   const time = clock(at, locale);
   const days = daysBetween(now, at);
   if (days === 0) return fill(words.backAt, time);
-  const name = days === 1 ? day(at, now, locale) : at.toLocaleDateString(locale, { weekday: "long" });
-  return fill(words.backAt, `${name} ${time}`);
+  const date = days < 7 ? ({ weekday: "long" } as const) : ({ day: "numeric", month: "long" } as const);
+  const name = days === 1 ? day(at, now, locale) : at.toLocaleDateString(locale, date);
+  return fill(words.backAt, `${name}${days < 7 ? "" : ","} ${time}`);
 }
 
 const midnight = (at: Date) => new Date(at).setHours(0, 0, 0, 0);

@@ -1,11 +1,12 @@
 /** Whether the company is open at an instant, and when that changes: the answer to "did I set this right?". */
+import { locale } from "../../ui/locale.ts";
 import { dateAfter, weekdayOf } from "./holidays.ts";
 import { DAYS, type Day, dayName, fieldClock, type Hours, span } from "./hours.ts";
 
 export interface OpenNow {
   open: boolean;
-  /** When it changes, as local time: `{ day: "monday", time: "08:00", inDays: 1 }`. */
-  next: { day: Day; time: string; inDays: number } | null;
+  /** When it changes, as local time: `{ day: "monday", date: "2026-11-23", time: "08:00", inDays: 1 }`. */
+  next: { day: Day; date: string; time: string; inDays: number } | null;
 }
 
 const DAY_MIN = 24 * 60;
@@ -17,11 +18,11 @@ export function openNow(hours: Hours, at: Date): OpenNow {
   const current = spans.find(({ begin, end }) => begin <= minute && minute < end);
   if (!current) {
     const later = spans.map(({ begin }) => begin).filter((begin) => begin > minute);
-    return { open: false, next: placeOf(Math.min(...later), weekday) };
+    return { open: false, next: placeOf(Math.min(...later), date) };
   }
   let { end } = current;
   for (const { begin, end: further } of spans) if (begin <= end && further > end) end = further;
-  return { open: true, next: placeOf(end, weekday) };
+  return { open: true, next: placeOf(end, date) };
 }
 
 /** Every slot from yesterday on, in minutes since today began, in their order. */
@@ -37,12 +38,13 @@ function spansAround(hours: Hours, today: string, weekday: number): { begin: num
   return spans.sort((a, b) => a.begin - b.begin);
 }
 
-function placeOf(minute: number, weekday: number): OpenNow["next"] {
+function placeOf(minute: number, today: string): OpenNow["next"] {
   if (!Number.isFinite(minute) || minute >= LOOK_AHEAD_DAYS * DAY_MIN) return null;
   const inDays = Math.floor(minute / DAY_MIN);
   const rest = minute - inDays * DAY_MIN;
   const time = `${String(Math.floor(rest / 60)).padStart(2, "0")}:${String(rest % 60).padStart(2, "0")}`;
-  return { day: dayAt(weekday + inDays), time, inDays };
+  const date = dateAfter(today, inDays);
+  return { day: dayAt(weekdayOf(date)), date, time, inDays };
 }
 
 function dayAt(index: number): Day {
@@ -74,8 +76,9 @@ export function inWords({ open, next }: OpenNow, clock: (time: string) => string
     : `Closed now. Opens ${dayWord(next, "today at ")}${time}`;
 }
 
-function dayWord({ day, inDays }: NonNullable<OpenNow["next"]>, today: string): string {
+function dayWord({ day, date, inDays }: NonNullable<OpenNow["next"]>, today: string): string {
   if (inDays === 0) return today;
   if (inDays === 1) return "tomorrow at ";
-  return `${dayName(day)} at `;
+  if (inDays < 7) return `${dayName(day)} at `;
+  return `${new Date(date).toLocaleDateString(locale(), { day: "numeric", month: "long", timeZone: "UTC" })} at `;
 }
