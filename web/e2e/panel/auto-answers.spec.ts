@@ -1,5 +1,6 @@
 /** Automatic answers: in a chat, and as the owner words them. */
 import { autoAnswersOf } from "../fake/admin/auto-answers.ts";
+import { officeOf } from "../fake/admin/office.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
@@ -36,4 +37,35 @@ test("are switched off, reworded, and made standard again", async ({ page, serve
   await save.click();
   await expect(card).toContainText("We are being texted now");
   expect(autoAnswersOf(desk).urgent.texts).toEqual({});
+});
+
+test("what is never said or left out is pointed out", async ({ page, server, desk }) => {
+  officeOf(desk).settings.opening_hours = null;
+  await page.goto(`${server.url}/hours`);
+  const card = page.getByRole("region", { name: "Automatic answers" });
+  await expect(card).toContainText("never said, since there are no opening hours");
+  await expect(card).not.toContainText("will be answered");
+  await card.getByRole("link", { name: "Set it under Chat window" }).click();
+  await expect(page.getByLabel("Phone number for emergencies")).toBeVisible();
+});
+
+test("a colleague's words are shown before they are replaced", async ({ page, context, server, desk }) => {
+  const other = await context.newPage();
+  for (const one of [page, other]) {
+    await one.goto(`${server.url}/hours`);
+    await one.getByRole("button", { name: "Change… In an emergency" }).click();
+  }
+  await other.getByLabel("English").fill("Theirs.");
+  await other.getByLabel("German").fill("Ihres.");
+  await other.getByRole("dialog").getByRole("button", { name: "Save" }).click();
+  await expect(other.getByRole("dialog")).toBeHidden();
+
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("English").fill("Mine.");
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await expect(dialog).toContainText(/Somebody else saved.*Theirs/);
+  expect(autoAnswersOf(desk).urgent.texts.en).toBe("Theirs.");
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await expect(dialog).toBeHidden();
+  expect(autoAnswersOf(desk).urgent.texts).toEqual({ en: "Mine.", de: "Ihres." });
 });

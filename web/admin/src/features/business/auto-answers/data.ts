@@ -33,5 +33,6 @@ export function useChange() {
     mutationFn: async (change: (known: AutoAnswers) => AutoAnswers) =>
       the<AutoAnswers>(api.PUT("/api/v1/auto-answers", { body: change(await read()) })),
     onSuccess: (stored) => queries.setQueryData(autoAnswersQuery.queryKey, stored),
+    onError: () => void queries.invalidateQueries({ queryKey: autoAnswersQuery.queryKey }),
   });
 }

@@ -9,6 +9,7 @@ import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
 import { toastError } from "../../../ui/toast.tsx";
 import { type AutoAnswers, autoAnswersQuery, type Kind, LANGUAGES, TITLES, useChange } from "./data.ts";
+import { NoPhone } from "./no-phone.tsx";
 import styles from "./section.module.css";
 import { TextsForm } from "./texts-form.tsx";
 
@@ -24,7 +25,7 @@ export function AutoAnswersSection({ settings, canWrite }: Props) {
     if (settings.version > 0) void refetch({ cancelRefetch: false });
   }, [settings.version, refetch]);
   const hints: Record<Kind, string> = {
-    closed: settings.opening_hours ? "When a customer begins to wait." : "Only with opening hours.",
+    closed: "When a customer begins to wait.",
     urgent: "As soon as a phone is alerted.",
     late: `After ${answers?.late_after_min} minutes while you are open, 5 in an emergency.`,
   };
@@ -32,9 +33,17 @@ export function AutoAnswersSection({ settings, canWrite }: Props) {
     <Section title="Automatic answers" anchor="automatic" text="The customer still waits for yours.">
       {error && !answers && <Notice kind="bad">{error.message}</Notice>}
       <div className={styles.answers}>
+        <NoPhone />
         {answers &&
           (["closed", "urgent", "late"] as const).map((kind) => (
-            <Answer key={kind} kind={kind} hint={hints[kind]} answers={answers} canWrite={canWrite} />
+            <Answer
+              key={kind}
+              kind={kind}
+              hint={hints[kind]}
+              answers={answers}
+              canWrite={canWrite}
+              isNeverSaid={kind === "closed" && !settings.opening_hours}
+            />
           ))}
       </div>
     </Section>
@@ -46,9 +55,10 @@ interface AnswerProps {
   hint: string;
   answers: AutoAnswers;
   canWrite: boolean;
+  isNeverSaid: boolean;
 }
 
-function Answer({ kind, hint, answers, canWrite }: AnswerProps) {
+function Answer({ kind, hint, answers, canWrite, isNeverSaid }: AnswerProps) {
   const [isOpen, setOpen] = useState(false);
   const change = useChange();
   const { on, texts, reads_now } = answers[kind];
@@ -59,12 +69,16 @@ function Answer({ kind, hint, answers, canWrite }: AnswerProps) {
       onError: (error) => toastError("That was not saved", error),
     });
   return (
-    <div>
+    <div className={styles.answer}>
       <Switch label={TITLES[kind]} hint={hint} checked={on} disabled={!canWrite} onChange={turn} />
-      <p className={styles.reads} dir="auto">
-        {reads_now?.[language]}
-      </p>
-      {texts[language] && unchanged.length > 0 && (
+      {isNeverSaid ? (
+        <p className={styles.note}>This is never said, since there are no opening hours.</p>
+      ) : (
+        <p className={styles.reads} dir="auto">
+          {reads_now?.[language]}
+        </p>
+      )}
+      {!isNeverSaid && texts[language] && unchanged.length > 0 && (
         <p className={styles.note}>
           Customers who write in {new Intl.ListFormat("en", { type: "disjunction" }).format(unchanged)} still
           read the standard text.

@@ -7,9 +7,11 @@ import { showFault } from "../../../ui/faults.ts";
 import { TextArea, TextField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { type AutoAnswers, type Kind, LANGUAGES, useChange } from "./data.ts";
+import { NoPhone } from "./no-phone.tsx";
+import { Reworded, reworded, type Texts, textsOf } from "./rewording.ts";
 import styles from "./section.module.css";
 
-const PHONE = "{phone} becomes your number for emergencies. Without one, its sentence is left out.";
+const PHONE = "{phone} becomes your number for emergencies.";
 const HELP: Readonly<Record<Kind, string>> = {
   closed: `{opens} becomes “tomorrow at 08:00”. ${PHONE}`,
   urgent: `The first sentence is left out if nobody could be alerted, so put advice after it. ${PHONE}`,
@@ -23,8 +25,10 @@ interface Props {
 }
 
 export function TextsForm({ kind, answers, onClose }: Props) {
-  const { standard = {}, texts: own } = answers[kind];
-  const [typed, setTyped] = useState({ ...standard, ...own });
+  const [began] = useState(answers);
+  const [typed, setTyped] = useState(textsOf(began[kind]));
+  // What a colleague saved meanwhile. Once it was shown, saving replaces it.
+  const [theirs, setTheirs] = useState<Texts>({});
   const [minutes, setMinutes] = useState(String(answers.late_after_min));
   const change = useChange();
 
@@ -33,13 +37,23 @@ export function TextsForm({ kind, answers, onClose }: Props) {
     // React hands it on to the page's form, although the dialog is drawn elsewhere.
     event.stopPropagation();
     const form = event.currentTarget;
-    const trimmed = Object.entries(typed).map(([tag, text]) => [tag, text.trim()] as const);
-    const texts = Object.fromEntries(trimmed.filter(([tag, text]) => text && text !== standard[tag]));
-    const after = kind === "late" && { late_after_min: Number.parseInt(minutes, 10) || 0 };
-    change.mutate((known) => ({ ...known, ...after, [kind]: { ...known[kind], texts } }), {
-      onSuccess: onClose,
-      onError: () => showFault(form),
-    });
+    const isMoved = minutes !== String(began.late_after_min);
+    const after = isMoved && { late_after_min: Number.parseInt(minutes, 10) || 0 };
+    const seen = { ...textsOf(began[kind]), ...theirs };
+    change.mutate(
+      (known) => ({
+        ...known,
+        ...after,
+        [kind]: { ...known[kind], texts: reworded(known[kind], seen, typed) },
+      }),
+      {
+        onSuccess: onClose,
+        onError: (error) => {
+          if (error instanceof Reworded) setTheirs({ ...theirs, ...error.theirs });
+          showFault(form);
+        },
+      },
+    );
   };
   const refused: Problem["fields"] = Problem.is(change.error) ? change.error.fields : {};
   return (
@@ -48,6 +62,7 @@ export function TextsForm({ kind, answers, onClose }: Props) {
         <Notice kind="bad">{change.error.message}</Notice>
       )}
       <p className={styles.note}>{HELP[kind]}</p>
+      <NoPhone inNewTab />
       {kind === "late" && (
         <TextField
           label="After how many minutes"
@@ -65,12 +80,16 @@ export function TextsForm({ kind, answers, onClose }: Props) {
           dir="auto"
           rows={3}
           value={typed[tag] ?? ""}
-          error={refused[`${kind}/texts/${tag}`]}
+          error={
+            refused[`${kind}/texts/${tag}`] ??
+            (theirs[tag] &&
+              `Somebody else saved “\u2068${theirs[tag]}\u2069”. Save again to replace it, or cancel to keep it.`)
+          }
           onChange={({ target }) => setTyped({ ...typed, [tag]: target.value })}
         />
       ))}
       <DialogActions>
-        <Button look="quiet" onClick={() => setTyped({ ...standard })}>
+        <Button look="quiet" onClick={() => setTyped({ ...began[kind].standard })}>
           Standard text
         </Button>
         <Button onClick={onClose}>Cancel</Button>

@@ -1,0 +1,21 @@
+/** Says what customers do not read while there is no number for emergencies. */
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
+import { Notice } from "../../../ui/notice.tsx";
+import { siteQuery } from "../../website/queries.ts";
+
+/** `inNewTab`: so that what is being typed stays. */
+export function NoPhone({ inNewTab = false }: { inNewTab?: boolean }) {
+  const { data: site } = useQuery(siteQuery);
+  if (!site || site.emergency_phone) return null;
+  return (
+    <Notice>
+      <p>
+        There is no phone number for emergencies, so a sentence with {"{phone}"} is left out.{" "}
+        <Link to="/website" hash="beginning" target={inNewTab ? "_blank" : "_self"}>
+          Set it under Chat window{inNewTab && " (new tab)"}
+        </Link>
+      </p>
+    </Notice>
+  );
+}

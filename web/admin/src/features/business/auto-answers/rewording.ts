@@ -1,0 +1,29 @@
+/** Two people reword one answer at once: only the same language is asked about. */
+import { type AutoAnswers, type Kind, LANGUAGES } from "./data.ts";
+
+type Answer = AutoAnswers[Kind];
+
+/** By language. */
+export type Texts = Readonly<Record<string, string>>;
+
+export class Reworded extends Error {
+  constructor(readonly theirs: Texts) {
+    super("Somebody else has reworded this meanwhile. Their words stand under yours. Nothing is saved yet.");
+    this.name = "Reworded";
+  }
+}
+
+export const textsOf = ({ standard, texts }: Answer): Texts => ({ ...standard, ...texts });
+
+/** The own texts to store: those that are stored, with the languages that were changed since `began`. */
+export function reworded(stored: Answer, began: Texts, typed: Texts): Texts {
+  const { standard = {} } = stored;
+  const theirs = textsOf(stored);
+  const mine = (tag: string) => typed[tag]?.trim() || standard[tag];
+  const changed = Object.keys(LANGUAGES).filter((tag) => mine(tag) !== began[tag]);
+  const clashes = changed.filter((tag) => theirs[tag] !== began[tag] && theirs[tag] !== mine(tag));
+  if (clashes.length > 0)
+    throw new Reworded(Object.fromEntries(clashes.map((tag) => [tag, theirs[tag] ?? ""])));
+  const all = { ...stored.texts, ...Object.fromEntries(changed.map((tag) => [tag, mine(tag) ?? ""])) };
+  return Object.fromEntries(Object.entries(all).filter(([tag, text]) => text && text !== standard[tag]));
+}
