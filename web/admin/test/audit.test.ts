@@ -183,3 +183,27 @@ test("who is told is said in the words of its tab, also from and to how it is at
     /^Dana entered that Lena is away from .* until .*, and Ben stands in$/,
   );
 });
+
+test("an automatic answer is named, with what became of it", () => {
+  const standard = { on: true, texts: {} };
+  const saved = (change: object) =>
+    line("auto_answers.update", {
+      closed: standard,
+      urgent: standard,
+      late: standard,
+      late_after_min: 10,
+      ...change,
+    });
+  const first = saved({ urgent: { on: true, texts: { de: "Wir kommen." } } });
+  expect(said(saved({ late: { on: false, texts: {} }, late_after_min: 20 }), first)).toEqual([
+    "Dana set the automatic answer “In an emergency” in German to the standard text",
+    "Dana switched off the automatic answer “When nobody has answered”",
+    "Dana set the automatic answer “When nobody has answered” to come after 20 minutes",
+    "Dana set the automatic answer “In an emergency” in German to “Wir kommen.”",
+  ]);
+});
+
+test("a key that was pressed in a call is told as such", () => {
+  const pressed = line("conversation.claim", {}, { actor: "Sam (by call)", actor_id: null });
+  expect(rows(pressed)).toMatchObject([{ who: "Sam", how: "By a call" }]);
+});

@@ -1,5 +1,6 @@
 /** What each action of the server is in words. They go on after the person's name. */
 import { fileIn } from "../inbox/words.ts";
+import { autoAnswers } from "./auto-answers.ts";
 import { changeIn, parts, type Tellers } from "./differences.ts";
 import type { Line, Names } from "./names.ts";
 import { quickReplies } from "./quick-replies.ts";
@@ -117,6 +118,6 @@ export const ACTIONS: Readonly<Record<string, Action>> = {
   ...TEXTS,
   ...CHATS,
   ...ROUTING,
-  "auto_answers.update": () => [say`changed the automatic answers`],
+  "auto_answers.update": autoAnswers,
   "quick_replies.update": quickReplies,
 };

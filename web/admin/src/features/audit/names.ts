@@ -36,10 +36,10 @@ const NO_PERSON = {
   "the command line": "Whoever runs the server",
 };
 
-const WAYS = { "SMS link": "By the link in a text", SMS: "By text" };
+const WAYS = { "SMS link": "By the link in a text", SMS: "By text", call: "By a call" };
 
 export function actorOf({ actor, actor_id }: Line, names: Names): { who: string; how?: string | undefined } {
-  const [, name, way] = /^(.*) \(by (SMS link|SMS)\)$/s.exec(actor) ?? [];
+  const [, name, way] = /^(.*) \(by (SMS link|SMS|call)\)$/s.exec(actor) ?? [];
   if (name && !actor_id) return { who: name, how: lookUp(WAYS, way) };
   return { who: names.get(`user:${actor_id}`) ?? names.get(actor) ?? lookUp(NO_PERSON, actor) ?? actor };
 }
