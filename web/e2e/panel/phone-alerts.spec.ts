@@ -114,6 +114,13 @@ test("a phone that blocks alerts is no device any more, and is told where to all
   await expect.poll(() => alertsOf(desk).devices).toEqual([]);
 });
 
+test("with texts off, nothing is promised before alerts are set up", async ({ page, server, desk }) => {
+  officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
+  await page.goto(`${server.url}/phone`);
+  await expect(page.getByText("Texts are switched off for the whole company")).toBeVisible();
+  await expect(page.getByRole("main")).not.toContainText(/keep getting texts|Then it rings|always ring/);
+});
+
 test("nothing is said to ring while texts and alerts are switched off", async ({ page, server, desk }) => {
   await switchOn(page, server);
   await expect(page.getByText("All of them ring.")).toBeVisible();

@@ -9,17 +9,22 @@ import { Section } from "../../ui/section.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { inHours } from "../inbox/time.ts";
 import { type OwnHours, OwnHoursField } from "../notifications/recipients/own-hours.tsx";
+import { useAreTextsOff } from "./data.ts";
 import styles from "./page.module.css";
 
-const MEANING =
-  "While you are away, you get no alerts or texts about ordinary chats, unless nobody else would be told. Emergencies always ring.";
+function useMeaning(): string {
+  return useAreTextsOff()
+    ? "This counts once texts are switched on again."
+    : "While you are away, you get no alerts or texts about ordinary chats, unless nobody else would be told. Emergencies always ring.";
+}
 
 /** `hours`: null for somebody without a number. */
 export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed: boolean }) {
   const { state, choices } = useAvailability();
   const isOffline = useIsOffline();
+  const meaning = useMeaning();
   return (
-    <Section title="When I want to be left alone" anchor="alone" text={MEANING}>
+    <Section title="When I want to be left alone" anchor="alone" text={meaning}>
       <div className={styles.stack}>
         <p role="status">Now: {state}</p>
         <div className={styles.buttons}>
@@ -41,6 +46,7 @@ export function AwayQuestion() {
     select: ({ searchStr }) => new URLSearchParams(searchStr).get("away") === "2h",
   });
   const navigate = useNavigate();
+  const meaning = useMeaning();
   const { change } = useAvailability();
   const close = () => void navigate({ to: "/phone", replace: true });
   const onSuccess = () => {
@@ -49,7 +55,7 @@ export function AwayQuestion() {
   };
   return (
     <Dialog open={isAsked} onOpenChange={(open) => !open && close()} title="Away for 2 hours?">
-      <p>{MEANING}</p>
+      <p>{meaning}</p>
       <DialogActions>
         <Button onClick={close}>Cancel</Button>
         <Button

@@ -7,7 +7,7 @@ import { Kept } from "../../app/kept.ts";
 import { useMe } from "../../app/session.ts";
 import { Button, buttonClass, IconButton } from "../../ui/button.tsx";
 import styles from "./card.module.css";
-import { alertsQuery, thisDevice } from "./data.ts";
+import { alertsQuery, thisDevice, useAreTextsOff } from "./data.ts";
 import { useHere } from "./here.ts";
 import { InstallHelp, useInstall } from "./install.tsx";
 import { isInstalled, platform } from "./platform.ts";
@@ -28,7 +28,9 @@ export default function AppCard() {
   };
   const install = useInstall(() => close(Date.now() + MONTH_MS));
   const { here, wish } = useHere(useMe().id);
-  const isWanted = !isClosed && platform() !== "computer" && (here !== "off" || wish?.wasLost === true);
+  const areTextsOff = useAreTextsOff();
+  const isWanted =
+    !isClosed && !areTextsOff && platform() !== "computer" && (here !== "off" || wish?.wasLost === true);
   const { data: alerts } = useQuery({ ...alertsQuery, enabled: isWanted || wish?.on === true });
   if (alerts?.public_key && thisDevice(alerts)?.failing_since && platform() !== "computer")
     return <Refused />;

@@ -19,9 +19,12 @@ export const readAlertsAgain = () => queries.invalidateQueries({ queryKey: alert
 
 export const thisDevice = ({ devices }: Alerts) => devices.find(({ current }) => current);
 
+/** Whether texts, and alerts with them, are switched off for the whole company. */
+export const useAreTextsOff = () => useQuery(settingsQuery).data?.enabled === false;
+
 /** Whether none of this person's devices rings, however well it is set up. */
 export function useIsSilent({ recipient }: Alerts): boolean {
-  return useQuery(settingsQuery).data?.enabled === false || !recipient?.verified;
+  return useAreTextsOff() || !recipient?.verified;
 }
 
 export function useEditAlerts() {

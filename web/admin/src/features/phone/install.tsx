@@ -2,6 +2,7 @@
 import { useEffect, useState } from "react";
 import { installing } from "../../app/install.ts";
 import { CopyButton } from "../../ui/copy.tsx";
+import { useAreTextsOff } from "./data.ts";
 import type { Platform } from "./platform.ts";
 import styles from "./steps.module.css";
 
@@ -33,11 +34,12 @@ export function useInstall(onRefused?: () => void): Install {
 }
 
 export function InstallHelp({ platform, install }: { platform: Platform; install: Install }) {
+  const areTextsOff = useAreTextsOff();
   switch (platform) {
     case "iphone":
       return <InSafari />;
     case "iphone-too-old":
-      return <p>This iPhone is too old for alerts. You keep getting texts.</p>;
+      return <p>This iPhone is too old for alerts.{!areTextsOff && " You keep getting texts."}</p>;
     case "iphone-in-app":
     case "android-in-app":
       return (

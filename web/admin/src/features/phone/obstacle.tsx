@@ -9,7 +9,7 @@ import { toastError } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/data.ts";
 import { useEdit } from "../notifications/recipients/changes.ts";
 import { readable } from "../notifications/words.ts";
-import { type Alerts, readAlertsAgain, thisDevice } from "./data.ts";
+import { type Alerts, readAlertsAgain, thisDevice, useAreTextsOff } from "./data.ts";
 import styles from "./page.module.css";
 
 const PEOPLE = (
@@ -21,6 +21,22 @@ const PEOPLE = (
 export function Obstacle({ alerts }: { alerts: Alerts }) {
   const { public_key, off_because, recipient } = alerts;
   const isAdmin = useMe().role === "admin";
+  if (useAreTextsOff())
+    return (
+      <Notice kind="warning">
+        <p>
+          Texts are switched off for the whole company, so nothing rings when a customer writes, not even in
+          an emergency.{" "}
+          {isAdmin ? (
+            <>
+              Switch them on under <Link to="/notifications">Mobile Notifications</Link>.
+            </>
+          ) : (
+            "Ask an administrator to switch them on."
+          )}
+        </p>
+      </Notice>
+    );
   if (!public_key)
     return (
       <div>

@@ -17,7 +17,7 @@ import { nightsOf } from "../notifications/settings/nights.ts";
 import type { QuietHours } from "../notifications/types.ts";
 import { QrCode } from "../profile/qr-code.tsx";
 import { AwayQuestion, LeftAlone } from "./alone.tsx";
-import { type Alerts, alertsQuery, useEditAlerts } from "./data.ts";
+import { type Alerts, alertsQuery, useAreTextsOff, useEditAlerts } from "./data.ts";
 import { Devices } from "./devices.tsx";
 import { phoneAddress } from "./install.tsx";
 import { Limits } from "./limits.tsx";
@@ -57,6 +57,7 @@ function Settings({ alerts }: { alerts: Alerts }) {
   const { hours, isChanged, undo, save, form, errorOf, trouble } = useQuietHours(
     alerts.recipient?.quiet_hours ?? null,
   );
+  const areTextsOff = useAreTextsOff();
   return (
     <form className={styles.whole} {...form}>
       <Obstacle alerts={alerts} />
@@ -67,7 +68,7 @@ function Settings({ alerts }: { alerts: Alerts }) {
           {alerts.public_key && <Devices alerts={alerts} />}
           <LeftAlone hours={alerts.recipient ? hours : null} pressed={errorOf("hours") !== undefined} />
         </div>
-        <Limits number={alerts.company_number} />
+        {!areTextsOff && <Limits number={alerts.company_number} />}
       </div>
       <SaveBar
         changed={isChanged ? ["Quiet hours"] : []}
@@ -103,11 +104,12 @@ function useQuietHours(stored: QuietHours | null) {
 }
 
 function Scan() {
+  const promise = useAreTextsOff() ? "" : " Then it rings when a customer writes.";
   return (
     <Section
       title="Scan this with your phone"
       anchor="scan"
-      text="This page opens there, and helps you put Deskbell on the home screen. Then it rings when a customer writes."
+      text={`This page opens there, and helps you put Deskbell on the home screen.${promise}`}
     >
       {/^(localhost|127\.|\[::1\])/.test(location.hostname) && (
         <Notice kind="warning">

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { isFocusLost } from "../inbox/focus.ts";
-import { type Alerts, thisDevice, useIsSilent } from "./data.ts";
+import { type Alerts, thisDevice, useAreTextsOff, useIsSilent } from "./data.ts";
 import { switchOff, switchOn } from "./device.ts";
 import { type Here, useHere } from "./here.ts";
 import { type Install, InstallHelp, useInstall } from "./install.tsx";
@@ -19,6 +19,7 @@ import { TextAfter } from "./text-after.tsx";
 export function Steps({ alerts }: { alerts: Alerts }) {
   const { here, wish } = useHere(useMe().id);
   const install = useInstall();
+  const areTextsOff = useAreTextsOff();
   const [isSkipped, skip] = useState(false);
   const [foot, setFoot] = useState<HTMLElement | null>(null);
   const { recipient, public_key } = alerts;
@@ -45,7 +46,7 @@ export function Steps({ alerts }: { alerts: Alerts }) {
           ) : (
             <Step title="Test alarm" standing="ahead" />
           )}
-          {public_key && (
+          {public_key && !areTextsOff && (
             <TextAfter own={recipient} isHeard={wish?.heard === true} isTested={device !== undefined} />
           )}
         </ol>
@@ -67,6 +68,7 @@ function useFocusKept(progress: string) {
 }
 
 function HomeScreen({ standing, install, skip }: { standing: Standing; install: Install; skip: () => void }) {
+  const areTextsOff = useAreTextsOff();
   if (standing === "done") return <Step title="On your home screen" standing="done" />;
   const isOpen = standing === "open";
   const beside = !isOpen && install.ask && (
@@ -76,7 +78,7 @@ function HomeScreen({ standing, install, skip }: { standing: Standing; install: 
   );
   return (
     <Step title="Put Deskbell on your home screen" standing={standing} beside={beside}>
-      {isOpen && platform() !== "iphone-too-old" && (
+      {isOpen && !areTextsOff && platform() !== "iphone-too-old" && (
         <p className={styles.soft}>Then it rings when a customer writes, even when it is closed.</p>
       )}
       <InstallHelp platform={platform()} install={install} />
@@ -92,6 +94,7 @@ function HomeScreen({ standing, install, skip }: { standing: Standing; install: 
               Go on without installing
             </Button>
           ) : (
+            !areTextsOff &&
             platform() !== "iphone-too-old" && (
               <p className={styles.soft}>Until then you keep getting texts.</p>
             )
@@ -104,6 +107,7 @@ function HomeScreen({ standing, install, skip }: { standing: Standing; install: 
 
 function Switching({ standing, alerts, here }: { standing: Standing; alerts: Alerts; here: Here }) {
   const { id } = useMe();
+  const areTextsOff = useAreTextsOff();
   const isSilent = useIsSilent(alerts) || Boolean(thisDevice(alerts)?.failing_since);
   const on = useMutation({ mutationFn: (asking: Promise<void>) => asking });
   const off = useMutation({
@@ -119,12 +123,12 @@ function Switching({ standing, alerts, here }: { standing: Standing; alerts: Ale
   );
   if (standing === "done") {
     const words = isSilent ? "Alerts do not ring" : "Alerts are on";
-    const title = alerts.public_key ? words : "Alerts are on while Deskbell is open";
+    const title = alerts.public_key || areTextsOff ? words : "Alerts are on while Deskbell is open";
     return <Step title={title} standing="done" beside={beside} />;
   }
   return (
     <Step title="Alerts" standing="open" beside={beside}>
-      <p className={styles.soft}>{alertWords(on.isPending ? "off" : here)}</p>
+      <p className={styles.soft}>{alertWords(on.isPending ? "off" : here, areTextsOff)}</p>
       {on.error && <Notice kind="bad">{on.error.message}</Notice>}
       {here !== "blocked" && here !== "missing" && (
         <Foot>
@@ -137,12 +141,13 @@ function Switching({ standing, alerts, here }: { standing: Standing; alerts: Ale
   );
 }
 
-function alertWords(here: Here): string {
+function alertWords(here: Here, areTextsOff: boolean): string {
   const kind = platform();
   if (here === "missing")
     return isSecureContext
       ? "This browser has no alerts. Use Chrome, Safari, Firefox or Edge."
       : "Alerts need an address that begins with https. Ask whoever runs the server.";
+  if (areTextsOff && here !== "blocked") return "You can set them up now, for when texts are on again.";
   if (here === "on")
     return "Now they come only while Deskbell is open. Switch on to get them when it is closed too.";
   if (here !== "blocked")

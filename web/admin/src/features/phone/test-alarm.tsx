@@ -6,7 +6,7 @@ import { useMe } from "../../app/session.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { alertsQuery, type Device, type Own, useEditAlerts } from "./data.ts";
+import { alertsQuery, type Device, type Own, useAreTextsOff, useEditAlerts } from "./data.ts";
 import { amendWish, type Wish } from "./here.ts";
 import { platform } from "./platform.ts";
 import { Foot, Step } from "./step.tsx";
@@ -21,6 +21,7 @@ export function TestAlarm({ device, own, wish }: { device: Device; own: Own; wis
   const [isUnheard, setUnheard] = useState(false);
   const stage = useStage(device, wish?.test);
   const edit = useEditAlerts();
+  const areTextsOff = useAreTextsOff();
   const ring = useMutation({
     mutationFn: () => the(api.POST("/api/v1/me/alerts/test", { body: { in_s: IN_S } })),
     onSuccess: ({ due_at }) => {
@@ -53,7 +54,7 @@ export function TestAlarm({ device, own, wish }: { device: Device; own: Own; wis
       </Step>
     );
   }
-  const { title, words, button } = wordsOf(stage, isUnheard);
+  const { title, words, button } = wordsOf(stage, isUnheard, areTextsOff);
   return (
     <Step title={title} standing="open">
       {words}
@@ -88,7 +89,11 @@ function useStage(device: Device, test: Wish["test"]): Stage {
   return stageOf(test, device.shown_at, dataUpdatedAt);
 }
 
-function wordsOf(stage: Stage, isUnheard: boolean): { title: string; words: ReactNode; button: string } {
+function wordsOf(
+  stage: Stage,
+  isUnheard: boolean,
+  areTextsOff: boolean,
+): { title: string; words: ReactNode; button: string } {
   const isPhone = platform() !== "computer";
   if (stage.is === "arrived")
     return {
@@ -110,7 +115,7 @@ function wordsOf(stage: Stage, isUnheard: boolean): { title: string; words: Reac
       words: (
         <>
           <Checks checks={notHeard()} />
-          {isPhone && (
+          {isPhone && !areTextsOff && (
             <p className={styles.soft}>
               No alert rings on a silenced phone, but a text can: <a href="#silent">save Deskbell's number</a>
               .
@@ -138,7 +143,7 @@ function wordsOf(stage: Stage, isUnheard: boolean): { title: string; words: Reac
 const NOT_ARRIVED = [
   "Is there a network? Some company and hotel Wi-Fi holds alerts back: try without it.",
   "Switch alerts off and on again, above.",
-  "Still nothing? The page Health says whether the server can send alerts. You keep getting texts.",
+  "Still nothing? The page Health says whether the server can send alerts.",
 ];
 
 function notHeard(): string[] {
