@@ -7,7 +7,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import type { MenuEntry } from "../../../ui/menu-button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Sortable } from "../../../ui/sortable.tsx";
-import { routingQuery } from "../../duty/data.ts";
+import { dutyQuery, routingQuery } from "../../duty/data.ts";
 import { recipientsQuery, sendersQuery } from "../data.ts";
 import { reachOf } from "../status/reach.ts";
 import type { Recipient, Settings } from "../types.ts";
@@ -17,6 +17,7 @@ import { RecipientDialog } from "./dialog.tsx";
 import styles from "./row.module.css";
 import { Row } from "./row.tsx";
 import { SaveContact } from "./save-contact.tsx";
+import { ToldFirst, TurnsLeft } from "./turns.tsx";
 
 interface Props {
   settings: Settings;
@@ -45,8 +46,10 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
   const close = () => setOpen(false);
   const hasOwner = recipients.some(({ role }) => role === "owner");
   const { data: senders } = useQuery(sendersQuery);
-  const reach = reachOf(settings, recipients, senders);
-  const cannotCall = useQuery(routingQuery).data?.can_call === false;
+  const { data: stored } = useQuery(routingQuery);
+  const groups = stored?.routing.groups ?? [];
+  const reach = reachOf(settings, recipients, senders, groups.length > 0);
+  const cannotCall = stored?.can_call === false;
   const add = () => ask({ what: "edit", recipient: null });
   const menuOf = (recipient: Recipient, index: number): MenuEntry[][] => {
     const move = (to: number) => ({
@@ -111,7 +114,12 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
           </Sortable>
         </div>
       )}
-      {reach.by === "text" && <small>{reach.words}</small>}
+      {reach.by === "text" && (
+        <small>
+          {reach.words}
+          <ToldFirst groups={groups} />
+        </small>
+      )}
       <RecipientDialog
         open={open && asked.what === "edit"}
         recipient={asked.recipient}
@@ -144,12 +152,14 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
           const { id } = asked.recipient;
           await remove(id);
           queries.setQueryData(recipientsQuery.queryKey, (known) => known?.filter((one) => one.id !== id));
+          for (const { queryKey } of [routingQuery, dutyQuery]) void queries.invalidateQueries({ queryKey });
         }}
       >
         <p>
           No more texts {asked.recipient?.has_device && "or alerts "}go to <bdi>{asked.recipient?.name}</bdi>,
           and the links in texts already sent stop working. “What was sent” keeps its rows.
         </p>
+        {asked.recipient && <TurnsLeft recipient={asked.recipient} />}
       </Confirm>
     </Section>
   );

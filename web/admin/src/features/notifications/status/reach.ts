@@ -21,6 +21,7 @@ export function reachOf(
   { enabled, types }: Settings,
   recipients: readonly Recipient[],
   senders: Senders | undefined,
+  hasGroups = false,
 ): Reach {
   const mailed = recipients.filter((one) => one.verified && takesMail(one, senders)).length;
   const hasApps = recipients.some(({ has_device }) => has_device);
@@ -35,7 +36,7 @@ export function reachOf(
     const who = counted(mailed, "person gets", "people get");
     return { by: "mail", words: `Nobody is texted, but ${who} a mail when a customer writes.` };
   }
-  if (hasPhones) return byText(recipients, types);
+  if (hasPhones) return byText(recipients, types, hasGroups);
   return nobody(
     recipients.some(({ verified }) => verified)
       ? "Nobody is texted: no confirmed number takes texts any more. “Who gets a text” says what to do."
@@ -43,16 +44,19 @@ export function reachOf(
   );
 }
 
-function byText(recipients: readonly Recipient[], types: readonly NoticeType[]): Reach {
+function byText(recipients: readonly Recipient[], types: readonly NoticeType[], hasGroups: boolean): Reach {
   const sometimes = reached(recipients, types).length;
   const always = types.includes("new_chat") ? reached(recipients, ["new_chat"]).length : 0;
   if (sometimes === 0)
     return nobody("Nobody is texted: nobody takes a kind of text that is on. Edit a person to choose more.");
   const others = sometimes > always ? `, ${sometimes - always} more only in some cases` : "";
   const how = recipients.some(({ has_device }) => has_device) ? "texted or alerted" : "texted";
+  const who = hasGroups
+    ? `${counted(always, "person", "people")} can be ${how} about a new chat`
+    : `${people(always, how)} within seconds when a customer writes`;
   const words =
     always === 0
       ? `Nobody is texted about a new chat. ${people(sometimes)} in other cases.`
-      : `${people(always, how)} within seconds when a customer writes${others}.`;
+      : `${who}${others}.`;
   return { by: "text", words };
 }
