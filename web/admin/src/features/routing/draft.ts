@@ -1,7 +1,7 @@
 /** What is changed and not saved. All else follows the server. */
 import { useState } from "react";
 import { same } from "../notifications/settings/merge.ts";
-import { type Edit, type Field, fieldsOf } from "./save.ts";
+import { type Edit, type Field, fieldsOf, rebased } from "./merge.ts";
 import type { Routing } from "./types.ts";
 
 const only = (routing: Partial<Routing>, fields: readonly Field[]): Partial<Routing> =>
@@ -27,11 +27,9 @@ export function useDraft(stored: Routing) {
     saved: (sent: Partial<Routing>, now: Routing) =>
       setTyped(({ base, change }) => {
         const left = fieldsOf(change).filter((field) => !same(change[field], sent[field]));
-        return { base: { ...base, ...only(now, fieldsOf(sent)) }, change: only(change, left) };
+        return rebased({ base: { ...base, ...sent }, change: only(change, left) }, now, "mine");
       }),
-    discard: (fields = fieldsOf(typed.change)) => {
-      const left = fieldsOf(typed.change).filter((field) => !fields.includes(field));
-      setTyped({ base: typed.base, change: only(typed.change, left) });
-    },
+    replace: setTyped,
+    discard: () => setTyped({ base: {}, change: {} }),
   };
 }

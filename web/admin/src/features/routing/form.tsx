@@ -12,7 +12,8 @@ import { settingsQuery } from "../notifications/data.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { useDraft } from "./draft.ts";
 import { type Faults, faultsOf, refusedBy } from "./faults.ts";
-import { Clash, type Edit, type Field, fieldsOf, save } from "./save.ts";
+import { type Edit, type Field, fieldsOf, rebased, type Side } from "./merge.ts";
+import { Clash, save } from "./save.ts";
 import type { Routing, StoredRouting } from "./types.ts";
 
 /** What each section of the form gets. */
@@ -66,9 +67,16 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     if (error) saving.reset();
     draft.set(change);
   };
-  const discard = (fields?: readonly Field[]) => {
+  const discard = () => {
     saving.reset();
-    draft.discard(fields && [...fields]);
+    draft.discard();
+  };
+  const settle = (wins: Side) => {
+    if (!clash) return;
+    const edit = rebased(draft.edit, clash.theirs.routing, wins);
+    draft.replace(edit);
+    if (wins === "mine") saving.mutate(edit);
+    else saving.reset();
   };
   const part: Part = { stored, value: draft.value, set, faults, recipients, readOnly };
   const bar = (
@@ -77,7 +85,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
         changed={changed.map(labelOf)}
         fault={fault && `${labelOf(fault[0].split("/")[0] as Field) ?? "Who is told"}: ${fault[1]}`}
         saving={saving.isPending}
-        onUndo={() => discard()}
+        onUndo={discard}
         trouble={error && !clash && !fault && <Notice kind="bad">{error.message}</Notice>}
       />
       <Dialog
@@ -86,15 +94,12 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
         title="Somebody else changed this too"
         description={
           clash &&
-          `While you were editing, somebody saved “${clash.fields.map(labelOf).join("”, “")}”. Nothing of yours is saved yet: choose what shall hold.`
+          `While you were editing, somebody saved “${clash.fields.map(labelOf).join("”, “")}”. Nothing of yours is saved yet: choose what shall hold where you both changed the same. All other changes stay.`
         }
       >
         <DialogActions>
-          <Button onClick={() => clash && discard(clash.fields)}>Keep theirs</Button>
-          <Button
-            look="primary"
-            onClick={() => clash && saving.mutate({ base: clash.theirs.routing, change: draft.edit.change })}
-          >
+          <Button onClick={() => settle("theirs")}>Keep theirs</Button>
+          <Button look="primary" onClick={() => settle("mine")}>
             Use mine
           </Button>
         </DialogActions>

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { clashes, rebased } from "../src/features/routing/merge.ts";
+import type { Group, Routing } from "../src/features/routing/types.ts";
+
+const group = (id: string, rest: Partial<Group> = {}): Group => ({ id, name: id, members: ["1"], ...rest });
+const [a, b] = [group("a"), group("b")];
+
+function merge(base: Group[], mine: Group[], groups: Group[]) {
+  const [edit, theirs] = [{ base: { groups: base }, change: { groups: mine } }, { groups } as Routing];
+  return {
+    asked: clashes(edit, theirs).length > 0,
+    mine: rebased(edit, theirs, "mine").change.groups,
+    theirs: rebased(edit, theirs, "theirs").change.groups,
+  };
+}
+
+test("other fields and other groups go together", () => {
+  const both = merge(
+    [a, b],
+    [group("a", { name: "A" }), group("c")],
+    [group("a", { words: ["fuse"] }), b, group("d")],
+  );
+  expect(both.asked).toBe(false);
+  expect(both.mine).toEqual([group("a", { name: "A", words: ["fuse"] }), group("d"), group("c")]);
+});
+
+test("the choice concerns only the field that both changed", () => {
+  const mine = group("a", { name: "Mine", pages: ["/a"] });
+  const theirs = group("a", { name: "Theirs", words: ["fuse"] });
+  expect(merge([a], [mine], [theirs])).toEqual({
+    asked: true,
+    mine: [{ ...theirs, ...mine }],
+    theirs: [{ ...mine, ...theirs }],
+  });
+});
+
+test("a group that one removed and the other changed is asked about", () => {
+  const changed = group("b", { words: ["fuse"] });
+  expect(merge([a, b], [a], [a, changed])).toEqual({ asked: true, mine: [a], theirs: [a, changed] });
+});
+
+test("two first groups do not become two groups", () => {
+  expect(merge([], [a], [b])).toEqual({ asked: true, mine: [a], theirs: [b] });
+});
