@@ -102,6 +102,29 @@ test("a colleague's change is kept, and asked about only if it is of the same th
   expect((await saved).status()).toBe(200);
 });
 
+test("turns need a time, and the list of people tells of them", async ({ page, server, desk }) => {
+  team(desk);
+  await page.goto(`${server.url}${PATH}`);
+  await press(page, "Take turns…");
+  await page.getByLabel("At", { exact: true }).fill("");
+  await press(page, "Save");
+  await expect(page.getByText("Enter the time at which turns change.", { exact: true })).toBeVisible();
+  expect(routingOf(desk).routing.groups).toEqual([]);
+  await page.getByLabel("At", { exact: true }).fill("07:00");
+  await expect(page.getByText("unless away")).toBeVisible();
+  await press(page, "Save");
+  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+  await expect(page.getByText("unless away")).toBeHidden();
+
+  await page.getByRole("link", { name: "Texts and settings" }).click();
+  await expect(page.getByText("3 people can be texted")).toContainText("whoever is on duty is told first");
+  await press(page, "More for Sam");
+  await page.getByRole("menuitem", { name: "Remove" }).click();
+  await expect(page.getByRole("dialog", { name: "Remove Sam?" })).toContainText(
+    "Sam is on duty now and takes turns. The next in turn takes over.",
+  );
+});
+
 test("what the server lacks is said", async ({ page, server, desk }) => {
   team(desk);
   Object.assign(routingOf(desk), { can_call: false, time_zone: null });

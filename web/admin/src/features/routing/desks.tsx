@@ -5,7 +5,7 @@ import type { Part } from "./form.tsx";
 import styles from "./page.module.css";
 import { Rare } from "./rare.tsx";
 
-export function Desks({ stored, value: { share }, set, faults, readOnly }: Part) {
+export function Desks({ stored, value: { share, groups }, set, faults, readOnly }: Part) {
   const field = (label: string, name: "most" | "back_after_min") => (
     <WholeField
       label={label}
@@ -23,12 +23,17 @@ export function Desks({ stored, value: { share }, set, faults, readOnly }: Part)
     >
       <Switch
         label="Offer each waiting chat to one person"
-        hint="Of those who have the panel open and are not away, the one with the fewest chats. Texts and reminders go as always."
+        hint="Of those who have the panel open, the one with the fewest chats. Whoever is away gets none, be it for an hour or on holiday. Texts and reminders go as always."
         checked={share.on}
         disabled={readOnly}
         // Numbers that are hidden go back to what is saved: a wrong one could not be corrected.
         onChange={(on) => set({ share: { ...stored.routing.share, on } })}
       />
+      {groups.length > 1 && (
+        <p className={styles.soft}>
+          A chat is offered only to the members of its group, and to people who are in no group.
+        </p>
+      )}
       {share.on && (
         <>
           <div className={styles.steps}>

@@ -15,6 +15,7 @@ export function faultsOf({ groups, share }: Routing): Faults {
     else if (names.indexOf(names[place] ?? "") < place)
       faults[`${path}/name`] = "Another group has this name. Choose another.";
     if (group.members.length === 0) faults[`${path}/members`] = "Add at least one person.";
+    if (group.turns?.at === "") faults[`${path}/turns/at`] = "Enter the time at which turns change.";
     for (const list of ["members", "pages", "words"] as const)
       if ((group[list]?.length ?? 0) > LIST_MAX) faults[`${path}/${list}`] = `Keep ${LIST_MAX} at most.`;
   });

@@ -6,7 +6,8 @@ const lengthOf = ({ every }: Turns) => (every === "week" ? 7 : 1) * DAY_MS;
 
 /** The member's place in the order, and when their turn ends. */
 export function turnAt(turns: Turns, count: number, now: number): { place: number; until: number } {
-  const first = reading(turns.since, turns.at);
+  // The time is empty while it is being typed.
+  const first = reading(turns.since, turns.at || "00:00");
   const turn = Math.floor((now - first) / lengthOf(turns));
   return { place: ((turn % count) + count) % count, until: first + (turn + 1) * lengthOf(turns) };
 }

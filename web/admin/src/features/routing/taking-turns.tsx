@@ -4,6 +4,7 @@ import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { useNow } from "../../ui/time.tsx";
+import { same } from "../notifications/settings/merge.ts";
 import type { Part } from "./form.tsx";
 import { Members } from "./members.tsx";
 import styles from "./page.module.css";
@@ -63,6 +64,7 @@ export function GroupTurns({
     if (!turns) onChange(takingTurns(group ?? firstGroup(recipients), now));
     else set({ groups: isOnly ? [] : groups.with(place, { ...group, turns: null }) });
   };
+  const saved = stored.routing.groups.find(({ id }) => id === group?.id);
   const editing = { recipients, readOnly, now, onChange };
   return (
     <>
@@ -92,7 +94,16 @@ export function GroupTurns({
         </p>
       )}
       {group && <Members {...editing} group={group} error={faults[`groups/${place}/members`]} />}
-      {turns && <TurnFields {...editing} group={group} turns={turns} zone={stored.time_zone} />}
+      {turns && (
+        <TurnFields
+          {...editing}
+          group={group}
+          turns={turns}
+          zone={stored.time_zone}
+          isChanged={!same([saved?.turns, saved?.members], [turns, group.members])}
+          timeError={faults[`groups/${place}/turns/at`]}
+        />
+      )}
     </>
   );
 }

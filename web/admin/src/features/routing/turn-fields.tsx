@@ -1,5 +1,4 @@
 /** When turns change, and whose turn that makes it. */
-import { useState } from "react";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { zoneName } from "../business/time-zones.ts";
 import { type Editing, nameOf } from "./members.tsx";
@@ -8,10 +7,16 @@ import { changed, givenTo, onWeekday, turnAt } from "./rota.ts";
 import type { Turns } from "./types.ts";
 import { dayWords, reading, timeWords, WEEKDAYS, weekdayOf } from "./wall-clock.ts";
 
-export function TurnFields(props: Editing & { turns: Turns; zone: string | null | undefined }) {
-  const { group, turns, recipients, readOnly, now, zone, onChange } = props;
-  // A time that is being typed is no time yet.
-  const [isTimeEmpty, setTimeEmpty] = useState(false);
+interface Props extends Editing {
+  turns: Turns;
+  zone: string | null | undefined;
+  /** Of saved turns the list below tells, which knows who is away. */
+  isChanged: boolean;
+  timeError: string | undefined;
+}
+
+export function TurnFields(props: Props) {
+  const { group, turns, recipients, readOnly, now, zone, isChanged, timeError, onChange } = props;
   const { members } = group;
   if (members.length === 0) return null;
   const set = (next: Turns) => onChange(changed(group, { turns: next }, now));
@@ -51,12 +56,9 @@ export function TurnFields(props: Editing & { turns: Turns; zone: string | null 
           label="At"
           type="time"
           readOnly={readOnly}
-          value={isTimeEmpty ? "" : turns.at}
-          onBlur={() => setTimeEmpty(false)}
-          onChange={({ target }) => {
-            setTimeEmpty(target.value === "");
-            if (target.value) set({ ...turns, at: target.value });
-          }}
+          value={turns.at}
+          error={timeError}
+          onChange={({ target }) => set({ ...turns, at: target.value })}
         />
         <SelectField
           label="Whose turn it is"
@@ -72,14 +74,19 @@ export function TurnFields(props: Editing & { turns: Turns; zone: string | null 
         </SelectField>
       </div>
       <p role="status">
-        <b>{name(place)}</b> is on duty now, unless away
-        {members.length > 1 && (
+        {isChanged && turns.at && (
           <>
-            . {name(place + 1)} follows on {dayWords(until)} at {timeWords(until)},{" "}
-            {zone ? `${zoneName(zone)} time` : "UTC"}
+            <b>{name(place)}</b> is on duty now, unless away
+            {members.length > 1 && (
+              <>
+                . {name(place + 1)} follows on {dayWords(until)} at {timeWords(until)},{" "}
+                {zone ? `${zoneName(zone)} time` : "UTC"}
+              </>
+            )}
+            .{" "}
           </>
         )}
-        . Whoever's turn begins gets a text.
+        Whoever's turn begins gets a text.
       </p>
     </>
   );
