@@ -6,8 +6,9 @@ import { DialogActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { needed, useForm } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
+import { dateAfter } from "../business/holidays.ts";
 import styles from "./duty.module.css";
-import { backAt, type Named } from "./shifts.ts";
+import { edgesOf, isAway, type Named } from "./shifts.ts";
 import { Unlinked } from "./unlinked.tsx";
 import { type Known, useAddAbsence } from "./use-duty.ts";
 
@@ -18,31 +19,43 @@ interface Props {
 }
 
 export function AwayForm({ known, onAdded, onClose }: Props) {
-  const { people, own, groups, shifts, clock, now } = known;
+  const { people, own, groups, shifts, absences, clock, now } = known;
   const today = clock.wall(now).slice(0, 10);
   const [draft, setDraft] = useState({ who: own?.id ?? "", first: today, last: "", instead: "" });
   const { who, first } = draft;
   const [last, instead] = [draft.last || first, draft.instead === who ? "" : draft.instead];
-  const [from, until] = [clock.instant(`${first}T00:00`), backAt(last, who, groups, clock)];
+  const edges = (day: string) => edgesOf(day, who, groups, clock);
+  const [{ from }, { until }] = [edges(first), edges(last)];
+  // For whoever falls ill in the night, which belongs to yesterday.
+  const earliest = now < edges(today).from ? dateAfter(today, -1) : today;
   const add = useAddAbsence();
   const faults = {
     recipient_id: needed(who, "Choose who is away."),
     from: Number.isNaN(from) ? "Choose a date." : undefined,
-    until: lastDayFault(first, last, today, until),
+    until: lastDayFault(first, last, earliest, until),
   };
+  const span = () => ({ from: new Date(from).toISOString(), until: new Date(until).toISOString() });
   const { form, errorOf, trouble } = useForm(faults, add.error, () => {
-    const span = { from: new Date(from).toISOString(), until: new Date(until).toISOString() };
-    add.mutate({ recipient_id: who, instead_id: instead || null, ...span }, { onSuccess: onAdded });
+    add.mutate({ recipient_id: who, instead_id: instead || null, ...span() }, { onSuccess: onAdded });
   });
   const field = (name: keyof typeof draft) => ({
     value: draft[name],
     onChange: ({ target }: { target: { value: string } }) => setDraft({ ...draft, [name]: target.value }),
   });
-  const option = ({ id, name }: Named) => (
+  const option = ({ id, name }: Named, mark = "") => (
     <option key={id} value={id}>
-      {id === own?.id ? `${name} (you)` : name}
+      {(id === own?.id ? `${name} (you)` : name) + mark}
     </option>
   );
+  const isAwayToo = (id: string) =>
+    !faults.from &&
+    !faults.until &&
+    isAway(
+      id,
+      span(),
+      absences.filter((one) => Date.parse(one.until) > now),
+    );
+  const begins = !faults.from && `Away from ${from > now ? clock.exactly(from) + clock.where(now) : "now"}.`;
   const back = faults.until ? "" : `Back ${clock.exactly(until)}${clock.where(now)}. `;
   if (people.length === 0) return <Unlinked onLeave={onClose} />;
   return (
@@ -50,9 +63,16 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
       {!own && <Unlinked onLeave={onClose} />}
       <SelectField label="Who" error={errorOf("recipient_id")} {...field("who")}>
         {!own && <option value="">Choose…</option>}
-        {people.map(option)}
+        {people.map((person) => option(person))}
       </SelectField>
-      <TextField label="First day" type="date" min={today} error={errorOf("from")} {...field("first")} />
+      <TextField
+        label="First day"
+        hint={begins}
+        type="date"
+        min={earliest}
+        error={errorOf("from")}
+        {...field("first")}
+      />
       <TextField
         label="Last day"
         hint={back + (draft.last ? "" : "Leave it empty for one day.")}
@@ -62,9 +82,19 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
         {...field("last")}
       />
       {shifts.length > 0 && (
-        <SelectField label="Instead" {...field("instead")} value={instead}>
+        <SelectField
+          label="Instead"
+          hint={
+            isAwayToo(instead) &&
+            "They are away during this time too. While they are, their stand-in or the next in turn has the duty."
+          }
+          {...field("instead")}
+          value={instead}
+        >
           <option value="">The next in turn</option>
-          {people.filter(({ id }) => id !== who).map(option)}
+          {people
+            .filter(({ id }) => id !== who)
+            .map((person) => option(person, isAwayToo(person.id) ? " (away then too)" : ""))}
         </SelectField>
       )}
       <small>
@@ -83,8 +113,8 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
   );
 }
 
-function lastDayFault(first: string, last: string, today: string, until: number): string | undefined {
+function lastDayFault(first: string, last: string, earliest: string, until: number): string | undefined {
   if (Number.isNaN(until)) return "Choose a date.";
   if (last < first) return "Choose a day after the first one, or leave this empty.";
-  return last < today ? "This day has passed. Check the year." : undefined;
+  return last < earliest ? "This day has passed. Check the year." : undefined;
 }

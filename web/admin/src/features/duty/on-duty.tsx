@@ -8,6 +8,7 @@ import { Weeks } from "./schedule.tsx";
 import { type Group, type OnDuty, onDuty } from "./shifts.ts";
 import { TakeOver } from "./take-over.tsx";
 import { type Known, useDuty } from "./use-duty.ts";
+import { gapIn } from "./words.ts";
 
 export default function OnDutyLines() {
   const { known, error } = useDuty();
@@ -60,11 +61,12 @@ export default function OnDutyLines() {
 function Words({ duty, isMine, known }: { duty: OnDuty; isMine: boolean; known: Known }) {
   const { clock, now } = known;
   const { recipient } = duty.shift;
+  const gap = gapIn(duty.shift, known);
   const until = duty.until ? ` until ${clock.coming(duty.until, now)}${clock.where(now)}` : "";
   return (
     <>
       <bdi className={styles.name}>{isMine ? "You" : (recipient?.name ?? "Nobody")}</bdi>
-      {` ${isMine ? "are" : "is"} on duty${until}${recipient ? "" : ": all are away"}`}
+      {` ${isMine ? "are" : "is"} on duty${until}${gap ? ` (${gap})` : ""}`}
     </>
   );
 }

@@ -1,15 +1,18 @@
 /** Whose turn it is in the next six weeks, and who is away. */
 import { useRef, useState } from "react";
+import { queries } from "../../app/queries.ts";
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
 import AwayDialog from "./away-dialog.tsx";
 import { DAY_MS } from "./clock.ts";
+import { dutyQuery } from "./data.ts";
 import styles from "./duty.module.css";
 import { ShiftLine } from "./shift-line.tsx";
 import { type Absence, type Group, hasBegun, shiftsOf } from "./shifts.ts";
 import { Unread } from "./unread.tsx";
 import { type Known, useAddAbsence, useDuty, useRemoveAbsences } from "./use-duty.ts";
+import { afterRemoval, READ_MS } from "./words.ts";
 
 const SHOWN_MS = 42 * DAY_MS;
 const DAYS_AT_FIRST = 7;
@@ -77,7 +80,14 @@ function Absences({ known, onAway }: { known: Known; onAway: () => void }) {
       void adding
         .mutateAsync({ recipient_id: recipient.id, instead_id: instead?.id ?? null, from, until })
         .catch((error) => toastError("The absence was not entered again", error));
-    toast({ title: `The absence of ${recipient.name} is removed`, action: { label: "Undo", run } });
+    const { data, error } = queries.getQueryState(dutyQuery.queryKey) ?? {};
+    const text = data && !error ? afterRemoval(absence, known, data.shifts) : "";
+    toast({
+      title: `The absence of ${recipient.name} is removed`,
+      text,
+      timeoutMs: READ_MS,
+      action: { label: "Undo", run },
+    });
   };
   return (
     <Section

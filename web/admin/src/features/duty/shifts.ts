@@ -1,12 +1,17 @@
 /** What follows from the shifts and absences that the server gives. Pure. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { dateAfter } from "../business/holidays.ts";
-import type { CompanyClock } from "./clock.ts";
+import { type CompanyClock, DAY_MS } from "./clock.ts";
 
 export type Shift = Schemas["Shift"];
 export type Absence = Schemas["Absence"];
 export type Group = Schemas["Group"];
 export type Named = Schemas["NamedRecipient"];
+
+type Span = Pick<Shift, "from" | "until">;
+
+/** Summer time takes one from a turn. */
+const HOUR_MS = 3_600_000;
 
 export interface OnDuty {
   shift: Shift;
@@ -24,37 +29,58 @@ export function onDuty(shifts: readonly Shift[], group: Group, now: number): OnD
   return shift && { shift, until: later.find((next) => next.recipient?.id !== shift.recipient?.id)?.from };
 }
 
-/** Whoever is away on a day is away in its night too: until their turns change, if they do so in the morning. */
-export function backAt(
-  lastDay: string,
+export function overlap(one: Span, other: Span): boolean {
+  return Date.parse(one.from) < Date.parse(other.until) && Date.parse(other.from) < Date.parse(one.until);
+}
+
+export function isAway(id: string, span: Span, absences: readonly Absence[]): boolean {
+  return absences.some((away) => away.recipient.id === id && overlap(span, away));
+}
+
+/** A day has its night: it begins and ends when the person's turns change, if they do so in the morning. */
+export function edgesOf(
+  day: string,
   whose: string,
   groups: readonly Group[],
   clock: CompanyClock,
-): number {
-  if (Number.isNaN(clock.instant(`${lastDay}T00:00`))) return Number.NaN;
+): { from: number; until: number } {
+  if (Number.isNaN(clock.instant(`${day}T00:00`))) return { from: Number.NaN, until: Number.NaN };
   const changes = groups.flatMap(({ members, turns }) =>
     turns && members.includes(whose) ? [turns.at] : [],
   );
   const morning = changes.filter((at) => at < "12:00").sort();
-  return clock.instant(`${dateAfter(lastDay, 1)}T${morning.at(-1) ?? "00:00"}`);
+  const begins = (date: string) => clock.instant(`${date}T${morning.at(-1) ?? "00:00"}`);
+  return { from: begins(day), until: begins(dateAfter(day, 1)) };
 }
 
-/** The second half of a swap: the stand-in's next own turn that the other is there for. */
+/** The second half of a swap, for a whole turn only: the stand-in's next own turn that the other is there for. */
 export function inReturn(
   { absence, shifts: changed }: Schemas["AbsenceAdded"],
-  { shifts, absences }: Schemas["Duty"],
+  { shifts, absences, groups }: Schemas["Duty"] & { groups: readonly Group[] },
   now: number,
 ): Shift | undefined {
   const { recipient, instead } = absence;
-  const given = changed.find((shift) => instead && shift.recipient?.id === instead.id);
-  const overlap = (one: Shift, other: Absence) =>
-    Date.parse(one.from) < Date.parse(other.until) && Date.parse(other.from) < Date.parse(one.until);
+  const isWhole = ({ group_id, from, until }: Shift) => {
+    const days = groups.find(({ id }) => id === group_id)?.turns?.every === "day" ? 1 : 7;
+    return Date.parse(until) - Date.parse(from) >= days * DAY_MS - HOUR_MS;
+  };
+  const given = changed.find((shift) => instead && shift.recipient?.id === instead.id && isWhole(shift));
   // The first has begun, and the last is cut off.
   return shifts
     .filter(({ group_id, until }) => group_id === given?.group_id && Date.parse(until) > now)
     .slice(1, -1)
-    .filter((shift) => shift.recipient?.id === instead?.id && !shift.in_place_of)
-    .find((shift) => !absences.some((away) => away.recipient.id === recipient.id && overlap(shift, away)));
+    .filter((shift) => shift.recipient?.id === instead?.id && !shift.in_place_of && isWhole(shift))
+    .find((shift) => !isAway(recipient.id, shift, absences));
+}
+
+/** The shifts of which somebody else had a part before. */
+export function changedShifts(before: readonly Shift[], after: readonly Shift[]): Shift[] {
+  return after.filter((shift) =>
+    before.some(
+      (old) =>
+        old.group_id === shift.group_id && old.recipient?.id !== shift.recipient?.id && overlap(old, shift),
+    ),
+  );
 }
 
 /** The first shift begins at the server's now, which may be ahead of the browser's. */

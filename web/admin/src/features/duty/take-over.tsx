@@ -1,4 +1,5 @@
 /** "I take over": whoever is on duty is away from now on, and oneself stands in. */
+import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
@@ -11,6 +12,7 @@ import styles from "./duty.module.css";
 import { hasBegun, type Named, type OnDuty } from "./shifts.ts";
 import { Unlinked } from "./unlinked.tsx";
 import { type Known, useAddAbsence, useRemoveAbsences } from "./use-duty.ts";
+import { READ_MS, takenOver } from "./words.ts";
 
 interface Props {
   duty: OnDuty;
@@ -44,8 +46,12 @@ function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: 
     if (end && until > Date.parse(end)) return `This turn ends ${clock.exactly(end)}. Choose no later time.`;
     return undefined;
   };
-  const onSuccess = () => {
-    toast({ title: `You have taken over until ${clock.coming(until, now)}` });
+  const onSuccess = ({ shifts }: Schemas["AbsenceAdded"]) => {
+    const words = takenOver(
+      shifts.filter(({ group_id }) => group_id === duty.shift.group_id),
+      known,
+    );
+    toast({ ...words, ...(words.text && { timeoutMs: READ_MS }) });
     onClose();
   };
   const { form, errorOf, trouble } = useForm({ until: fault() }, add.error, () =>

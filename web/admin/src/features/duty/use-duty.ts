@@ -17,7 +17,7 @@ const MINUTE_MS = 60_000;
 export function useDuty() {
   const me = useMe();
   const routing = useQuery(routingQuery);
-  // No frame tells what colleagues enter.
+  // For when no frame tells what colleagues enter.
   const duty = useQuery({ ...dutyQuery, refetchInterval: MINUTE_MS });
   const people = useQuery(recipientsQuery);
   // Only to be drawn anew: what it gives is old when a phone has slept.

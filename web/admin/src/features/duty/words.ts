@@ -1,0 +1,83 @@
+/** What is said of shifts. Pure. */
+import { isTexted } from "../notifications/way.ts";
+import { DAY_MS } from "./clock.ts";
+import { type Absence, changedShifts, hasBegun, type Shift } from "./shifts.ts";
+import type { Known } from "./use-duty.ts";
+
+/** How long a toast stays that tells of turns. */
+export const READ_MS = 20_000;
+const NAMED_MAX = 3;
+
+/** The time of day stands where it is not that at which turns change, and in what is shorter than a day. */
+export function spanOf(shift: Shift, known: Known): string {
+  const { clock, shifts, groups, now } = known;
+  const { from, until, group_id } = shift;
+  const turns = groups.find(({ id }) => id === group_id)?.turns;
+  const isDaily = turns?.every === "day";
+  const isNow = hasBegun(shift, known);
+  const start = isNow ? now : Date.parse(from);
+  const length = Date.parse(until) - start;
+  const isUsual = (at: string) => clock.wall(at).endsWith(`T${turns?.at}`);
+  const isOneDay = !isNow && isUsual(from) && isUsual(until) && length < 1.5 * DAY_MS;
+  const isShort = !isOneDay && length < DAY_MS;
+  const edge = (at: string) =>
+    `${isDaily ? `${clock.weekday(at, "short")} ` : ""}${clock.day(at)}${isUsual(at) && !isShort ? "" : `, ${clock.time(at)}`}`;
+  const begins = isNow ? "Now" : edge(from);
+  // The server looks no further.
+  if (until === shifts.at(-1)?.until) return isNow ? "From now on" : `From ${begins}`;
+  if (isDaily && isOneDay) return begins;
+  return `${begins} – ${isShort && clock.day(start) === clock.day(until) ? clock.time(until) : edge(until)}`;
+}
+
+/** Why a shift reaches nobody, and who is told then. */
+export function gapIn({ recipient, from }: Shift, { people, absences, now }: Known): string | undefined {
+  const reached = people.filter((person) => isTexted(person) && !person.texts_fail);
+  if (reached.some(({ id }) => id === recipient?.id)) return undefined;
+  const at = Math.max(now, Date.parse(from));
+  const away = absences.filter((one) => Date.parse(one.from) <= at && at < Date.parse(one.until));
+  const hasOwner = reached.some(
+    ({ id, role }) => role === "owner" && !away.some((one) => one.recipient.id === id),
+  );
+  return `${recipient ? "cannot be texted" : "all are away"}: ${hasOwner ? "the owner" : "everybody"} is told`;
+}
+
+/** `shifts` are those that it has changed in the group. One's own absence may cut it short. */
+export function takenOver(
+  shifts: readonly Shift[],
+  { own, clock, now }: Known,
+): { title: string; text: string } {
+  const other = shifts.findIndex(({ recipient }) => recipient?.id !== own?.id);
+  const rest = other < 0 ? [] : shifts.slice(other);
+  const until = shifts[shifts.length - rest.length - 1]?.until;
+  const then = rest.map(({ recipient, until }) => {
+    const who = recipient?.id === own?.id ? "you" : (recipient?.name ?? "nobody");
+    return `${who} until ${clock.coming(until, now)}`;
+  });
+  return {
+    title: until ? `You have taken over until ${clock.coming(until, now)}` : "You are not on duty now",
+    text:
+      rest.length > 0
+        ? `You are entered as away${until ? " then" : ""}. On duty: ${then.join(", then ")}.`
+        : "",
+  };
+}
+
+/** What follows from removing an absence. `known` is from before, `shifts` from after. */
+export function afterRemoval({ recipient, instead }: Absence, known: Known, shifts: Shift[]): string {
+  const { absences, groups, clock, now } = known;
+  const changed = changedShifts(known.shifts, shifts);
+  const named = changed.slice(0, NAMED_MAX).map((shift) => {
+    const group = groups.length > 1 ? `${groups.find(({ id }) => id === shift.group_id)?.name}, ` : "";
+    return `${shift.recipient?.name ?? "nobody"} (${group}${spanOf(shift, { ...known, shifts })})`;
+  });
+  const more = changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : "";
+  const turns = changed.length > 0 ? `On duty: ${named.join(", ")}${more}.` : "No turn changes.";
+  const half = absences.find(
+    (other) =>
+      other.recipient.id === instead?.id &&
+      other.instead?.id === recipient.id &&
+      Date.parse(other.until) > now,
+  );
+  if (!half) return turns;
+  return `${turns} The other half of the swap still holds: ${recipient.name} stands in for ${half.recipient.name} until ${clock.exactly(half.until)}.`;
+}
