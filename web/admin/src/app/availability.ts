@@ -1,16 +1,21 @@
 /** Whether the person is there to answer, and the ways to change that. */
-import { useMutation } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, the } from "../api/client.ts";
 import type { Me } from "../api/types.ts";
-import { coming, inHours, time, tomorrowMorning } from "../features/inbox/time.ts";
+import { awayUntil, coming, inHours, time, tomorrowMorning } from "../features/inbox/time.ts";
+import { recipientsQuery } from "../features/notifications/data.ts";
 import type { IconName } from "../ui/icon.tsx";
 import { useNow } from "../ui/time.tsx";
 import { toastError } from "../ui/toast.tsx";
 import { queries } from "./queries.ts";
 import { meQuery, useMe } from "./session.ts";
 
+/** No frame tells that an absence begins. */
+const LOOK_AGAIN_MS = 300_000;
+
 export function useAvailability() {
-  const { away_until } = useMe();
+  const { id, away_until } = useMe();
+  const { data: people } = useQuery({ ...recipientsQuery, refetchInterval: LOOK_AGAIN_MS });
   const now = useNow();
   const change = useMutation({
     mutationFn: (away_until: string | null) =>
@@ -18,6 +23,7 @@ export function useAvailability() {
     onSuccess: (me) => {
       queries.setQueryData(meQuery.queryKey, me);
       void queries.invalidateQueries({ queryKey: ["duty"] });
+      void queries.invalidateQueries(recipientsQuery);
     },
     onError: (error) => toastError("Your availability was not changed", error),
   });
@@ -34,5 +40,8 @@ export function useAvailability() {
       run: () => mutate(tomorrowMorning()),
     },
   ];
-  return { away, state: away ? `Back ${coming(away, now)}` : "Available", choices, change };
+  // "Away for…" is an absence too, so only one that lasts longer was entered as such.
+  const absence = awayUntil(people?.find(({ user_id }) => user_id === id)?.away_until, now, away);
+  const state = absence ?? (away ? `Back ${coming(away, now)}` : "Available");
+  return { away: absence ?? away, state, choices, change };
 }

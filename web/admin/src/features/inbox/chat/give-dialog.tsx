@@ -11,7 +11,7 @@ import { recipientsQuery } from "../../notifications/data.ts";
 import type { Recipient } from "../../notifications/types.ts";
 import { isTexted } from "../../notifications/way.ts";
 import type { Actions } from "../actions.ts";
-import { coming } from "../time.ts";
+import { awayUntil, coming } from "../time.ts";
 import { keeperOf } from "../words.ts";
 import styles from "./customer.module.css";
 
@@ -24,13 +24,18 @@ interface Props {
 export function GiveDialog({ conversation, actions, onClose }: Props) {
   const me = useMe();
   const { data: users = [] } = useQuery(usersQuery);
-  const phones = (useQuery(recipientsQuery).data ?? []).filter(isTexted);
+  const { data: people = [] } = useQuery(recipientsQuery);
+  const phones = people.filter(isTexted);
   const atDesk = useLive((state) => state.agents);
   const { assignee, taker } = conversation;
+  const now = Date.now();
   const where = (id: string, away: string | null | undefined) => {
     const live = atDesk.find((agent) => agent.id === id);
     const until = live ? live.away_until : away;
-    if (until && Date.parse(until) > Date.now()) return `Away, back ${coming(until, Date.now())}`;
+    const back = until && Date.parse(until) > now ? until : null;
+    const absence = awayUntil(people.find(({ user_id }) => user_id === id)?.away_until, now, back);
+    if (absence) return absence;
+    if (back) return `Away, back ${coming(back, now)}`;
     if (live) return "Available";
     return byText(phones.find(({ user_id }) => user_id === id));
   };
@@ -40,13 +45,21 @@ export function GiveDialog({ conversation, actions, onClose }: Props) {
       .map(({ id, name, away_until }) => [name, where(id, away_until), { user_id: id }] as const),
     ...phones
       .filter(({ user_id, name }) => !user_id && name !== taker)
-      .map((phone) => [phone.name, byText(phone), { recipient_id: phone.id }] as const),
+      .map(
+        (phone) =>
+          [
+            phone.name,
+            awayUntil(phone.away_until, now) ?? byText(phone),
+            { recipient_id: phone.id },
+          ] as const,
+      ),
   ];
   if (assignee?.id !== me.id) choices.push([me.name, "You", { user_id: me.id }]);
   if (keeperOf(conversation)) choices.push(["Nobody", "Anybody can take it", { user_id: null }]);
   return (
     <Dialog open onOpenChange={onClose} title="Give the chat to">
       <div>
+        <PassOn conversation={conversation} onClose={onClose} />
         {choices.map(([name, hint, to]) => (
           <button
             key={to.user_id ?? to.recipient_id ?? ""}
@@ -64,7 +77,6 @@ export function GiveDialog({ conversation, actions, onClose }: Props) {
             </span>
           </button>
         ))}
-        <PassOn conversation={conversation} onClose={onClose} />
       </div>
     </Dialog>
   );
