@@ -41,16 +41,18 @@ export function announce(chat: Conversation, world: World): void {
   }
   const before = flat(world.queries.getQueryData(waitingQuery.queryKey)).find((one) => one.id === id);
   const waitKey = `${id}:${waiting_since}:${seen_by_agent}`;
+  const words = insteadOfPreview(chat) ?? chat.preview?.body ?? "";
   const offerKey = `${id}:${offer?.until}`;
   if (offer?.to.id === world.userId && !known.has(offerKey)) {
     known.add(offerKey);
     const isAtOnce = Date.now() - Date.parse(waiting_since ?? "") < AT_ONCE_MS;
-    call(chat, isAtOnce ? waitKey : offerKey, `For you: the chat with ${nameOf(chat)}`, world);
+    const title = `${chat.urgent_since ? "Urgent, for" : "For"} you: the chat with ${nameOf(chat)}`;
+    call(chat, isAtOnce ? waitKey : offerKey, title, world, words);
     return;
   }
   if (offer && offer.to.id !== world.userId && before?.offer?.to.id === world.userId)
     toast({ title: `Went on to ${offer.to.name}`, text: `The chat with ${nameOf(chat)}` });
-  if (needsLook(chat, before)) ring(chat, waitKey, notReached(chat) ?? chat.preview?.body ?? "", world);
+  if (needsLook(chat, before)) ring(chat, waitKey, words, world);
 }
 
 /** Timers of more than 24 days would go off at once. */
@@ -81,10 +83,10 @@ const opener =
     void router.navigate({ to: "/inbox/$id", params: { id } });
 
 /** Rings, and says why: it is meant for this person alone. */
-function call(chat: Conversation, key: string, title: string, world: World): void {
+function call(chat: Conversation, key: string, title: string, world: World, text = ""): void {
   const action = { label: "Open", run: opener(chat, world) };
-  toast({ title, ...(!isOnScreen(chat, world) && { action, timeoutMs: SHOWN_MS }) });
-  ring(chat, key, title, world);
+  toast({ title, text, ...(!isOnScreen(chat, world) && { action, timeoutMs: SHOWN_MS }) });
+  ring(chat, key, text ? `For you: ${text}` : title, world);
 }
 
 function ring(chat: Conversation, key: string, body: string, world: World): void {

@@ -42,6 +42,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
     >
       <span className={styles.line}>
         <bdi className={styles.name}>{nameOf(conversation)}</bdi>
+        {conversation.offer && <Offered offer={conversation.offer} />}
         <Since conversation={conversation} followUp={dueAt} />
       </span>
       <span className={styles.line}>
@@ -124,7 +125,6 @@ function Marks({ conversation }: { conversation: Conversation }) {
           {keeper}
         </Badge>
       )}
-      {conversation.offer && <Offered offer={conversation.offer} />}
       {urgent_since && <Badge tone="bad">Urgent</Badge>}
     </>
   );

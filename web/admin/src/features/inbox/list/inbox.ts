@@ -40,7 +40,7 @@ export function useInbox(): Inbox {
   const isDesk = !q && (view === "all" || view === "mine");
   const offered = useOffered(isDesk || (!q && view === "nobodys"));
   // Whoever is answered between two answers of the server stands in both for a moment.
-  const seen = new Set(offered.conversations.map(({ id }) => id));
+  const seen = new Set(offered.map(({ id }) => id));
   const read = sections.map((section, index): Part => {
     const list = lists[index];
     const conversations = flat(list?.data, seen);
@@ -55,7 +55,14 @@ export function useInbox(): Inbox {
       },
     };
   });
-  const parts = useFollowUpsAmong([offered, ...read], isDesk);
+  const offers = (isUrgent: boolean): Part => ({
+    title: NEED_ANSWER,
+    conversations: offered.filter(({ urgent_since }) => !!urgent_since === isUrgent),
+    hasMore: false,
+    loadMore: () => {},
+  });
+  // Where there are offers, the first list is that of the emergencies.
+  const parts = useFollowUpsAmong([offers(true), ...read.toSpliced(1, 0, offers(false))], isDesk);
   const shown = lists.slice(0, sections.length);
   const loading = shown.some((list) => list.isPending);
   const failed = shown.find((list) => list.isError && !list.data);
@@ -70,12 +77,11 @@ export function useInbox(): Inbox {
   };
 }
 
-/** What is offered to oneself stands on top, also under "Mine", though it is nobody's yet. */
-function useOffered(isWanted: boolean): Part {
+/** What is offered to oneself stands above its like, also under "Mine", though it is nobody's yet. */
+function useOffered(isWanted: boolean): Conversation[] {
   const me = useMe();
   const waiting = flat(useInfiniteQuery(waitingQuery).data);
-  const conversations = waiting.filter(({ offer }) => isWanted && offer?.to.id === me.id);
-  return { title: NEED_ANSWER, conversations, hasMore: false, loadMore: () => {} };
+  return waiting.filter(({ offer }) => isWanted && offer?.to.id === me.id);
 }
 
 /** What is due stands above the answered chats, the rest below. A customer who waits is never put off. */
