@@ -61,7 +61,7 @@ test("one takes over until the turn ends, and the line follows turns and colleag
   for (const recipient of [ben, dana, ana])
     dutyOf(desk).absences.push({ id: randomUUID(), recipient, ...span });
   await page.clock.fastForward("01:01");
-  await expect(line).toContainText("Nobody is on duty until 5:00 PM: all are away");
+  await expect(line).toContainText("Nobody is on duty until 5:00 PM (all are away: everybody is told)");
 });
 
 test("a week away is swapped, shown in the weeks, and taken back", async ({ page, server, desk }) => {
@@ -73,6 +73,7 @@ test("a week away is swapped, shown in the weeks, and taken back", async ({ page
   await away.getByLabel("First day").fill("2026-12-28");
   await away.getByLabel("Last day").fill("2027-01-03");
   await away.getByLabel("Instead").selectOption("Ana");
+  await expect(away).toContainText("Away from Mon Dec 28, 8:00 AM.");
   await expect(away).toContainText("Back Mon Jan 4, 8:00 AM.");
   await away.getByRole("button", { name: "Save" }).click();
   await expect(away).toContainText("In return, you take Ana's week from Jan 4?");
@@ -88,6 +89,72 @@ test("a week away is swapped, shown in the weeks, and taken back", async ({ page
   await expectAccessible(page);
   await page.getByRole("button", { name: "Remove (Dana" }).click();
   await expect(weeks.nth(1)).toHaveText("Dec 28 – Jan 4 Dana");
+  await expect(
+    page.getByText("On duty: Dana (Dec 28 – Jan 4). The other half of the swap still holds"),
+  ).toBeVisible();
+});
+
+test("one day away is no swap, and a stand-in who is away too is marked", async ({ page, server, desk }) => {
+  const { ben, line } = await takeTurns(page, desk);
+  dutyOf(desk).absences.push({
+    id: randomUUID(),
+    recipient: ben,
+    from: "2026-12-29T23:00:00Z",
+    until: "2026-12-31T13:00:00Z",
+  });
+  await page.goto(`${server.url}/inbox`);
+  await line.getByRole("button", { name: "Ben is on duty" }).click();
+  await page.getByRole("button", { name: "I am away…" }).click();
+  const away = page.getByRole("dialog", { name: "Away", exact: true });
+  await away.getByLabel("First day").fill("2026-12-29");
+  await away.getByLabel("Instead").selectOption("Ben (away then too)");
+  await expect(away).toContainText("They are away during this time too.");
+  await away.getByLabel("Instead").selectOption("Ana");
+  await away.getByRole("button", { name: "Save" }).click();
+  await expect(away.getByRole("listitem")).toHaveText(["Dec 29 – Dec 30 Ana (for Dana, away)"]);
+  await expect(away.getByRole("button", { name: "Done" })).toBeVisible();
+});
+
+test("taking over ends where one's own absence begins", async ({ page, server, desk }) => {
+  const { dana, line } = await takeTurns(page, desk);
+  dutyOf(desk).absences.push({
+    id: randomUUID(),
+    recipient: dana,
+    from: "2026-12-28T05:00:00Z",
+    until: "2026-12-29T13:00:00Z",
+  });
+  await page.goto(`${server.url}/inbox`);
+  await line.getByRole("button", { name: "I take over" }).click();
+  await page.getByRole("button", { name: "Take over", exact: true }).click();
+  await expect(page.getByRole("dialog", { name: "You have taken over until Monday 12:00 AM" })).toContainText(
+    "On duty: Ana until Monday 8:00 AM.",
+  );
+  await line.getByRole("button", { name: "You are on duty" }).click();
+  await expect(page.getByText("Dec 28, 12:00 AM – 8:00 AM Ana")).toBeVisible();
+});
+
+test("who is away or cannot be texted is marked, as soon as the server hints at it", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { ben, dana, ana, line } = await takeTurns(page, desk);
+  const { tom } = fill(desk);
+  ana.role = "owner";
+  ben.disabled_reason = "opted_out";
+  await page.goto(`${server.url}/inbox/${tom}`);
+  await expect(line).toContainText(
+    "Ben is on duty until Monday 8:00 AM (cannot be texted: the owner is told)",
+  );
+  await expect.poll(() => desk.live.connections).toBe(1);
+  dana.away_until = ana.away_until = "2026-12-27T13:00:00Z";
+  await expect(async () => {
+    desk.live.tellPresence();
+    await expect(
+      page.getByRole("button", { name: "Dana Whitfield, Away until tomorrow 8:00 AM" }),
+    ).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await giveTo(page, "Ana Away until tomorrow 8:00 AM");
 });
 
 test("without turns Live Chat shows nothing of them, and a colleague's illness can be entered", async ({
@@ -107,7 +174,7 @@ test("without turns Live Chat shows nothing of them, and a colleague's illness c
   await expect(page.getByText("on duty")).toHaveCount(0);
 });
 
-test("an offer rings, stands on top, goes on, and is taken by the first letter", async ({
+test("an offer rings, stands below emergencies, goes on, and is taken by the first letter", async ({
   page,
   context,
   server,
@@ -127,14 +194,15 @@ test("an offer rings, stands on top, goes on, and is taken by the first letter",
   await expect.poll(() => desk.live.connections).toBe(1);
 
   desk.change(nora, offerTo(desk.me));
-  await expect(rows.first()).toContainText(/Nora.*For you · 1:\d\d/);
-  await expect.poll(() => told(page)).toEqual(["Nora: For you: the chat with Nora", "sound"]);
+  await expect(rows).toContainText([/Maria.*Urgent/, /Nora.*For you · 1:\d\d/]);
+  await expect.poll(() => told(page)).toEqual(["Nora: For you: Is anybody there?", "sound"]);
   desk.change(nora, offerTo(desk.colleague));
   await expect(page.getByRole("dialog", { name: "Went on to Luis Ortega" })).toBeVisible();
   await expect(rows.filter({ hasText: "Nora" })).toContainText("Offered to Luis");
 
   await page.getByRole("button", { name: "Mine" }).click();
   desk.change(maria, offerTo(desk.me));
+  await expect(page.getByRole("dialog", { name: "Urgent, for you: the chat with Maria" })).toBeVisible();
   await rows.filter({ hasText: "Maria" }).click();
   await expect(chatOf(page).locator("header")).toContainText("Urgent · For you");
   await page.getByRole("textbox", { name: "Answer" }).pressSequentially("Coming");

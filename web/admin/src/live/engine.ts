@@ -43,7 +43,7 @@ export interface Ports {
 
 export type News = Extract<
   Effect,
-  { type: "reread" | "expired" | "changed" | "deleted" | "noted" | "delivered" | "announced" }
+  { type: "reread" | "expired" | "changed" | "deleted" | "noted" | "delivered" | "announced" | "people" }
 >;
 
 export class Engine {

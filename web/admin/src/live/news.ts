@@ -42,6 +42,9 @@ export function spread(news: News, world: World): void {
       // A refusal may have stopped somebody's texts.
       outdate(queries, ["recipients"]);
       return outdate(queries, ["deliveries"]);
+    case "people":
+      outdate(queries, ["duty"]);
+      return outdate(queries, ["recipients"]);
     case "expired":
       return void leave(world.router, queries);
   }

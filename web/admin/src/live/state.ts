@@ -146,6 +146,7 @@ export type Effect =
   | { type: "reread" }
   | { type: "expired" }
   | { type: "announced"; fileIds: readonly string[] }
+  | { type: "people" }
   | { type: "changed"; conversation: Conversation }
   | { type: "noted" | "deleted"; conversationId: string }
   | { type: "delivered"; conversationId: string | null; eventId: string };
