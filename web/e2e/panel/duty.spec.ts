@@ -150,11 +150,11 @@ test("who is away or cannot be texted is marked, as soon as the server hints at 
   dana.away_until = ana.away_until = "2026-12-27T13:00:00Z";
   await expect(async () => {
     desk.live.tellPresence();
-    await expect(
-      page.getByRole("button", { name: "Dana Whitfield, Away until tomorrow 8:00 AM" }),
-    ).toBeVisible({ timeout: 1_000 });
+    await expect(page.getByRole("button", { name: "Dana Whitfield, Away until tomorrow" })).toBeVisible({
+      timeout: 1_000,
+    });
   }).toPass();
-  await giveTo(page, "Ana Away until tomorrow 8:00 AM");
+  await giveTo(page, "Ana Away until tomorrow");
 });
 
 test("without turns Live Chat shows nothing of them, and a colleague's illness can be entered", async ({

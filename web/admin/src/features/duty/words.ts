@@ -1,5 +1,4 @@
 /** What is said of shifts. Pure. */
-import { isTexted } from "../notifications/way.ts";
 import { DAY_MS } from "./clock.ts";
 import { type Absence, changedShifts, hasBegun, type Shift } from "./shifts.ts";
 import type { Known } from "./use-duty.ts";
@@ -31,7 +30,7 @@ export function spanOf(shift: Shift, known: Known): string {
 
 /** Why a shift reaches nobody, and who is told then. */
 export function gapIn({ recipient, from }: Shift, { people, absences, now }: Known): string | undefined {
-  const reached = people.filter((person) => isTexted(person) && !person.texts_fail);
+  const reached = people.filter((one) => one.verified && !one.disabled_reason && !one.texts_fail);
   if (reached.some(({ id }) => id === recipient?.id)) return undefined;
   const at = Math.max(now, Date.parse(from));
   const away = absences.filter((one) => Date.parse(one.from) <= at && at < Date.parse(one.until));

@@ -60,10 +60,10 @@ export function coming(at: string, now: number): string {
   return `on ${days < 7 ? weekday(at) : date(at, now)}`;
 }
 
-/** "Away until tomorrow 08:00", if that is still to come, and later than `beyond`. */
+/** "Away until Monday", if that is still to come, and later than `beyond`. */
 export function awayUntil(at: string | null | undefined, now: number, beyond?: string | null): string | null {
   if (!at || Date.parse(at) <= (beyond ? Date.parse(beyond) : now)) return null;
-  return `Away until ${due(at, now).replace("Tomorrow", "tomorrow")}`;
+  return `Away until ${coming(at, now).replace(/^(at|on) /, "")}`;
 }
 
 /** When something is due: "14:30", "Tomorrow 08:00", "3 Nov 08:00". */
