@@ -32,6 +32,8 @@ test("an alert is no text, and one that failed is no failed text", () => {
 });
 
 test("a call is no text, and one that failed is no failed text", () => {
-  expect(line("Sam sent", "Sam delivered call", "Ana not_sent")).toBe("Texted Sam · Called Sam · 1 not");
+  expect(line("Sam sent", "Sam delivered call", "Ana not_sent")).toBe(
+    "Texted Sam · Called Sam · 1 person not told",
+  );
   expect(line("Sam failed call", "Sam not_sent")).toBe("Nobody was texted");
 });

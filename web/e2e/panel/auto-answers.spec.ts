@@ -24,7 +24,9 @@ test("are switched off, reworded, and made standard again", async ({ page, serve
   await change.click();
   await dialog.getByLabel("English").fill("Hello {name}");
   await save.click();
-  await expect(dialog.getByText("May have braces only in {phone}")).toBeVisible();
+  await expect(
+    dialog.getByText("Can fill in only {phone}: write the rest without curly brackets"),
+  ).toBeVisible();
   await expectAccessibleEverywhere(page);
   await dialog.getByLabel("English").fill("We are woken. Turn off the valve.");
   await save.click();

@@ -149,7 +149,7 @@ test("who is away or cannot be texted is marked, as soon as the server hints at 
   await expect.poll(() => desk.live.connections).toBe(1);
   dana.away_until = ana.away_until = "2026-12-27T13:00:00Z";
   await expect(async () => {
-    desk.live.tellPresence();
+    desk.live.tell({ type: "people" });
     await expect(page.getByRole("button", { name: "Dana Whitfield, Away until tomorrow" })).toBeVisible({
       timeout: 1_000,
     });

@@ -90,7 +90,7 @@ const PAGES: Row[] = [
     steps: [{ take: (page) => page.getByText("Groups: 2").click(), until: "Remove this group" }],
     agent: {
       reads: ["Only an administrator can change these settings.", "Text to Dana Whitfield"],
-      noButton: /./,
+      noButton: /^(?!I am away)./,
       locked: [/^Call$/],
     },
   },

@@ -211,6 +211,7 @@ export class FakeChat {
 
 function frameOf(message: Message): ServerFrame {
   const { id, seq, author, body, createdAt, clientId } = message;
-  const frame = { type: "message", id, seq, author, body, created_at: createdAt } as const;
+  const by = author === "auto" ? ({ author: "agent", automatic: true } as const) : { author };
+  const frame = { type: "message", id, seq, ...by, body, created_at: createdAt } as const;
   return clientId ? { ...frame, client_message_id: clientId } : frame;
 }

@@ -40,7 +40,10 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
           isPhone
             ? withoutTab.map(({ to, label, icon }) => ({ icon, label, run: () => void navigate({ to }) }))
             : [],
-          [...choices, { icon: "calendar", label: "Away for longer…", run: () => setLeaving(true) }],
+          [
+            ...choices,
+            { icon: "calendar" as const, label: "Away for longer…", run: () => setLeaving(true) },
+          ].map((choice) => ({ ...choice, ...online })),
           [
             { icon: "person", label: "Your profile", run: () => void navigate({ to: "/profile" }) },
             {

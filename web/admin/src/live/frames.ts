@@ -39,6 +39,7 @@ const SHAPES: Record<ServerFrame["type"], Check> = {
   seen: hasAll({ conversation_id: isText, author: isAuthor, seq: isSeq }),
   delivery: hasAll({ conversation_id: isTextOrNull, event_id: isText }),
   note: hasAll({ conversation_id: isText }),
+  people: hasAll({}),
   presence: hasAll({ agents: (agents) => Array.isArray(agents) && agents.every(isPerson) }),
   error: hasAll({ code: isText }),
 };

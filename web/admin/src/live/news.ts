@@ -43,6 +43,7 @@ export function spread(news: News, world: World): void {
       outdate(queries, ["recipients"]);
       return outdate(queries, ["deliveries"]);
     case "people":
+      outdate(queries, ["routing"]);
       outdate(queries, ["duty"]);
       return outdate(queries, ["recipients"]);
     case "expired":

@@ -164,17 +164,16 @@ function received(step: Step, frame: ServerFrame): void {
     case "note":
       step.effects.push({ type: "noted", conversationId: frame.conversation_id });
       return;
+    case "people":
+      step.effects.push(frame);
+      return;
     case "presence":
-      // Unless somebody came, left or opened a chat, it is sent because people or their absences have changed.
-      if (places(frame.agents) === places(step.state.agents)) step.effects.push({ type: "people" });
       step.state.agents = frame.agents;
       return;
     case "error":
       return;
   }
 }
-
-const places = (agents: LiveState["agents"]) => agents.map(({ id, looking_at }) => id + looking_at).join();
 
 function seen(
   step: Step,

@@ -28,7 +28,12 @@ export const AUTO_ANSWERS = [
     if (answers.version !== autoAnswersOf(desk).version)
       return problem(409, "auto_answers_changed", "somebody has changed the automatic answers meanwhile");
     if (answers.urgent.texts.en?.includes("{name}"))
-      return problem(422, "invalid_body", "may have braces only in {phone}", "/urgent/texts/en");
+      return problem(
+        422,
+        "invalid_body",
+        "can fill in only {phone}: write the rest without curly brackets",
+        "/urgent/texts/en",
+      );
     STORED.set(desk, { ...answers, version: answers.version + 1 });
     return ok(autoAnswersOf(desk));
   }),

@@ -81,6 +81,9 @@ const TEXTS: Readonly<Record<string, Action>> = {
   "notifications.test": ({ detail: { recipient_id }, names }) => [
     say`sent a test to ${recipient_id ? (names.get(`recipient:${recipient_id}`) ?? "somebody") : "everybody"}`,
   ],
+  "notifications.test_call": ({ detail: { recipient_id }, names }) => [
+    say`had a test call made to ${names.get(`recipient:${recipient_id}`) ?? "somebody"}`,
+  ],
   "delivery.acknowledge": () => [say`marked a text as settled of which nobody knew whether it arrived`],
   "number.block": ({ detail }) => [say`blocked the number ${plain(detail.phone)}`],
   "number.unblock": ({ detail }) => [say`unblocked the number ${plain(detail.phone)}`],

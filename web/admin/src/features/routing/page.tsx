@@ -3,6 +3,7 @@ import { useSuspenseQueries } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { routingQuery } from "../duty/data.ts";
+import { Schedule } from "../duty/schedule.tsx";
 import { recipientsQuery } from "../notifications/data.ts";
 import { Tabs } from "../notifications/tabs.tsx";
 import { Desks } from "./desks.tsx";
@@ -30,6 +31,7 @@ export function RoutingPage() {
         <Rehearsal {...part} isDirty={isDirty} />
         <form className={styles.form} noValidate onSubmit={submit}>
           <TakingTurns {...part} />
+          <Schedule />
           <Emergency {...part} />
           <div className={styles.rare}>
             <Groups {...part} />

@@ -39,7 +39,6 @@ export function TakingTurns(part: Part) {
           </Notice>
         )}
       </div>
-      {/* Schedule */}
     </Section>
   );
 }

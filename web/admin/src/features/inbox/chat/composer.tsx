@@ -4,6 +4,7 @@ import { type KeyboardEvent, lazy, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
+import { useIsOffline } from "../../../app/network.ts";
 import { useMe } from "../../../app/session.ts";
 import { HAS_KEYBOARD, isTypingHeld, useAnswerField } from "../../../app/shortcuts.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
@@ -48,6 +49,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const picker = useRef<HTMLInputElement>(null);
   const [isRecording, setRecording] = useState(false);
   const hasFiles = isReply && chosen.forAnswer.length > 0;
+  const isOffline = useIsOffline();
   const acceptOffer = useAcceptOffer(conversation);
   const left = BODY_MAX - text.trim().length;
 

@@ -2,9 +2,9 @@
 import { KINDS } from "../kinds.ts";
 import type { Delivery, Step } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
-import { isCall, isForCustomer, isMail, isPush, isUnanswered } from "../way.ts";
+import { arrivedAt, isCall, isForCustomer, isMail, isPush, isUnanswered } from "../way.ts";
 import { STEP_WORDS, STEPS, stepTitle } from "../words.ts";
-import { secondsTaken, took, when } from "./when.ts";
+import { took, when } from "./when.ts";
 
 export type LogEvent = readonly [Delivery, ...Delivery[]];
 
