@@ -82,6 +82,9 @@ impl Database {
                 AND acknowledged_at IS NULL) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('accepted', 'sent') AND provider = 'twilio' \
                   AND event_id IN (SELECT event_id FROM deliveries WHERE provider = 'mail')) \
+               + (SELECT count(*) FROM deliveries WHERE new_reason = 'not_in_turn' \
+                  AND event_id IN (SELECT event_id FROM deliveries WHERE state = 'failed') \
+                  AND event_id NOT IN (SELECT event_id FROM deliveries WHERE state NOT IN ('failed', 'suppressed'))) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('sending', 'ambiguous')) \
                + (SELECT count(*) FROM deliveries WHERE state = 'ready' AND next_at <= {now}) \
                + (SELECT count(*) FROM conversations WHERE unassigned_due_at <= {now} OR added_due_at <= {now}) \

@@ -2,6 +2,7 @@
 
 pub mod duty;
 mod group;
+pub mod next_in_line;
 pub mod rehearsal;
 pub mod share;
 pub(crate) mod steps;

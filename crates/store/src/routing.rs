@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::Routing;
-use deskbell_domain::{Clock, ConversationId, GroupId, Timestamp, UserId};
+use deskbell_domain::{Clock, ConversationId, DeliveryId, GroupId, Timestamp, UserId};
 
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
@@ -18,6 +18,10 @@ methods! {
     pub read has_duty_changed(now: Timestamp) -> bool = duties::has_changed;
     /// Plans the notices for those whose turn has begun or was taken over, once.
     pub change tell_of_duty(clock: &dyn Clock, default_country: Country) -> () = duties::tell;
+
+    /// The texts to send after all, because a waiting chat's notice has failed for all whose turn it was.
+    pub read next_in_line(now: Timestamp) -> Vec<DeliveryId> = passed_over::find;
+    pub change tell_next_in_line(ids: &[DeliveryId], now: Timestamp) -> usize = passed_over::make_due;
 
     /// Makes the conversation nobody's, and writes the event that tells the group. `None` if it is closed or gone.
     pub change pass_on(

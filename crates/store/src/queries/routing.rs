@@ -5,3 +5,4 @@ use super::*;
 pub(crate) mod duties;
 pub(crate) mod groups;
 pub(crate) mod offers;
+pub(crate) mod passed_over;

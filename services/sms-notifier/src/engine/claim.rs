@@ -73,9 +73,11 @@ impl Engine {
         Ok(claim)
     }
 
-    /// Makes postponed notices due if the reason no longer applies; returns how many.
+    /// Makes notices due that were postponed or passed over for a reason that no longer applies; returns how many.
     pub async fn reschedule(&self) -> Result<usize, StepError> {
-        Ok(self.store.reschedule(self.clock().now()).await?)
+        let now = self.clock().now();
+        let (postponed, next) = (self.store.reschedule(now).await?, self.store.next_in_line(now).await?);
+        Ok(postponed + if next.is_empty() { 0 } else { self.store.tell_next_in_line(&next, now).await? })
     }
 
     /// Composes the text. Each attempt has its own link, which identifies its text at the provider.

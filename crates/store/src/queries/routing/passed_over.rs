@@ -1,0 +1,80 @@
+//! Sends a notice to those who were passed over, once it has failed for all whose turn it was.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::routing::next_in_line::next_in_line;
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use super::company::settings;
+use super::notices::deliveries::of_known_kinds;
+use super::notices::due::lock_deliveries;
+use super::notices::transitions::write_deliveries;
+use crate::model::delivery::delivery_columns;
+use crate::schema::{conversations, deliveries};
+
+/// Longer than quiet hours and retries keep a notice together.
+const PLANNED_WITHIN: Duration = Duration::from_secs(48 * 3_600);
+const FAILED_WITHIN: Duration = Duration::from_secs(3_600);
+const FAILURES_MAX: i64 = 200;
+
+/// The texts of people who have dropped out while they waited.
+const DROPPED_OUT: [&str; 4] = [
+    DeliveryReason::RecipientRemoved.as_str(),
+    DeliveryReason::RecipientDisabled.as_str(),
+    DeliveryReason::Unverified.as_str(),
+    DeliveryReason::TypeOff.as_str(),
+];
+
+pub(crate) async fn find(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
+    if settings::settings(conn).await?.settings.routing.groups.is_empty() {
+        return Ok(Vec::new());
+    }
+    let is_recent = deliveries::id.gt(DeliveryId::lowest_at(now.minus(PLANNED_WITHIN)));
+    let waiting = conversations::table
+        .filter(conversations::waiting_since.is_not_null().and(conversations::status.ne("closed")))
+        .select(conversations::id.nullable());
+    let has_dropped_out =
+        deliveries::reason.eq_any(DROPPED_OUT).and(deliveries::updated_at.gt(deliveries::created_at));
+    let failed: Vec<Option<ConversationId>> = deliveries::table
+        .filter(is_recent.and(deliveries::updated_at.gt(now.minus(FAILED_WITHIN))))
+        .filter(deliveries::state.eq_any(["failed", "undelivered"]).or(has_dropped_out))
+        .filter(deliveries::conversation_id.eq_any(waiting))
+        .order(deliveries::updated_at.desc())
+        .limit(FAILURES_MAX)
+        .select(deliveries::conversation_id)
+        .load(conn)
+        .await?;
+    let chats: BTreeSet<ConversationId> = failed.into_iter().flatten().collect();
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    let all: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(chats).and(is_recent))
+        .filter(of_known_kinds())
+        .order((deliveries::conversation_id, deliveries::id))
+        .select(delivery_columns())
+        .load(conn)
+        .await?;
+    let by_chat = all.chunk_by(|one, other| one.conversation_id == other.conversation_id);
+    Ok(by_chat.flat_map(next_in_line).map(|delivery| delivery.id).collect())
+}
+
+/// The claim looks again, as for any notice that has waited: at the chat, and at quiet hours.
+pub(crate) async fn make_due(conn: &mut Conn, ids: &[DeliveryId], now: Timestamp) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let mut due = lock_deliveries(conn, ids.to_vec()).await?;
+        due.retain(|text| matches!(text.reason, Some(DeliveryReason::NotInTurn | DeliveryReason::Away)));
+        for text in &mut due {
+            (text.state, text.reason) = (DeliveryState::Ready, None);
+            (text.due_at, text.next_at, text.updated_at) = (now, Some(now), now);
+        }
+        write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await.map(|()| due.len())
+    })
+    .await
+}
