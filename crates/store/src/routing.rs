@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::Routing;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, GroupId, Timestamp, UserId};
@@ -18,6 +19,10 @@ methods! {
     pub read has_duty_changed(now: Timestamp) -> bool = duties::has_changed;
     /// Plans the notices for those whose turn has begun or was taken over, once.
     pub change tell_of_duty(clock: &dyn Clock, default_country: Country) -> () = duties::tell;
+    /// Plans the notices for those who get or lose a coming turn because `author` has changed the absences of `before`.
+    pub change tell_stand_ins(
+        before: &[Recipient], author: UserId, clock: &dyn Clock, default_country: Country,
+    ) -> () = duties::tell_stand_ins;
 
     /// The texts to send after all, because a waiting chat's notice has failed for all whose turn it was.
     pub read next_in_line(now: Timestamp) -> Vec<DeliveryId> = passed_over::find;

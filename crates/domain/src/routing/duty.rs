@@ -15,6 +15,8 @@ use crate::time::Timestamp;
 /// How far ahead shifts are worked out.
 pub const FORESEEN: Duration = Duration::from_secs(100 * 86_400);
 
+const MORE_CHANGED: &str = " Later turns have changed too.";
+
 /// How often the turn passes on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -155,6 +157,35 @@ impl<'a> Rota<'a> {
             .into_iter()
             .chain([(new.id, format!("you, {}{}", until(next), then.unwrap_or_default()))])
             .collect()
+    }
+
+    /// What to tell those who get or lose a coming turn in somebody's place, compared with `before`.
+    pub fn news_ahead(
+        &self,
+        before: &Rota<'_>,
+        group: Option<&str>,
+        clock: &CompanyClock,
+        now: Timestamp,
+    ) -> Vec<(RecipientId, String)> {
+        let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
+        let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
+        let mut news: Vec<(RecipientId, String)> = Vec::new();
+        for old in before.shifts(now, now.plus(FORESEEN)) {
+            let changed = self.shifts(old.from, old.until).into_iter();
+            for new in changed.filter(|new| new.from > now && id(new) != id(&old)) {
+                let when = format!("from {} until {}{group}.", clock.until(new.from), clock.until(new.until));
+                let gets = id(&new).zip(new.in_place_of.map(|own| format!("you, for {}, {when}", own.name)));
+                let loses = id(&old).zip(old.in_place_of.map(|_| format!("not you after all, {when}")));
+                for (to, words) in gets.into_iter().chain(loses) {
+                    match news.iter_mut().find(|(told, _)| *told == to) {
+                        None => news.push((to, words)),
+                        Some((_, said)) if !said.ends_with(MORE_CHANGED) => said.push_str(MORE_CHANGED),
+                        Some(_) => {}
+                    }
+                }
+            }
+        }
+        news
     }
 
     /// The person, or whom they have named if they are away. The absence that was entered last counts.

@@ -87,7 +87,9 @@ mod tests {
 
     #[test]
     fn nobody_follows_while_somebody_is_told_or_may_still_be() {
-        for fate in [(Ready, None), (Accepted, None), (Suppressed, Some(TakenUp)), (Suppressed, Some(Overtaken))] {
+        for fate in
+            [(Ready, None), (Accepted, None), (Suppressed, Some(TakenUp)), (Suppressed, Some(Overtaken))]
+        {
             let notice = [PASSED_OVER, FAILED, fate, PASSED_OVER];
             assert_eq!(next(&[notice]), "", "{fate:?}");
             assert_eq!(next(&[[PASSED_OVER, FAILED, PASSED_OVER, PASSED_OVER], notice]), "", "{fate:?}");

@@ -139,6 +139,31 @@ fn whoever_is_relieved_hears_of_it_unless_their_turn_ends_as_planned() {
 }
 
 #[test]
+fn a_stand_in_hears_of_a_coming_turn_when_it_is_given_and_when_it_is_taken_back() {
+    let ((settings, usual), now) = (company(), at(SUNDAY_NIGHT));
+    let news = |before: &[Recipient], after: &[Recipient]| {
+        let rota =
+            |people| Rota::of(&settings.routing.groups[0], people, settings.local_time_zone()).unwrap();
+        rota(after).news_ahead(&rota(before), None, &settings.clock("DE".parse().unwrap(), now), now)
+    };
+    let with = |from, until| {
+        let mut people = usual.clone();
+        people[0].absences.push(Absence { instead: Some(usual[1].id), ..away(at(from), at(until)) });
+        people
+    };
+    let (sam, two_days) = (usual[1].id, with("2026-12-29T07:00:00Z", "2026-12-31T07:00:00Z"));
+    assert_eq!(news(&usual, &two_days), [(sam, "you, for Ana, from Tue 08:00 until Thu 08:00.".to_owned())]);
+    let taken_back = "not you after all, from Tue 08:00 until Thu 08:00.";
+    assert_eq!(news(&two_days, &usual), [(sam, taken_back.to_owned())]);
+    let months = news(&usual, &with("2027-01-02T07:00:00Z", "2027-03-01T07:00:00Z"));
+    assert!(
+        matches!(&months[..], [(_, words)] if words.ends_with("08:00. Later turns have changed too.")),
+        "{months:?}"
+    );
+    assert_eq!(news(&usual, &with("2027-01-05T07:00:00Z", "2027-01-07T07:00:00Z")), [], "it is Ben's week");
+}
+
+#[test]
 fn turns_change_at_eight_on_the_wall_over_both_changes_of_the_clocks() {
     let (settings, people) = company();
     let spring = shifts(&settings, &people, "2027-03-22T06:59:00Z", "2027-04-01T00:00:00Z");

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use deskbell_domain::UserId;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
@@ -16,6 +18,15 @@ pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
 pub(crate) async fn look_now(state: &AppState) {
     if let Err(error) = look(state).await {
         tracing::warn!(error = %error, "the text about a turn is planned in a moment");
+    }
+}
+
+/// `before` is the list as it was before `author` changed an absence.
+pub(crate) async fn tell_of_absence(state: &AppState, before: &[Recipient], author: UserId) {
+    look_now(state).await;
+    let told = state.store.tell_stand_ins(before, author, &*state.clock, state.site.default_country).await;
+    if let Err(error) = told {
+        tracing::warn!(error = %error, "a stand-in only hears of their turn when it begins");
     }
 }
 

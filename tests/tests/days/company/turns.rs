@@ -25,10 +25,11 @@ impl Company {
         self.deskbell.admin().await.change_routing(change).await;
     }
 
-    /// `until` is like "until 20:00".
-    pub(super) async fn stand_in(&self, person: &str, other: &str, until: &str) {
-        let until = self.at(until.trim_start_matches("until "));
-        let absence = json!({ "recipient_id": self.id_of(other).await, "instead_id": self.id_of(person).await, "until": until });
+    /// `when` is like "until 20:00" or "from 18:00 until 20:00".
+    pub(super) async fn stand_in(&self, person: &str, other: &str, when: &str) {
+        let (from, until) = when.split_once("until ").expect("it has an end");
+        let (from, until) = (from.trim().strip_prefix("from ").map(|from| self.at(from)), self.at(until));
+        let absence = json!({ "recipient_id": self.id_of(other).await, "instead_id": self.id_of(person).await, "from": from, "until": until });
         self.deskbell.admin().await.post("/api/v1/absences", &absence).await;
     }
 

@@ -1,4 +1,4 @@
-//! Tells people that their turn has begun. Who is told of a chat never depends on this.
+//! Tells people that their turn has begun, or that they get somebody else's. Who is told of a chat never depends on this.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use deskbell_domain::notices::ways::by_all_ways;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::duty::Rota;
-use deskbell_domain::{Clock, DeliveryId, EventId, GroupId, RecipientId, Timestamp};
+use deskbell_domain::{Clock, DeliveryId, EventId, GroupId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -68,6 +68,31 @@ pub(crate) async fn tell(conn: &mut Conn, clock: &dyn Clock, default_country: Co
         Ok(())
     })
     .await
+}
+
+/// `before` is the list as it was before `author` changed an absence.
+pub(crate) async fn tell_stand_ins(
+    conn: &mut Conn,
+    before: &[Recipient],
+    author: UserId,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    let (setup, now) = (reach::setup(conn, default_country).await?, clock.now());
+    let (settings, people) = (&setup.settings, &setup.recipients);
+    let author = people.iter().find(|person| person.user_id == Some(author));
+    let mut planned = Vec::new();
+    for group in &settings.routing.groups {
+        let rota = |people| Rota::of(group, people, settings.local_time_zone());
+        let Some((old, new)) = rota(before).zip(rota(people)) else { continue };
+        let name = Some(&*group.name).filter(|_| settings.routing.groups.len() > 1);
+        for (to, words) in new.news_ahead(&old, name, &settings.clock(default_country, now), now) {
+            if author.is_none_or(|author| author.id != to) {
+                planned.extend(notices(&setup, to, &words, clock));
+            }
+        }
+    }
+    in_transaction!(conn, async |conn| events::insert_deliveries(conn, &planned).await).await
 }
 
 const STALE_AFTER: Duration = Duration::from_secs(3_600);

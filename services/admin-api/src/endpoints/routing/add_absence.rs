@@ -74,7 +74,7 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("too_many_absences", "they have 50 absences ahead: remove one first"));
     }
     hint::publish_people_changed(&state.bus);
-    duty::look_now(&state).await;
+    duty::tell_of_absence(&state, &before, user.id).await;
     let settings = store.settings().await.map_err(store_problem)?.settings;
     let unchanged = ShiftView::all(&settings, &before, from, until);
     let mut shifts =

@@ -35,7 +35,7 @@ pub(crate) async fn handle(
         );
         state.store.remove_absence(*id, &entry).await.map_err(store_problem)?;
         hint::publish_people_changed(&state.bus);
-        duty::look_now(&state).await;
+        duty::tell_of_absence(&state, &people, user.id).await;
     }
     Ok(HttpResponse::NoContent().finish())
 }

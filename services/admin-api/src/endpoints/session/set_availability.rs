@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
+use crate::background::duty;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::me::Me;
@@ -34,7 +35,9 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<SetAvailability>,
 ) -> Result<Json<Me>, Problem> {
     let until = body.away_until.filter(|until| *until > state.now());
+    let before = state.store.recipients().await.map_err(store_problem)?;
     state.store.set_away(user.id, until, &*state.clock).await.map_err(store_problem)?;
     hint::publish_people_changed(&state.bus);
+    duty::tell_of_absence(&state, &before, user.id).await;
     Me::read(&state.store, user).await.map(Json)
 }
