@@ -151,7 +151,7 @@ impl TestApp {
             files: Default::default(),
             visitor,
             now: clock.now(),
-            unassigned_due_at: None,
+            unassigned_due_at: Some(clock.now().plus(Duration::from_secs(5 * 60))),
             urgent,
             event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };

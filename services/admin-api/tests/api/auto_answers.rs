@@ -1,10 +1,11 @@
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use deskbell_domain::Clock as _;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::people::token::VisitorToken;
 use deskbell_store::Visitor;
+use deskbell_store::model::conversation::WaitingCustomer;
 use deskbell_testkit::service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
@@ -90,6 +91,14 @@ async fn it_is_no_answer(app: TestApp) {
     assert_eq!((&after["last_seq"], &after["seen_by_agent"]), (&json!(2), &json!(2)));
     assert_eq!(app.store.previews(&[chat.id]).await.unwrap()[&chat.id].body, "Hello?");
     assert!(app.store.search_hit(chat.id, "tomorrow").await.unwrap().is_none());
+
+    let (answers, later) = (Mutex::new(Vec::new()), app.clock.now().plus(Duration::from_secs(3_600)));
+    let remind = |waiting: &WaitingCustomer| {
+        answers.lock().unwrap().push(waiting.last_answer.is_some());
+        (None, None)
+    };
+    app.store.look_at_waits(later, later, 10, &remind).await.unwrap();
+    assert_eq!(answers.into_inner().unwrap(), [false], "the reminder knows of no answer");
 }
 
 async fn it_is_nothing_unread(app: TestApp) {
