@@ -326,7 +326,7 @@ impl DeliveryReason {
             Self::PushRefused => {
                 ("The phone's maker refused the alert.", "If this happens again, Health says what to do.")
             }
-            Self::NotInTurn => ("It is not their turn.", "Nothing to do."),
+            Self::NotInTurn => ("It is not their turn, or not their group's chat.", "Nothing to do."),
             Self::Away => ("They are away.", "Nothing to do."),
             Self::CallLimit => (
                 "A phone is called four times an hour at most, and all of them 40 times a day.",
