@@ -49,7 +49,7 @@ test("a reminder waits under Later, rings when it is due, and follows another de
   await more(page, "Remind me in an hour");
   await expect(chatOf(page)).toContainText(/You will be reminded .* Only here/);
   await expect(page.locator(LIST)).toHaveText(["Answered", "Tom", "Later", "Wei"]);
-  await page.getByRole("link", { name: "Tom" }).click();
+  await page.getByRole("link", { name: /^Tom\b/ }).click();
   await page.clock.fastForward("59:00");
   await expect(page.locator(LIST)).toHaveText(["Answered", "Tom", "Later", "Wei"]);
   await page.clock.fastForward("01:05");

@@ -54,7 +54,7 @@ test("chosen files stay with their chat, over a reload too", async ({ page, serv
   const [maria, tom] = [desk.begins("Maria", "Hello?").id, desk.begins("Tom", "Hi").id];
   await page.goto(`${server.url}/inbox/${maria}`);
   await choose(page, PDF);
-  await page.getByRole("link", { name: "Tom" }).click();
+  await page.getByRole("link", { name: /^Tom\b/ }).click();
   await expect(page.getByRole("link", { name: "Maria" })).toContainText("Draft");
   await page.getByPlaceholder("Answer Tom").fill("Hello Tom");
   await send(page);

@@ -44,7 +44,7 @@ test("a recording that ends by itself is kept in its own chat, and says so", asy
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${id}`);
   await speak(page);
-  await page.getByRole("link", { name: "Tom" }).click();
+  await page.getByRole("link", { name: /^Tom\b/ }).click();
   await expect(page.getByRole("link", { name: "Maria" })).toContainText("Draft");
   await expect(chosen(page)).toHaveCount(0);
   await page.getByRole("link", { name: "Maria" }).click();
