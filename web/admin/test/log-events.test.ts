@@ -68,7 +68,7 @@ describe("the outcome", () => {
     ["not really sent", [to("Lena", { step: "simulated" })], 0],
     ["did not reach Night service", [to("Night service", failed)], 1],
     ["did not reach Ben", [stopped], 1],
-    ["did not reach Sam", [to("Lena"), to("Sam", failed)], 1],
+    ["did not reach Sam · went to Lena", [to("Lena"), to("Sam", failed)], 1],
     ["did not reach 2 people", [to("Lena", failed), to("Sam", failed)], 2],
     ["the text did not reach Sam", [to("Sam", failed), to("Sam", { provider: "mail", step: "sent" })], 1],
     ["may not have reached Sam", [to("Sam", { step: "unknown" })], 1],

@@ -39,6 +39,8 @@ const NOT_WANTED: readonly Delivery["reason"][] = [
   "type_off",
 ];
 
+const isSamePerson = (one: Delivery, other: Delivery) => one.recipient?.id === other.recipient?.id;
+
 const goesOut = ({ step }: Delivery) => !["failed", "unknown", "not_sent"].includes(step);
 
 /** An alert that no device has shown has told nobody, nor has a call without the key. */
@@ -71,7 +73,7 @@ function customerOf(event: LogEvent): string | undefined {
   return customer === "" ? "Visitor" : customer;
 }
 
-/** "Urgent chat · Lena, in 3 s", "New chat · did not reach Ben". */
+/** "Urgent chat · Lena, in 3 s", "New chat · did not reach Ben · went to Lena". */
 export function outcomeOf(event: LogEvent, now: number): string {
   const [missed, ...more] = missedOf(event);
   const words = missed ? missedWords([missed, ...more], event) : toldWords(event, now);
@@ -88,9 +90,13 @@ function missedWords(missed: LogEvent, event: LogEvent): string {
   const [first] = missed;
   const people = new Set(missed.map(({ recipient }) => recipient?.id ?? null)).size;
   const verb = missed.every(({ step }) => step === "unknown") ? "may not have reached" : "did not reach";
-  if (people > 1) return `${verb} ${people} people`;
-  const hasOtherWay = event.some((one) => tells(one) && one.recipient?.id === first.recipient?.id);
-  return `${hasOtherWay ? `the ${isCall(first) ? "call" : isMail(first) ? "mail" : "text"} ` : ""}${verb} ${nameOf(first)}`;
+  const [told, ...alsoTold] = furthestOf(event).filter(
+    (one) => ["sent", "delivered"].includes(one.step) && !missed.some((other) => isSamePerson(one, other)),
+  );
+  const others = told ? ` · went to ${namesOf([told, ...alsoTold])}` : "";
+  if (people > 1) return `${verb} ${people} people${others}`;
+  const hasOtherWay = event.some((one) => tells(one) && isSamePerson(one, first));
+  return `${hasOtherWay ? `the ${isCall(first) ? "call" : isMail(first) ? "mail" : "text"} ` : ""}${verb} ${nameOf(first)}${others}`;
 }
 
 function namesOf([first, ...more]: LogEvent): string {
@@ -104,9 +110,7 @@ function furthestOf(event: LogEvent): Delivery[] {
   const rank = (one: Delivery) => (goesOut(one) ? 0 : STEPS.length) + STEPS.indexOf(one.step);
   return decisive(event)
     .toSorted((a, b) => rank(a) - rank(b) || Date.parse(arrivedAt(a)) - Date.parse(arrivedAt(b)))
-    .filter(
-      (one, index, all) => all.findIndex((other) => other.recipient?.id === one.recipient?.id) === index,
-    );
+    .filter((one, index, all) => all.findIndex((other) => isSamePerson(one, other)) === index);
 }
 
 function toldWords(event: LogEvent, now: number): string {
@@ -145,7 +149,7 @@ function furthestWords(event: LogEvent, now: number): string {
 /** With the time until the first person was told. A text that waited behind an alert has taken that time too. */
 function deliveredWords(some: LogEvent, event: LogEvent): string {
   const [first] = some;
-  const { due_at } = event.find((one) => isPush(one) && one.recipient?.id === first.recipient?.id) ?? first;
+  const { due_at } = event.find((one) => isPush(one) && isSamePerson(one, first)) ?? first;
   const who = isForCustomer(first) ? "delivered" : `${namesOf(some)},`;
   const way = some.every(isPush) ? " by app" : "";
   const which = some.length > 1 ? `${way && ","} the first` : "";
