@@ -15,8 +15,6 @@ use crate::time::Timestamp;
 /// How far ahead shifts are worked out.
 pub const FORESEEN: Duration = Duration::from_secs(100 * 86_400);
 
-const MORE_CHANGED: &str = " Later turns have changed too.";
-
 /// How often the turn passes on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -169,23 +167,26 @@ impl<'a> Rota<'a> {
     ) -> Vec<(RecipientId, String)> {
         let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
         let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
-        let mut news: Vec<(RecipientId, String)> = Vec::new();
+        // For each person the first change, and the end of the last of several.
+        let mut news: Vec<(RecipientId, String, Option<Timestamp>)> = Vec::new();
         for old in before.shifts(now, now.plus(FORESEEN)) {
             let changed = self.shifts(old.from, old.until).into_iter();
             for new in changed.filter(|new| new.from > now && id(new) != id(&old)) {
                 let when = format!("from {} until {}{group}.", clock.until(new.from), clock.until(new.until));
                 let gets = id(&new).zip(new.in_place_of.map(|own| format!("you, for {}, {when}", own.name)));
-                let loses = id(&old).zip(old.in_place_of.map(|_| format!("not you after all, {when}")));
+                let other = new.recipient.map(|other| format!(" but {},", other.name)).unwrap_or_default();
+                let loses =
+                    id(&old).zip(old.in_place_of.map(|_| format!("not you after all,{other} {when}")));
                 for (to, words) in gets.into_iter().chain(loses) {
-                    match news.iter_mut().find(|(told, _)| *told == to) {
-                        None => news.push((to, words)),
-                        Some((_, said)) if !said.ends_with(MORE_CHANGED) => said.push_str(MORE_CHANGED),
-                        Some(_) => {}
+                    match news.iter_mut().find(|(told, ..)| *told == to) {
+                        None => news.push((to, words, None)),
+                        Some((.., last)) => *last = Some(new.until),
                     }
                 }
             }
         }
-        news
+        let more = |last| format!(" More turns change, up to {}.", clock.until(last));
+        news.into_iter().map(|(to, words, last)| (to, words + &last.map(more).unwrap_or_default())).collect()
     }
 
     /// The person, or whom they have named if they are away. The absence that was entered last counts.

@@ -153,11 +153,11 @@ fn a_stand_in_hears_of_a_coming_turn_when_it_is_given_and_when_it_is_taken_back(
     };
     let (sam, two_days) = (usual[1].id, with("2026-12-29T07:00:00Z", "2026-12-31T07:00:00Z"));
     assert_eq!(news(&usual, &two_days), [(sam, "you, for Ana, from Tue 08:00 until Thu 08:00.".to_owned())]);
-    let taken_back = "not you after all, from Tue 08:00 until Thu 08:00.";
+    let taken_back = "not you after all, but Ana, from Tue 08:00 until Thu 08:00.";
     assert_eq!(news(&two_days, &usual), [(sam, taken_back.to_owned())]);
     let months = news(&usual, &with("2027-01-02T07:00:00Z", "2027-03-01T07:00:00Z"));
     assert!(
-        matches!(&months[..], [(_, words)] if words.ends_with("08:00. Later turns have changed too.")),
+        matches!(&months[..], [(_, words)] if words.ends_with("08:00. More turns change, up to 15 Feb, 08:00.")),
         "{months:?}"
     );
     assert_eq!(news(&usual, &with("2027-01-05T07:00:00Z", "2027-01-07T07:00:00Z")), [], "it is Ben's week");
