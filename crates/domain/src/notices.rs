@@ -9,7 +9,7 @@ pub mod first_message;
 pub mod hand_over;
 pub mod kind;
 pub mod network;
-mod quiet_hours;
+pub(crate) mod quiet_hours;
 pub mod recipients;
 pub mod reminders;
 pub mod ways;

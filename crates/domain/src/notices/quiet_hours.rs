@@ -19,7 +19,7 @@ use crate::time::Timestamp;
 const PAUSES_MAX: usize = 8;
 
 /// `now`, or the end of the recipient's quiet hours.
-pub(super) fn ends_for(recipient: &Recipient, settings: &NotificationSettings, now: Timestamp) -> Timestamp {
+pub(crate) fn ends_for(recipient: &Recipient, settings: &NotificationSettings, now: Timestamp) -> Timestamp {
     let hours = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
     hours.filter(|hours| hours.is_quiet(now)).map_or(now, |hours| hours.ends_at(now))
 }
@@ -28,7 +28,7 @@ pub(super) fn rings_when_planned(kind: NoticeKind, is_to_one: bool) -> bool {
     kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && is_to_one)
 }
 
-pub(super) const fn rings_when_claimed(kind: NoticeKind, facts: &NoticeFacts) -> bool {
+pub(crate) const fn rings_when_claimed(kind: NoticeKind, facts: &NoticeFacts) -> bool {
     kind.is_urgent() || facts.is_in_conversation
 }
 

@@ -2,23 +2,33 @@
 
 use std::collections::HashSet;
 
-use crate::delivery::DeliveryReason::{Answered, Away, NotInTurn, Overtaken, TakenUp};
+use crate::delivery::DeliveryReason::{Answered, Away, CarrierBusy, NotInTurn, Overtaken, TakenUp};
 use crate::delivery::{Delivery, DeliveryState};
+use crate::notices::dispatch::Company;
 use crate::notices::kind::NoticeKind;
+use crate::notices::quiet_hours;
 use crate::people::recipient::RecipientRole;
+use crate::time::Timestamp;
 
 /// Which of a chat's deliveries to send after all: the owner's, or else everybody's, and last of those who are away.
-/// Only the latest notice counts.
-pub fn next_in_line(of_chat: &[Delivery]) -> Vec<&Delivery> {
+/// Whoever can be texted now goes before those in their quiet hours. Only the latest notice counts.
+pub fn next_in_line<'a>(of_chat: &'a [Delivery], company: &Company, now: Timestamp) -> Vec<&'a Delivery> {
     let notices = || of_chat.iter().filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)));
     let latest = notices().max_by_key(|delivery| delivery.id).map(|delivery| delivery.event_id);
     let latest = || notices().filter(|delivery| Some(delivery.event_id) == latest);
     if !latest().all(was_in_vain) {
         return Vec::new();
     }
+    let would_wait = |delivery: &Delivery| {
+        let person = company.recipients.iter().find(|person| Some(person.id) == delivery.recipient_id);
+        !quiet_hours::rings_when_claimed(delivery.kind, &delivery.facts)
+            && person.is_some_and(|person| quiet_hours::ends_for(person, &company.settings, now) > now)
+    };
     let place = |delivery: &Delivery| match delivery.reason? {
-        NotInTurn => Some(u8::from(delivery.recipient_role != RecipientRole::Owner.as_str())),
-        Away => Some(2),
+        NotInTurn => {
+            Some((false, would_wait(delivery), delivery.recipient_role != RecipientRole::Owner.as_str()))
+        }
+        Away => Some((true, false, false)),
         _ => None,
     };
     let Some(next) = latest().filter_map(place).min() else { return Vec::new() };
@@ -30,6 +40,8 @@ const fn was_in_vain(delivery: &Delivery) -> bool {
     match delivery.state {
         DeliveryState::Failed | DeliveryState::Undelivered => true,
         DeliveryState::Suppressed => !matches!(delivery.reason, Some(Answered | Overtaken | TakenUp)),
+        // The phone may be off, and the second try is a minute or more away.
+        DeliveryState::Ready => matches!(delivery.reason, Some(CarrierBusy)),
         _ => false,
     }
 }
@@ -41,7 +53,8 @@ mod tests {
     use crate::delivery::{DeliveryReason, NewDelivery, TWILIO};
     use crate::ids::{DeliveryId, EventId};
     use crate::notices::kind::NoticeType;
-    use crate::notices::recipients::tests::{NOW, recipient};
+    use crate::notices::recipients::tests::{NOW, hours, recipient};
+    use crate::people::recipient::Recipient;
     use crate::time::ManualClock;
 
     type Fate = (DeliveryState, Option<DeliveryReason>);
@@ -51,19 +64,28 @@ mod tests {
 
     /// Each notice has the fates of four people, the owner's first. Returns who is next, by their places.
     fn next(notices: &[[Fate; 4]]) -> String {
+        next_while_quiet(&[], NoticeType::NewChat, notices)
+    }
+
+    fn next_while_quiet(quiet: &[usize], kind: NoticeType, notices: &[[Fate; 4]]) -> String {
         let (clock, mut all) = (ManualClock::new(NOW), Vec::new());
+        let person = |place| {
+            let role = if place == 0 { RecipientRole::Owner } else { RecipientRole::Manager };
+            let quiet_hours = quiet.contains(&place).then(|| hours("20:00", "22:00"));
+            Recipient { quiet_hours, ..recipient(&format!("+1415555267{place}"), role) }
+        };
+        let company = Company { recipients: (0..4).map(person).collect(), ..Company::default() };
         for fates in notices {
             let event_id = EventId::mint(&clock);
-            for (place, (state, reason)) in fates.iter().copied().enumerate() {
+            for (person, (state, reason)) in company.recipients.iter().zip(*fates) {
                 clock.advance(std::time::Duration::from_secs(1));
-                let role = if place == 0 { RecipientRole::Owner } else { RecipientRole::Manager };
                 let planned = NewDelivery {
                     id: DeliveryId::mint(&clock),
                     event_id,
                     conversation_id: None,
-                    recipient: Some((&recipient(&format!("+1415555267{place}"), role)).into()),
+                    recipient: Some(person.into()),
                     provider: TWILIO,
-                    kind: NoticeKind::Chat(NoticeType::NewChat),
+                    kind: NoticeKind::Chat(kind),
                     facts: Default::default(),
                     suppressed: None,
                     due_at: NOW,
@@ -72,7 +94,10 @@ mod tests {
                 all.push(Delivery { state, reason, ..Delivery::planned(planned, NOW) });
             }
         }
-        next_in_line(&all).iter().filter_map(|delivery| delivery.phone.chars().last()).collect()
+        next_in_line(&all, &company, NOW)
+            .iter()
+            .filter_map(|delivery| delivery.phone.chars().last())
+            .collect()
     }
 
     #[test]
@@ -83,6 +108,20 @@ mod tests {
         assert_eq!(next(&[[AWAY, FAILED, PASSED_OVER, AWAY]]), "2");
         assert_eq!(next(&[[AWAY, FAILED, FAILED, AWAY]]), "03");
         assert_eq!(next(&[[FAILED; 4]]), "");
+    }
+
+    #[test]
+    fn a_phone_that_is_off_is_not_waited_for() {
+        assert_eq!(next(&[[PASSED_OVER, (Ready, Some(CarrierBusy)), PASSED_OVER, AWAY]]), "0");
+    }
+
+    #[test]
+    fn whoever_can_be_texted_now_goes_first() {
+        let notice = [[PASSED_OVER, FAILED, PASSED_OVER, PASSED_OVER]];
+        assert_eq!(next_while_quiet(&[0], NoticeType::NewChat, &notice), "23");
+        assert_eq!(next_while_quiet(&[0, 2], NoticeType::NewChat, &notice), "3");
+        assert_eq!(next_while_quiet(&[0, 2, 3], NoticeType::NewChat, &notice), "0");
+        assert_eq!(next_while_quiet(&[0], NoticeType::UrgentChat, &notice), "0");
     }
 
     #[test]

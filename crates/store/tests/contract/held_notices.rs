@@ -32,6 +32,7 @@ on_both_databases![
     whoever_left_the_list_is_not_texted,
     nobody_is_texted_once_texting_is_off,
     quiet_hours_that_are_over_hold_nothing_back,
+    a_text_does_not_wait_out_the_night_for_somebody_who_was_removed,
     the_latest_about_a_chat_stands_for_the_others,
     what_was_sent_meanwhile_stands_for_what_had_to_wait,
     what_was_held_back_for_somebody_is_one_text,
@@ -168,6 +169,20 @@ async fn quiet_hours_that_are_over_hold_nothing_back(db: Db) {
     };
     db.store.edit_recipient(owner.id, &sleeps_on_sundays, db.now()).await.unwrap();
     assert_eq!(sent_after_a_look().await, 1);
+}
+
+async fn a_text_does_not_wait_out_the_night_for_somebody_who_was_removed(db: Db) {
+    let quiet = NotificationSettings { quiet_hours: always_quiet(), ..NotificationSettings::default() };
+    db.save_settings(&quiet, 0).await.unwrap();
+    let (owner, chat) = (recipient(&db, Owner, 1), started(&db, "Hello").await);
+    held(&db, &owner, &chat, &[NEW_CHAT]).await;
+    db.advance_s(600);
+    assert_eq!(claimed(&db).await, []);
+
+    db.store.remove_recipient(owner.id, &db.entry("recipient.remove")).await.unwrap();
+    db.store.reschedule(db.now()).await.unwrap();
+    assert_eq!(claimed(&db).await, []);
+    assert_eq!(reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::RecipientRemoved)]);
 }
 
 /// Three customers whose notices were held back overnight and are now due.

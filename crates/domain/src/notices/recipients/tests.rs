@@ -1,4 +1,5 @@
 use super::*;
+use crate::company::opening_hours::QuietHours;
 use crate::ids::RecipientId;
 use crate::people::recipient::{DisabledReason, MailWhen, RecipientRole};
 use crate::phone::{Country, PhoneNumber};
@@ -27,6 +28,13 @@ pub(crate) fn recipient(phone: &str, role: RecipientRole) -> Recipient {
         user_id: None,
         created_at: clock.now(),
     }
+}
+
+pub(crate) fn hours(from: &str, to: &str) -> QuietHours {
+    let day = serde_json::json!([{ "from": from, "to": to }]);
+    let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+    let weekly: serde_json::Map<_, _> = days.map(|name| (name.to_owned(), day.clone())).into_iter().collect();
+    serde_json::from_value(serde_json::json!({ "time_zone": "UTC", "weekly": weekly })).unwrap()
 }
 
 fn chat(kind: NoticeType) -> Notice {
@@ -88,13 +96,6 @@ fn each_reason_not_to_send_is_named() {
 
 #[test]
 fn own_quiet_hours_take_the_place_of_the_companys() {
-    let hours = |from: &str, to: &str| {
-        let day = serde_json::json!([{ "from": from, "to": to }]);
-        let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
-        let weekly: serde_json::Map<_, _> =
-            days.map(|name| (name.to_owned(), day.clone())).into_iter().collect();
-        serde_json::from_value(serde_json::json!({ "time_zone": "UTC", "weekly": weekly })).unwrap()
-    };
     // It is 20:26:40 in UTC.
     let settings = NotificationSettings { quiet_hours: Some(hours("20:00", "22:00")), ..Default::default() };
     let mut people =

@@ -321,6 +321,7 @@ pub(crate) async fn remove_recipient(
         if !delete(conn, id).await? {
             return Ok(false);
         }
+        settings::note_change(conn, entry.at).await?;
         links::revoke_of_recipient(conn, id, entry.at).await?;
         change::release_all(conn, Assignee::Recipient(id), entry.at).await?;
         audit::write_audit(conn, entry).await?;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::notices::dispatch::Company;
 use deskbell_domain::routing::next_in_line::next_in_line;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
@@ -15,6 +16,7 @@ use super::company::settings;
 use super::notices::deliveries::of_known_kinds;
 use super::notices::due::lock_deliveries;
 use super::notices::transitions::write_deliveries;
+use super::people::recipients;
 use crate::model::delivery::delivery_columns;
 use crate::schema::{conversations, deliveries};
 
@@ -23,8 +25,9 @@ const PLANNED_WITHIN: Duration = Duration::from_secs(48 * 3_600);
 const FAILED_WITHIN: Duration = Duration::from_secs(3_600);
 const FAILURES_MAX: i64 = 200;
 
-/// The texts of people who have dropped out while they waited.
-const DROPPED_OUT: [&str; 4] = [
+/// The texts of people who have dropped out while they waited, or whose phone is off.
+const DROPPED_OUT: [&str; 5] = [
+    DeliveryReason::CarrierBusy.as_str(),
     DeliveryReason::RecipientRemoved.as_str(),
     DeliveryReason::RecipientDisabled.as_str(),
     DeliveryReason::Unverified.as_str(),
@@ -32,7 +35,8 @@ const DROPPED_OUT: [&str; 4] = [
 ];
 
 pub(crate) async fn find(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
-    if settings::settings(conn).await?.settings.routing.groups.is_empty() {
+    let settings = settings::settings(conn).await?.settings;
+    if settings.routing.groups.is_empty() {
         return Ok(Vec::new());
     }
     let is_recent = deliveries::id.gt(DeliveryId::lowest_at(now.minus(PLANNED_WITHIN)));
@@ -62,7 +66,8 @@ pub(crate) async fn find(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<Del
         .load(conn)
         .await?;
     let by_chat = all.chunk_by(|one, other| one.conversation_id == other.conversation_id);
-    Ok(by_chat.flat_map(next_in_line).map(|delivery| delivery.id).collect())
+    let company = Company { settings, recipients: recipients::list(conn).await? };
+    Ok(by_chat.flat_map(|chat| next_in_line(chat, &company, now)).map(|delivery| delivery.id).collect())
 }
 
 /// The claim looks again, as for any notice that has waited: at the chat, and at quiet hours.
