@@ -15,6 +15,9 @@ const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-prac
 export async function expectAccessible(page: Page): Promise<void> {
   if (await page.evaluate(() => !window.axe)) await page.evaluate(axe.source);
   const found = await page.evaluate(async (runOnly) => {
+    // What fades in has too little contrast until it is there.
+    for (const one of document.getAnimations())
+      if (one.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) one.finish();
     const results = await window.axe?.run({ runOnly, resultTypes: ["violations"] });
     return results?.violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`,

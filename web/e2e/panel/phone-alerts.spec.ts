@@ -41,6 +41,7 @@ test("texts wait only once the test alarm was heard", async ({ page, server, des
   await expect(page.getByLabel("The text comes")).toHaveValue("60");
   await page.getByLabel("The text comes").selectOption("After 2 minutes");
   await expect.poll(() => alertsOf(desk).textAfterS).toBe(120);
+  await expect(button(page, "Dismiss")).toBeVisible();
   await expectAccessible(page);
 });
 

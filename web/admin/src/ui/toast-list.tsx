@@ -51,7 +51,8 @@ function List() {
           <Base.Description className={styles.text} />
         </div>
         <Base.Action className={styles.button} />
-        <Base.Close className={styles.button} aria-label="Dismiss">
+        {/* The library hides it from screen readers until it has the focus, which a phone's reader cannot give it. */}
+        <Base.Close className={styles.button} aria-label="Dismiss" aria-hidden={false}>
           <Icon name="close" size={16} />
         </Base.Close>
       </Base.Content>
