@@ -73,6 +73,7 @@ describe("the outcome", () => {
     ["the text did not reach Sam", [to("Sam", failed), to("Sam", { provider: "mail", step: "sent" })], 1],
     ["may not have reached Sam", [to("Sam", { step: "unknown" })], 1],
     ["not known", [to("Sam", { step: "unknown", acknowledged_at: AT })], 0],
+    ["told in another text", [to("Sam", { step: "not_sent", reason: "overtaken" })], 0],
     ["not sent", [to("Sam", { step: "not_sent", reason: "answered" })], 0],
     ["sent to Sam", [to("Sam", { step: "sent" }), to("Ben", { step: "not_sent", reason: "away" })], 0],
     ["did not reach Sam", [to("Sam", failed), to("Ben", { step: "not_sent", reason: "not_in_turn" })], 1],

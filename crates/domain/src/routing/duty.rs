@@ -167,6 +167,10 @@ impl<'a> Rota<'a> {
     ) -> Vec<(RecipientId, String)> {
         let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
         let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
+        // Whoever goes on duty now hears from `news` for how long.
+        let (first, ahead) = (id(&self.at(now)), self.shifts(now, now.plus(FORESEEN)));
+        let begun = ahead.iter().take_while(|shift| id(shift) == first && first != id(&before.at(now)));
+        let told_until = begun.last().map_or(now, |shift| shift.until);
         // For each person the first change, and the end of the last of several.
         let mut news: Vec<(RecipientId, String, Option<Timestamp>)> = Vec::new();
         for old in before.shifts(now, now.plus(FORESEEN)) {
@@ -177,7 +181,7 @@ impl<'a> Rota<'a> {
                 let other = new.recipient.map(|other| format!(" but {},", other.name)).unwrap_or_default();
                 let loses =
                     id(&old).zip(old.in_place_of.map(|_| format!("not you after all,{other} {when}")));
-                for (to, words) in gets.into_iter().chain(loses) {
+                for (to, words) in gets.filter(|_| new.from >= told_until).into_iter().chain(loses) {
                     match news.iter_mut().find(|(told, ..)| *told == to) {
                         None => news.push((to, words, None)),
                         Some((.., last)) => *last = Some(new.until),

@@ -160,6 +160,12 @@ fn a_stand_in_hears_of_a_coming_turn_when_it_is_given_and_when_it_is_taken_back(
         matches!(&months[..], [(_, words)] if words.ends_with("08:00. More turns change, up to 15 Feb, 08:00.")),
         "{months:?}"
     );
+    let mut at_once = usual.clone();
+    for person in [1, 0] {
+        let absence = away(now, at("2026-12-31T07:00:00Z"));
+        at_once[person].absences.push(Absence { instead: Some(usual[2].id), ..absence });
+    }
+    assert_eq!(news(&usual, &at_once), [], "Ben's turn begins now, and that text names its end");
     assert_eq!(news(&usual, &with("2027-01-05T07:00:00Z", "2027-01-07T07:00:00Z")), [], "it is Ben's week");
 }
 

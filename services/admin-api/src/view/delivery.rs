@@ -213,7 +213,7 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
 }
 
 fn not_in_turn(text: &Delivery) -> Option<Explanation> {
-    let name = text.facts.on_duty.as_ref()?;
+    let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::NotInTurn))?;
     Some(Explanation { title: format!("{name} is on duty."), remedy: DeliveryReason::NotInTurn.remedy() })
 }
 
@@ -281,6 +281,11 @@ impl AttemptView {
 
 #[cfg(test)]
 mod tests {
+    use deskbell_domain::delivery::{NewDelivery, TWILIO};
+    use deskbell_domain::notices::facts::NoticeFacts;
+    use deskbell_domain::notices::kind::NoticeType;
+    use deskbell_domain::time::{Clock, SystemClock};
+
     use super::*;
 
     #[test]
@@ -297,5 +302,24 @@ mod tests {
         assert_eq!(told(refused, Some(30_034)), (unregistered.title, unregistered.remedy));
         assert_eq!(told(refused, Some(39_999)), (refused.title(), LOOK_UP_CODE));
         assert_eq!(told(refused, None), (refused.title(), refused.remedy()));
+    }
+
+    #[test]
+    fn whose_turn_it_is_explains_only_a_text_that_was_passed_over() {
+        let planned = NewDelivery {
+            id: DeliveryId::mint(&SystemClock),
+            event_id: EventId::mint(&SystemClock),
+            conversation_id: None,
+            recipient: None,
+            provider: TWILIO,
+            kind: NoticeKind::Chat(NoticeType::NewChat),
+            facts: NoticeFacts { on_duty: Some("Ann".to_owned()), ..NoticeFacts::default() },
+            suppressed: Some(DeliveryReason::NotInTurn),
+            due_at: SystemClock.now(),
+            text_after_s: 0,
+        };
+        let text = Delivery::planned(planned, SystemClock.now());
+        assert_eq!(not_in_turn(&text).map(|why| why.title).as_deref(), Some("Ann is on duty."));
+        assert!(not_in_turn(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none());
     }
 }

@@ -147,7 +147,12 @@ async fn due(app: &TestApp) -> Vec<String> {
         words.lock().unwrap().extend(waiting.unanswered.iter().map(|message| message.body.clone()));
         (None, None)
     };
-    app.store.look_at_waits(now, now, 10, &note).await.unwrap();
+    // A look passes over a chat that the service has locked at that moment.
+    wait_until("a wait is due", Duration::from_secs(15), async || {
+        app.store.look_at_waits(now, now, 10, &note).await.unwrap();
+        !words.lock().unwrap().is_empty()
+    })
+    .await;
     words.into_inner().unwrap()
 }
 

@@ -1,4 +1,5 @@
 /** Days to choose from. They begin at midnight on this device, whose clock the log's times follow too. */
+import { locale } from "../../../ui/locale.ts";
 import { day } from "../../../ui/when.ts";
 
 /** `from` and `until`: in days from today. */
@@ -9,20 +10,29 @@ export const SPANS: Record<string, { label: string; from: number; until?: number
 };
 
 export function isOneDay(days: string | undefined): days is string {
-  return days !== undefined && !SPANS[days];
+  return days !== undefined && !SPANS[days] && !days.includes("..");
 }
 
 export function daysLabel(days: string | undefined): string {
-  return days ? (SPANS[days]?.label ?? day(`${days}T00:00`)) : "All days";
+  if (!days) return "All days";
+  const [first, last] = days.split("..");
+  if (!last) return SPANS[days]?.label ?? day(`${days}T00:00`);
+  const short = new Intl.DateTimeFormat(locale(), { day: "numeric", month: "short", year: "2-digit" });
+  return [first, last].map((date) => short.format(new Date(`${date}T00:00`))).join(" – ");
 }
 
 export function instantsOf(days: string | undefined, now: number): { from?: string; until?: string } {
   if (!days) return {};
-  const { from, until } = SPANS[days] ?? { from: 0, until: 1 };
-  const start = isOneDay(days) ? new Date(`${days}T00:00`) : new Date(now);
-  const midnight = (later: number) =>
+  const midnight = (start: Date, later: number) =>
     new Date(start.getFullYear(), start.getMonth(), start.getDate() + later).toISOString();
-  return { from: midnight(from), ...(until !== undefined && { until: midnight(until) }) };
+  const span = SPANS[days];
+  if (!span) {
+    const [first, last = first] = days.split("..");
+    return { from: midnight(new Date(`${first}T00:00`), 0), until: midnight(new Date(`${last}T00:00`), 1) };
+  }
+  const { from, until } = span;
+  const today = new Date(now);
+  return { from: midnight(today, from), ...(until !== undefined && { until: midnight(today, until) }) };
 }
 
 /** "2026-11-23", as a field for dates has it. */

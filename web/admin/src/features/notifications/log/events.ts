@@ -133,7 +133,10 @@ function furthestWords(event: LogEvent, now: number): string {
   const people = furthestOf(event);
   const [best = event[0]] = people;
   const later = goesOutAt(best);
-  if (later) return `goes out ${when(later, now)}`;
+  if (later)
+    return `${best.reason === "carrier_busy" ? "did not arrive, tried again" : "goes out"} ${when(later, now)}`;
+  if (best.step === "not_sent" && event.some(({ reason }) => reason === "overtaken"))
+    return "told in another text";
   if (best.step !== "delivered" && best.step !== "sent") return STEP_WORDS[best.step].title.toLowerCase();
   const at = (steps: readonly Step[], words: (some: LogEvent) => string) => {
     const [first, ...more] = people.filter(({ step }) => steps.includes(step));

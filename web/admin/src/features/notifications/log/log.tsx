@@ -14,7 +14,7 @@ import { useRows } from "./rows.ts";
 const route = getRouteApi("/shell/notifications");
 
 export function Log() {
-  // The router hands on what it does not know, too.
+  // The router hands it on unchecked.
   const search = notificationsSearch({ ...route.useSearch() });
   const navigate = route.useNavigate();
   const narrow: Narrow = (change) =>
