@@ -4,6 +4,7 @@ pub mod auto_answer;
 pub mod body;
 pub mod files;
 pub mod quick_reply;
+pub mod rating;
 pub mod search;
 pub mod sms_answer;
 pub mod thanks;

@@ -105,6 +105,12 @@ ids! {
     AbsenceId
     /// People who are told of some of the chats.
     GroupId
+    /// An address of another program that is told of chats.
+    HookId
+    /// One webhook or transcript; the same for all its attempts.
+    OutgoingId
+    /// A token with which a program calls the panel's API.
+    ApiTokenId
 }
 
 #[cfg(test)]

@@ -4,11 +4,13 @@
 //! here, where they are cheap to test.
 
 pub mod company;
+pub mod connections;
 pub mod conversations;
 pub mod delivery;
 pub mod ids;
 pub mod names;
 pub mod notices;
+pub mod numbers;
 #[cfg(feature = "openapi")]
 mod openapi;
 pub mod people;
@@ -23,8 +25,8 @@ pub mod text;
 pub mod time;
 
 pub use ids::{
-    AbsenceId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId,
-    DeliveryId, DeviceId, EventId, FileId, GroupId, InvitationId, MessageId, NoteId, PasskeyId, QuickReplyId,
-    RecipientId, UserId,
+    AbsenceId, ApiTokenId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId,
+    DeadLetterId, DeliveryId, DeviceId, EventId, FileId, GroupId, HookId, InvitationId, MessageId, NoteId,
+    OutgoingId, PasskeyId, QuickReplyId, RecipientId, UserId,
 };
 pub use time::{Clock, ManualClock, SystemClock, Timestamp};

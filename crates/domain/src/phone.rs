@@ -112,6 +112,20 @@ impl PhoneNumber {
         }
     }
 
+    /// `+1 415 555 2671`, which a spreadsheet takes neither for a number nor for a sum.
+    pub fn spaced(&self) -> String {
+        let written = phonenumber::parse(None, &self.0)
+            .map(|number| number.format().mode(Mode::International).to_string());
+        let written = written.unwrap_or_default();
+        let groups: Vec<&str> =
+            written.split(|c: char| !c.is_ascii_digit()).filter(|group| !group.is_empty()).collect();
+        if groups.len() > 1 {
+            format!("+{}", groups.join(" "))
+        } else {
+            format!("{} {}", &self.0[..3], &self.0[3..])
+        }
+    }
+
     /// The number as somebody in that country dials it.
     pub fn written_in(&self, country: Country) -> String {
         if self.country() == Some(country) { self.national() } else { self.0.clone() }

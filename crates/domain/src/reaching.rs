@@ -6,7 +6,7 @@
 mod checks;
 mod inbound;
 mod limits;
-mod numbers;
+pub(crate) mod numbers;
 mod timing;
 mod unreached;
 mod way;

@@ -19,7 +19,7 @@ use crate::ids::*;
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
 use crate::time::Timestamp;
-use crate::{conversations, delivery, people};
+use crate::{connections, conversations, delivery, people};
 
 #[derive(Clone, Copy, Debug, QueryId, SqlType)]
 #[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
@@ -81,6 +81,7 @@ macro_rules! ids {
 }
 
 ids! {
+    ApiTokenId HookId OutgoingId
     AbsenceId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
     DeviceId EventId FileId GroupId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }
@@ -103,7 +104,7 @@ macro_rules! enums {
 
 enums! {
     conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
-    conversations::auto_answer::AutoKind
+    conversations::auto_answer::AutoKind conversations::rating::Rating connections::hook::OffReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     people::recipient::DisabledReason people::recipient::RecipientRole people::user::UserRole
 }

@@ -76,6 +76,17 @@ impl CompanyClock {
         self.format(at, if at.since(self.now) <= DAY * 7 { "%a " } else { DATE })
     }
 
+    /// `2026-12-22 14:01:00`, which spreadsheets of every country read as a time.
+    pub fn for_tables(&self, at: Timestamp) -> String {
+        let Ok(local) = jiff::Timestamp::from_microsecond(at.as_micros()) else { return at.to_string() };
+        local.to_zoned_datetime(self.zone.clone()).strftime("%Y-%m-%d %H:%M:%S").to_string()
+    }
+
+    /// Always with its date, in no language: "2026-12-22 14:01".
+    pub fn dated(&self, at: Timestamp) -> String {
+        self.format(at, "%Y-%m-%d ")
+    }
+
     /// The instant of a time on the company's wall clock, such as `2026-12-27T03:00`.
     pub fn read(&self, local: &str) -> Option<Timestamp> {
         let local: jiff::civil::DateTime = local

@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::network::{EmergencyShare, NetworkHash};
+use crate::connections::hook::HookEvent;
 
 /// Stored with the delivery, so that composing the text does not read the conversation again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +41,9 @@ pub struct NoticeFacts {
     /// For an emergency: the customer's language, in which a call reads their words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locale: Option<String>,
+    /// What other programs are told when it is planned. Not stored.
+    #[serde(skip)]
+    pub hook_event: Option<HookEvent>,
     /// For answers that are texted to a customer, or have not reached them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answer: Option<AnswerFacts>,

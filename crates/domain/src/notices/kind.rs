@@ -203,7 +203,18 @@ kinds! {
         /// The recipient has asked to be reminded of a conversation.
         FollowUp = "follow_up" => Self::HandedOver.rules(),
         /// The recipient's turn begins, or a colleague has taken it over.
-        OnDuty = "on_duty" => KindRules { can_wait: true, ..plain("On duty", ": ") },
+        OnDuty = "on_duty" => KindRules {
+            // Its dates must not be cut off.
+            segments: 2,
+            can_wait: true,
+            ..plain("On duty", ": ")
+        },
+        /// Another program is no longer told of chats.
+        HookOff = "hook_off" => KindRules {
+            can_wait: true,
+            panel_page: Some(("connections?", "")),
+            ..plain("Connection switched off", ": ")
+        },
     }
 }
 

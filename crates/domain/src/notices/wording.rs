@@ -7,7 +7,7 @@
 //! [`OtherScripts::Named`] the text is just "New chat in Arabic" and the link, in one segment.
 
 mod call;
-mod customer;
+pub(crate) mod customer;
 mod mail;
 mod push;
 

@@ -108,6 +108,8 @@ tokens! {
     LinkToken: 16 bytes, 22 chars;
     /// A session of the panel, held in its cookie.
     SessionToken: 32 bytes, 43 chars;
+    /// Lets a program call the panel's API.
+    ApiSecret: 32 bytes, 43 chars;
     /// Creates a user of the panel, or resets a password.
     InvitationToken: 32 bytes, 43 chars;
     /// Creates the first user of the panel; printed in the service's log.

@@ -71,7 +71,7 @@ impl CustomerTexts {
     }
 }
 
-fn is_page(address: &str) -> bool {
+pub(crate) fn is_page(address: &str) -> bool {
     address.len() <= URL_CHARS_MAX
         && !address.contains(char::is_control)
         && Url::parse(address).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))

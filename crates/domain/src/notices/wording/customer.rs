@@ -9,7 +9,7 @@ use crate::sms::transliterate::faithful;
 
 const SEGMENTS_MAX: u32 = 3;
 
-pub(super) fn language(locale: &str) -> String {
+pub(crate) fn language(locale: &str) -> String {
     locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
 }
 

@@ -1,0 +1,81 @@
+//! CSV (RFC 4180) for spreadsheets, in which what people wrote stays text.
+
+use serde_json::Value;
+
+use crate::phone::{Country, PhoneNumber};
+use crate::text::typed::is_invisible;
+
+/// Tells Excel that the file is UTF-8.
+const BYTE_ORDER_MARK: char = '\u{feff}';
+/// Only the last row has something in this column, so a file that broke off can be told.
+const LAST_COLUMN: &str = "end_of_file";
+
+/// Each piece leaves its row open for that last column.
+#[derive(Clone, Copy, Debug)]
+pub struct Table {
+    pub columns: &'static [&'static str],
+    pub separator: char,
+    /// For the numbers in columns named `…phone`.
+    pub country: Country,
+}
+
+impl Table {
+    pub fn head(&self) -> String {
+        let names: Vec<&str> = self.columns.iter().copied().chain([LAST_COLUMN]).collect();
+        format!("{BYTE_ORDER_MARK}{}", names.join(&self.separator.to_string()))
+    }
+
+    /// Takes the cells from an object's fields.
+    pub fn row(&self, object: &Value) -> String {
+        let mut row = "\r\n".to_owned();
+        for column in self.columns {
+            match &object[column] {
+                Value::Null => {}
+                Value::String(text) => row += &self.cell(column, text),
+                other => row += &other.to_string(),
+            }
+            row.push(self.separator);
+        }
+        row
+    }
+
+    pub const fn end(has_rows: bool) -> &'static str {
+        if has_rows { "end\r\n" } else { "\r\n" }
+    }
+
+    fn cell(&self, column: &str, text: &str) -> String {
+        if column.ends_with("phone")
+            && let Ok(number) = PhoneNumber::parse(text, self.country)
+        {
+            return format!("\"{}\"", number.spaced());
+        }
+        let start = text.trim_start_matches(|c: char| c.is_whitespace() || c.is_control() || is_invisible(c));
+        let mark = if start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) { "'" } else { "" };
+        format!("\"{mark}{}\"", text.replace('"', "\"\""))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn no_cell_is_a_formula() {
+        let table =
+            Table { columns: &["name", "phone", "count"], separator: ',', country: "US".parse().unwrap() };
+        for (name, phone, row) in [
+            ("=1+1", "(415) 555-2671", r#""'=1+1","+1 415 555 2671",7,"#),
+            ("\t @SUM(A1)", "+1+1", "\"'\t @SUM(A1)\",\"'+1+1\",7,"),
+            ("+14155552671", "-2+cmd|' /C calc'!A0", r#""'+14155552671","'-2+cmd|' /C calc'!A0",7,"#),
+            ("Zoë \"Z\",\n=2", "+44 7400 123456", "\"Zoë \"\"Z\"\",\n=2\",\"+44 7400 123456\",7,"),
+        ] {
+            assert_eq!(table.row(&json!({ "name": name, "phone": phone, "count": 7 })), format!("\r\n{row}"));
+        }
+        assert_eq!(
+            table.head() + &table.row(&json!({})) + Table::end(true),
+            "\u{feff}name,phone,count,end_of_file\r\n,,,end\r\n"
+        );
+    }
+}

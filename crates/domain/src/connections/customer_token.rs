@@ -1,0 +1,150 @@
+//! A website's word for who its customer is: a JWT (RFC 7519) signed with HS256.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use hmac::{Hmac, KeyInit as _, Mac as _};
+use serde_json::Value;
+use sha2::Sha256;
+
+use super::secrets::Secrets;
+use crate::conversations::body::{ContactEmail, ContactPhone, CustomerName};
+use crate::time::Timestamp;
+
+const TOKEN_MAX: usize = 4_096;
+const ID_MAX: usize = 200;
+const HOLDS_MAX_S: f64 = 86_400.0;
+/// How far the website's clock may be ahead.
+const SKEW_S: f64 = 300.0;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KnownCustomer {
+    /// The website's own id for them.
+    pub id: String,
+    pub name: Option<String>,
+    pub email: Option<String>,
+    pub phone: Option<String>,
+}
+
+/// For whoever builds the website.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum TokenProblem {
+    #[error("make a secret first, in the panel under Connections")]
+    NoSecret,
+    #[error("expected a JWT of at most 4,096 characters")]
+    Malformed,
+    #[error("sign it with HS256")]
+    Algorithm,
+    #[error("sign it with the secret from the panel, as the text that it is")]
+    Signature,
+    #[error("give it a sub of at most 200 characters")]
+    Subject,
+    #[error("give it an exp, in seconds, at most 24 hours ahead")]
+    Lifetime,
+    #[error("it has expired, or does not hold yet: make a new one for each page")]
+    Expired,
+}
+
+pub fn verify(token: &str, secrets: &Secrets, now: Timestamp) -> Result<KnownCustomer, TokenProblem> {
+    secrets.current.as_ref().ok_or(TokenProblem::NoSecret)?;
+    let bytes = |part: &str| URL_SAFE_NO_PAD.decode(part.trim_end_matches('=')).ok();
+    let json = |part: &str| serde_json::from_slice::<Value>(&bytes(part)?).ok();
+    let read = || {
+        let (signed, signature) =
+            Some(token.trim()).filter(|token| token.len() <= TOKEN_MAX)?.rsplit_once('.')?;
+        let (header, claims) = signed.split_once('.')?;
+        Some((signed, bytes(signature)?, json(header)?, json(claims)?))
+    };
+    let (signed, signature, header, claims) = read().ok_or(TokenProblem::Malformed)?;
+    if header["alg"] != "HS256" {
+        return Err(TokenProblem::Algorithm);
+    }
+    let fits = |secret: &str| {
+        let mac = Hmac::<Sha256>::new_from_slice(secret.as_bytes());
+        mac.is_ok_and(|mac| mac.chain_update(signed).verify_slice(&signature).is_ok())
+    };
+    if !secrets.valid(now).any(fits) {
+        return Err(TokenProblem::Signature);
+    }
+    customer(&claims, now)
+}
+
+fn customer(claims: &Value, now: Timestamp) -> Result<KnownCustomer, TokenProblem> {
+    let ahead = |claim: &str| Some(claims[claim].as_f64()? - now.since(Timestamp::default()).as_secs_f64());
+    let left = ahead("exp").filter(|left| *left <= HOLDS_MAX_S + SKEW_S).ok_or(TokenProblem::Lifetime)?;
+    if left <= 0.0 || ahead("nbf").is_some_and(|ahead| ahead > SKEW_S) {
+        return Err(TokenProblem::Expired);
+    }
+    let text = |claim: &str| match &claims[claim] {
+        Value::Number(number) => number.to_string(),
+        other => other.as_str().unwrap_or_default().to_owned(),
+    };
+    let id = text("sub");
+    if id.trim().is_empty() || id.chars().count() > ID_MAX || id.contains(char::is_control) {
+        return Err(TokenProblem::Subject);
+    }
+    Ok(KnownCustomer {
+        id,
+        name: CustomerName::new(&text("name")).map(CustomerName::into_string),
+        email: ContactEmail::new(&text("email")).map(ContactEmail::into_string),
+        phone: ContactPhone::new(&text("phone")).map(ContactPhone::into_string),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use serde_json::json;
+
+    use super::*;
+    use crate::notices::recipients::tests::NOW;
+
+    const SECONDS: u64 = NOW.as_unix_millis() / 1_000;
+
+    fn token(alg: &str, claims: &Value, secrets: &Secrets) -> String {
+        let part = |json: &Value| URL_SAFE_NO_PAD.encode(json.to_string());
+        let signed = format!("{}.{}", part(&json!({ "alg": alg })), part(claims));
+        let mac = Hmac::<Sha256>::new_from_slice(secrets.current.as_ref().unwrap().as_bytes()).unwrap();
+        format!("{signed}.{}", URL_SAFE_NO_PAD.encode(mac.chain_update(&signed).finalize().into_bytes()))
+    }
+
+    fn renewed(secrets: Secrets) -> Secrets {
+        secrets.renewed("", &mut rand::rng(), NOW)
+    }
+
+    #[test]
+    fn only_a_fresh_token_of_the_website_counts() {
+        let (secrets, others) = (renewed(Secrets::default()), renewed(Secrets::default()));
+        let ada = json!({ "sub": 42, "name": " Ada ", "exp": SECONDS + 86_400 });
+        let known = verify(&token("HS256", &ada, &secrets), &secrets, NOW).unwrap();
+        assert_eq!((&*known.id, known.name.as_deref(), known.email), ("42", Some("Ada"), None));
+        let signed = |claims| token("HS256", &claims, &secrets);
+        for (token, problem) in [
+            (token("none", &ada, &secrets), TokenProblem::Algorithm),
+            (token("HS256", &ada, &others), TokenProblem::Signature),
+            (format!("{}.", signed(ada.clone()).rsplit_once('.').unwrap().0), TokenProblem::Signature),
+            ("a.b".to_owned(), TokenProblem::Malformed),
+            (signed(json!({ "sub": "1" })), TokenProblem::Lifetime),
+            (signed(json!({ "sub": "1", "exp": SECONDS * 1_000 })), TokenProblem::Lifetime),
+            (signed(json!({ "sub": "1", "exp": SECONDS - 1 })), TokenProblem::Expired),
+            (
+                signed(json!({ "sub": "1", "exp": SECONDS + 900, "nbf": SECONDS + 600 })),
+                TokenProblem::Expired,
+            ),
+            (signed(json!({ "sub": " ", "exp": SECONDS + 60 })), TokenProblem::Subject),
+        ] {
+            assert_eq!(verify(&token, &secrets, NOW), Err(problem), "{token}");
+        }
+    }
+
+    #[test]
+    fn the_secret_before_holds_for_a_day() {
+        let first = renewed(Secrets::default());
+        let (second, hours) =
+            (renewed(first.clone()), |hours: u64| NOW.plus(Duration::from_secs(hours * 3_600)));
+        let old = token("HS256", &json!({ "sub": "1", "exp": SECONDS + 30 * 3_600 }), &first);
+        assert!(verify(&old, &second, hours(23)).is_ok());
+        assert_eq!(verify(&old, &second, hours(24)), Err(TokenProblem::Signature));
+        assert_eq!(verify(&old, &renewed(second), hours(23)), Err(TokenProblem::Signature));
+    }
+}

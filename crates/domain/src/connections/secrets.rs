@@ -1,0 +1,47 @@
+//! A secret that is shared with another program, and can be replaced without a gap.
+
+use std::fmt;
+use std::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use rand::CryptoRng;
+use serde::{Deserialize, Serialize};
+
+use crate::time::Timestamp;
+
+const OLD_HOLDS: Duration = Duration::from_secs(24 * 3_600);
+
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Secrets {
+    pub current: Option<String>,
+    /// The one before, and until when it holds.
+    old: Option<(String, Timestamp)>,
+}
+
+impl Secrets {
+    /// 32 random bytes in Base64, behind `prefix`.
+    #[must_use]
+    pub fn renewed(self, prefix: &str, rng: &mut impl CryptoRng, now: Timestamp) -> Self {
+        let mut bytes = [0; 32];
+        rng.fill_bytes(&mut bytes);
+        let old = self.current.map(|old| (old, now.plus(OLD_HOLDS)));
+        Self { current: Some(format!("{prefix}{}", STANDARD.encode(bytes))), old }
+    }
+
+    pub fn old_until(&self, now: Timestamp) -> Option<Timestamp> {
+        self.old.as_ref().map(|(_, until)| *until).filter(|until| *until > now)
+    }
+
+    pub(super) fn valid(&self, now: Timestamp) -> impl Iterator<Item = &str> {
+        let old = self.old.as_ref().filter(|(_, until)| *until > now);
+        self.current.iter().chain(old.map(|(old, _)| old)).map(String::as_str)
+    }
+}
+
+impl fmt::Debug for Secrets {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Secrets(…)")
+    }
+}

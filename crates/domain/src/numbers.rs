@@ -1,0 +1,165 @@
+//! What the page Numbers counts. There are no averages: one chat that waited over a weekend would spoil them.
+
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use jiff::civil::{Date, Time};
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize};
+
+use crate::conversations::rating::Rating;
+use crate::time::Timestamp;
+
+/// From then on, a chat without an answer counts as [`Waited::Never`].
+pub const UNANSWERED_AFTER: Duration = Duration::from_secs(3_600);
+pub const HOURS_IN_CELL: u8 = 3;
+pub const CELLS_IN_DAY: u8 = 24 / HOURS_IN_CELL;
+
+/// How long a customer waited for the first answer of a person. Each class begins where the one before ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum Waited {
+    Minute,
+    FiveMinutes,
+    QuarterHour,
+    Hour,
+    Day,
+    Longer,
+    /// No answer, after an hour or more.
+    Never,
+    /// No answer yet, after less than an hour.
+    Still,
+}
+
+crate::stable_names!(Waited {
+    Minute = "minute",
+    FiveMinutes = "five_minutes",
+    QuarterHour = "quarter_hour",
+    Hour = "hour",
+    Day = "day",
+    Longer = "longer",
+    Never = "never",
+    Still = "still",
+});
+
+impl Waited {
+    /// Its longest wait, in seconds.
+    pub const fn up_to_s(self) -> Option<u32> {
+        match self {
+            Self::Minute => Some(60),
+            Self::FiveMinutes => Some(300),
+            Self::QuarterHour => Some(900),
+            Self::Hour => Some(3_600),
+            Self::Day => Some(86_400),
+            Self::Longer | Self::Never | Self::Still => None,
+        }
+    }
+
+    pub fn is_over_15_minutes(self) -> bool {
+        (Self::Hour..=Self::Never).contains(&self)
+    }
+}
+
+/// How far a chat came. A step implies those before it, since one may answer at a desk without any text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = ChatStep))]
+pub enum Step {
+    /// The customer has written.
+    Written,
+    /// A provider has taken a text, mail, alert or call to somebody of the company.
+    Sent,
+    /// One is known to have arrived.
+    Delivered,
+    /// Somebody has looked at the chat, or has it.
+    Opened,
+    Answered,
+}
+
+crate::stable_names!(Step {
+    Written = "written",
+    Sent = "sent",
+    Delivered = "delivered",
+    Opened = "opened",
+    Answered = "answered",
+});
+
+/// Whole days of the company, both included.
+#[derive(Clone, Debug)]
+pub struct Period {
+    pub from: Date,
+    pub to: Date,
+    /// Its first second since 1970, and the first after it.
+    pub seconds: (i64, i64),
+    zone: TimeZone,
+}
+
+impl Period {
+    /// `None` unless they are in order, and of this century.
+    pub fn new(from: Date, to: Date, zone: TimeZone) -> Option<Self> {
+        let midnight = |day: Date| Some(zone.to_timestamp(day.to_datetime(Time::MIN)).ok()?.as_second());
+        let seconds = (midnight(from)?, midnight(to.tomorrow().ok()?)?);
+        (from <= to && from.year() >= 2000 && to.year() < 2100).then_some(Self { from, to, seconds, zone })
+    }
+
+    /// Today is the last of them.
+    pub fn last_days(days: u16, zone: TimeZone, now: Timestamp) -> Option<Self> {
+        let today =
+            jiff::Timestamp::from_microsecond(now.as_micros()).ok()?.to_zoned_datetime(zone.clone()).date();
+        Self::new(today.checked_sub(jiff::Span::new().try_days(i64::from(days) - 1).ok()?).ok()?, today, zone)
+    }
+
+    /// The clock's offsets from UTC in seconds, each with the second before which it holds.
+    pub fn offsets(&self) -> Vec<(i32, i64)> {
+        let (first, end) = self.seconds;
+        let first = jiff::Timestamp::from_second(first).expect("it was made from one");
+        let (mut offsets, mut offset) = (Vec::new(), self.zone.to_offset(first));
+        for change in self.zone.following(first).take_while(|change| change.timestamp().as_second() < end) {
+            offsets.push((offset.seconds(), change.timestamp().as_second()));
+            offset = change.offset();
+        }
+        offsets.push((offset.seconds(), end));
+        offsets
+    }
+}
+
+/// The chats behind a number. Blocked and imported ones are never among them.
+#[derive(Clone, Debug)]
+pub struct Counted {
+    /// When they began.
+    pub period: Period,
+    pub now: Timestamp,
+    /// Empty is all.
+    pub waited: Vec<Waited>,
+    /// Three hours of the week, counted from Monday at midnight.
+    pub cell: Option<u8>,
+    pub steps: RangeInclusive<Step>,
+    /// An address without `?` and `#`.
+    pub page: Option<String>,
+    /// Empty is all, rated or not.
+    pub ratings: Vec<Rating>,
+}
+
+impl Counted {
+    pub const fn all(period: Period, now: Timestamp) -> Self {
+        let steps = Step::Written..=Step::Answered;
+        Self { period, now, waited: Vec::new(), cell: None, steps, page: None, ratings: Vec::new() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_period_has_whole_days_and_each_offset_of_its_clock() {
+        let zone = TimeZone::get("Europe/Berlin").unwrap();
+        let week = Period::last_days(7, zone.clone(), "2026-10-26T23:30:00Z".parse().unwrap()).unwrap();
+        assert_eq!((week.from.to_string(), week.to.to_string()), ("2026-10-21".into(), "2026-10-27".into()));
+        let (first, end) = week.seconds;
+        assert_eq!(end - first, 7 * 86_400 + 3_600);
+        assert_eq!(week.offsets(), [(7_200, first + 4 * 86_400 + 3 * 3_600), (3_600, end)]);
+        assert!(Period::new(week.to, week.from, zone).is_none());
+    }
+}
