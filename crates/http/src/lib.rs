@@ -1,5 +1,6 @@
 //! Shared by Deskbell's HTTP services: problem responses, strict extractors, limits, probes and the listener.
 
+mod api_docs;
 mod body;
 mod client_ip;
 mod documented;

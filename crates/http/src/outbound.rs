@@ -1,39 +1,122 @@
 //! The guard for addresses that users give and the server calls. Without it, whoever is logged in could reach inner ones.
+//!
+//! A name is resolved here, and the connection goes to an address that was let through. So a name that changes after it
+//! was checked helps nobody.
 
+mod networks;
+
+use std::error::Error;
+use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
 use std::time::Duration;
 
-use url::{Origin, Url};
+use reqwest::dns::{Addrs, Name, Resolve, Resolving};
+use url::{Host, Url};
 
 const ADDRESS_MAX: usize = 1_000;
 /// How much of an answer is read.
 const ANSWER_MAX: usize = 4_096;
+const LOOKUP_MAX: Duration = Duration::from_secs(8);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Refusal {
+    #[error("Enter the whole address, beginning with https://.")]
+    NoAddress,
+    #[error("The address must begin with https://.")]
+    Unencrypted,
+    #[error("Leave user name and password out of the address.")]
+    Credentials,
+    #[error("There is no server of this name. Check its spelling.")]
+    Unknown,
+    #[error(
+        "This address is in a private network. Whoever runs the server can allow its host in DESKBELL__OUTGOING__PRIVATE_HOSTS."
+    )]
+    Private,
+    #[error("This address is never called. Enter another one.")]
+    Closed,
+}
+
+impl Refusal {
+    /// The one that has stopped a request of [`Guard::client`], if any.
+    pub fn behind(error: &reqwest::Error) -> Option<Self> {
+        std::iter::successors(error.source(), |error| (*error).source())
+            .find_map(|error| error.downcast_ref())
+            .copied()
+    }
+}
 
 #[derive(Clone, Debug)]
 pub struct Guard {
-    /// Named by the operator, so allowed on any port and without TLS.
-    trusted: Vec<Origin>,
+    /// Named by the operator, so they may be private and go without TLS.
+    named: Arc<[Host]>,
 }
 
 impl Guard {
-    pub fn new(trusted: &[Url]) -> Self {
-        Self { trusted: trusted.iter().map(Url::origin).collect() }
+    pub fn new(named: impl IntoIterator<Item = Host>) -> Self {
+        Self { named: named.into_iter().collect() }
     }
 
-    /// `None` unless the address is trusted, or is https on port 443 at a host and path that `is_known` accepts.
-    pub fn admit(&self, address: &str, is_known: impl Fn(&str, &str) -> bool) -> Option<Url> {
-        let url = Url::parse(address).ok().filter(|url| url.as_str().len() <= ADDRESS_MAX)?;
-        let is_plain = url.scheme() == "https" && url.port().is_none();
-        let is_allowed = self.trusted.contains(&url.origin())
-            || (is_plain && url.domain().is_some_and(|host| is_known(host, url.path())));
-        (is_allowed && url.username().is_empty() && url.password().is_none()).then_some(url)
+    /// Checks all but a name's addresses, which [`Self::client`] does.
+    pub fn admit(&self, address: &str) -> Result<Url, Refusal> {
+        let url = Url::parse(address).ok().filter(|url| url.as_str().len() <= ADDRESS_MAX);
+        let url = url.filter(|url| matches!(url.scheme(), "http" | "https")).ok_or(Refusal::NoAddress)?;
+        let host = url.host().ok_or(Refusal::NoAddress)?.to_owned();
+        match host {
+            Host::Ipv4(ip) => self.allows(&host, ip.into())?,
+            Host::Ipv6(ip) => self.allows(&host, ip.into())?,
+            Host::Domain(_) => {}
+        }
+        if !url.username().is_empty() || url.password().is_some() {
+            return Err(Refusal::Credentials);
+        }
+        if url.scheme() == "https" || self.named.contains(&host) {
+            Ok(url)
+        } else {
+            Err(Refusal::Unencrypted)
+        }
+    }
+
+    /// Says beforehand what a request would meet. That a host is private says more than that it lacks TLS.
+    pub async fn check(&self, address: &str) -> Result<Url, Refusal> {
+        let admitted = self.admit(address);
+        if matches!(admitted, Ok(_) | Err(Refusal::Unencrypted))
+            && let Some(name) = Url::parse(address).ok().and_then(|url| url.domain().map(str::to_owned))
+        {
+            self.addresses(&name).await?;
+        }
+        admitted
+    }
+
+    /// Follows no redirect, which would lead past the guard, and takes no proxy from the environment.
+    pub fn client(&self, timeout: Duration) -> reqwest::Result<reqwest::Client> {
+        deskbell_runtime::tls::install_provider();
+        let client = reqwest::Client::builder().timeout(timeout).redirect(reqwest::redirect::Policy::none());
+        let client = client.dns_resolver(Arc::new(self.clone())).no_proxy();
+        client.user_agent(concat!("deskbell/", env!("CARGO_PKG_VERSION"))).build()
+    }
+
+    fn allows(&self, host: &Host, ip: IpAddr) -> Result<(), Refusal> {
+        if networks::is_closed(ip) {
+            return Err(Refusal::Closed);
+        }
+        if networks::is_public(ip) || self.named.contains(host) { Ok(()) } else { Err(Refusal::Private) }
+    }
+
+    async fn addresses(&self, name: &str) -> Result<Vec<SocketAddr>, Refusal> {
+        let found = tokio::time::timeout(LOOKUP_MAX, tokio::net::lookup_host((name, 0))).await;
+        let (host, mut refusal) = (Host::Domain(name.to_owned()), Refusal::Unknown);
+        let is_allowed =
+            |address: &SocketAddr| self.allows(&host, address.ip()).map_err(|why| refusal = why).is_ok();
+        let allowed: Vec<SocketAddr> = found.into_iter().flatten().flatten().filter(is_allowed).collect();
+        if allowed.is_empty() { Err(refusal) } else { Ok(allowed) }
     }
 }
 
-/// Follows no redirect, which would lead past the guard, and takes no proxy from the environment.
-pub fn client(timeout: Duration) -> reqwest::Result<reqwest::Client> {
-    deskbell_runtime::tls::install_provider();
-    let client = reqwest::Client::builder().timeout(timeout).redirect(reqwest::redirect::Policy::none());
-    client.no_proxy().user_agent(concat!("deskbell/", env!("CARGO_PKG_VERSION"))).build()
+impl Resolve for Guard {
+    fn resolve(&self, name: Name) -> Resolving {
+        let guard = self.clone();
+        Box::pin(async move { Ok(Box::new(guard.addresses(name.as_str()).await?.into_iter()) as Addrs) })
+    }
 }
 
 /// The beginning of an answer's body, as far as it comes.
@@ -45,4 +128,44 @@ pub async fn beginning(mut response: reqwest::Response) -> String {
         read.extend(piece.iter().take(ANSWER_MAX - read.len()));
     }
     String::from_utf8_lossy(&read).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn naming(hosts: &[&str]) -> Guard {
+        Guard::new(hosts.iter().map(|host| Host::parse(host).unwrap()))
+    }
+
+    #[test]
+    fn an_inner_address_is_refused_however_it_is_written() {
+        let guard = naming(&["n8n.lan", "10.0.0.7", "169.254.0.1"]);
+        for (address, refusal) in [
+            ("https://example.com:8443/a?b", None),
+            ("http://N8N.lan:5678/a", None),
+            ("http://10.0.0.7/a", None),
+            ("http://example.com/a", Some(Refusal::Unencrypted)),
+            ("https://sam:x@example.com/a", Some(Refusal::Credentials)),
+            ("example.com/a", Some(Refusal::NoAddress)),
+            ("file:///etc/hosts", Some(Refusal::NoAddress)),
+            ("https://10.0.0.8/", Some(Refusal::Private)),
+            ("https://2130706433/", Some(Refusal::Private)),
+            ("https://0x7f.1/", Some(Refusal::Private)),
+            ("https://[::ffff:127.0.0.1]/", Some(Refusal::Private)),
+            ("https://169.254.0.1/", Some(Refusal::Closed)),
+        ] {
+            assert_eq!(guard.admit(address).err(), refusal, "{address}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_name_is_refused_by_its_addresses_beforehand_and_when_it_is_called() {
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let address = format!("http://localhost:{}/", listener.local_addr().unwrap().port());
+        assert_eq!(naming(&[]).check(&address).await, Err(Refusal::Private));
+        assert!(naming(&["localhost"]).check(&address).await.is_ok());
+        let called = naming(&[]).client(Duration::from_secs(5)).unwrap().post(&address).send().await;
+        assert_eq!(Refusal::behind(&called.unwrap_err()), Some(Refusal::Private));
+    }
 }

@@ -49,7 +49,7 @@ pub struct Client {
 
 impl Client {
     pub fn new(services: Services, contact: String, timeout: Duration) -> reqwest::Result<Self> {
-        Ok(Self { http: outbound::client(timeout)?, services, contact })
+        Ok(Self { http: services.guard.client(timeout)?, services, contact })
     }
 
     /// `key` is the private one of [`crate::generate_key`].

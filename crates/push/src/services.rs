@@ -1,7 +1,7 @@
 //! The push services that may be called.
 
 use deskbell_http::outbound::Guard;
-use url::Url;
+use url::{Origin, Url};
 
 /// Who runs it, its host or the end of that, and the beginning of its paths.
 const KNOWN: [(&str, &str, &str); 5] = [
@@ -24,16 +24,23 @@ pub fn service_name(endpoint: &str) -> &'static str {
 }
 
 #[derive(Clone, Debug)]
-pub struct Services(Guard);
+pub struct Services {
+    pub(crate) guard: Guard,
+    others: Vec<Origin>,
+}
 
 impl Services {
     /// Those of the browsers' makers, and `others`.
     pub fn new(others: &[Url]) -> Self {
-        Self(Guard::new(others))
+        let hosts = others.iter().filter_map(|url| Some(url.host()?.to_owned()));
+        Self { guard: Guard::new(hosts), others: others.iter().map(Url::origin).collect() }
     }
 
     pub fn admit(&self, endpoint: &str) -> Option<Url> {
-        self.0.admit(endpoint, |host, path| known(host, path).is_some())
+        let url = self.guard.admit(endpoint).ok()?;
+        let is_known =
+            url.port().is_none() && url.domain().is_some_and(|host| known(host, url.path()).is_some());
+        (is_known || self.others.contains(&url.origin())).then_some(url)
     }
 }
 

@@ -15,6 +15,7 @@ mod mail;
 mod names;
 mod notifications;
 mod notifier;
+mod outgoing;
 mod process;
 mod push;
 mod reach;
@@ -41,6 +42,7 @@ pub use mail::MailSettings;
 pub use names::{SHORT_NAMES, environment_name};
 pub use notifications::{FirstRecipients, FirstStartSettings};
 pub use notifier::NotifierSettings;
+pub use outgoing::OutgoingSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use push::PushSettings;
 pub use reach::Reach;
@@ -75,6 +77,7 @@ pub struct Settings {
     pub twilio: TwilioSettings,
     pub mail: MailSettings,
     pub push: PushSettings,
+    pub outgoing: OutgoingSettings,
     pub notifications: FirstStartSettings,
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
@@ -142,6 +145,7 @@ impl Settings {
         let twilio = section(layers, "twilio");
         let mail = section(layers, "mail");
         let push = section(layers, "push");
+        let outgoing = section(layers, "outgoing");
         let notifications = section(layers, "notifications");
         let notifier = section(layers, "notifier");
         let retention = section(layers, "retention");
@@ -163,6 +167,7 @@ impl Settings {
             twilio: twilio?,
             mail: mail?,
             push: push?,
+            outgoing: outgoing?,
             notifications: notifications?,
             notifier: notifier?,
             retention: retention?,
