@@ -107,9 +107,23 @@ pub(crate) const NOW_SQL: &str = "clock_timestamp()";
 /// SQL before and after the bytes to find in a payload.
 pub(crate) const PAYLOAD_CONTAINS_SQL: (&str, &str) = ("position(", " IN payload) > 0");
 
-/// An attempt's start in quarter hours since 1970-01-01.
-pub(crate) const QUARTER_HOUR_OF_ATTEMPT: &str =
-    "CAST(floor(extract(epoch FROM attempts.started_at) / 900) AS bigint)";
+/// A conversation's page, up to `?` or `#`.
+pub(crate) const PAGE_SQL: &str = "split_part(split_part(conversations.page_url, '#', 1), '?', 1)";
+
+/// A column's whole seconds since 1970.
+pub(crate) fn seconds_sql(column: &str) -> String {
+    format!("CAST(floor(date_part('epoch', {column})) AS bigint)")
+}
+
+/// So many seconds after 1970, to compare with a column.
+pub(crate) fn instant_sql(seconds: i64) -> String {
+    format!("to_timestamp({seconds})")
+}
+
+/// So many seconds, to add to a column.
+pub(crate) fn span_sql(seconds: u32) -> String {
+    format!("interval '{seconds} seconds'")
+}
 
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]
 #[path = "queries/mod.rs"]

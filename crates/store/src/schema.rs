@@ -2,12 +2,14 @@
 
 mod accounts;
 mod alerts;
+mod connections;
 mod file;
 mod reach;
 mod routing;
 
 pub use accounts::*;
 pub use alerts::*;
+pub use connections::*;
 pub use file::*;
 pub use reach::*;
 pub use routing::*;

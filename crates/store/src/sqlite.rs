@@ -116,8 +116,24 @@ pub(crate) const NOW_SQL: &str = "CAST(unixepoch('subsec') * 1000000 AS INTEGER)
 /// SQL before and after the bytes to find in a payload.
 pub(crate) const PAYLOAD_CONTAINS_SQL: (&str, &str) = ("instr(payload, ", ") > 0");
 
-/// An attempt's start in quarter hours since 1970-01-01.
-pub(crate) const QUARTER_HOUR_OF_ATTEMPT: &str = "attempts.started_at / 900000000";
+/// A conversation's page, up to `?` or `#`.
+pub(crate) const PAGE_SQL: &str = "substr(conversations.page_url, 1, \
+    min(instr(conversations.page_url || '?', '?'), instr(conversations.page_url || '#', '#')) - 1)";
+
+/// A column's whole seconds since 1970.
+pub(crate) fn seconds_sql(column: &str) -> String {
+    format!("({column} / 1000000)")
+}
+
+/// So many seconds after 1970, to compare with a column.
+pub(crate) fn instant_sql(seconds: i64) -> String {
+    format!("{seconds}000000")
+}
+
+/// So many seconds, to add to a column.
+pub(crate) fn span_sql(seconds: u32) -> String {
+    instant_sql(seconds.into())
+}
 
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]
 #[path = "queries/mod.rs"]

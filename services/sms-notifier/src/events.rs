@@ -4,6 +4,7 @@
 
 use std::str::FromStr;
 
+use deskbell_domain::connections::hook::HookEvent;
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::network::{EmergencyShare, NetworkHash};
@@ -117,6 +118,12 @@ fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField>
         waiting_s: chat.waiting_seconds,
         is_only_marked: chat.urgent_reason() == UrgentReason::Visitor,
         is_in_conversation: only.is_some(),
+        hook_event: match ordinary_type(chat) {
+            _ if kind == NoticeType::UnassignedChat => Some(HookEvent::Waiting),
+            NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(HookEvent::Waiting),
+            NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => Some(HookEvent::Started),
+            _ => None,
+        },
         locale: name(&chat.locale).filter(|_| kind == NoticeType::UrgentChat),
         network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
         emergency_share: match chat.emergency_share() {

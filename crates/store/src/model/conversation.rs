@@ -4,6 +4,7 @@ use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Vi
 use deskbell_domain::notices::network::NetworkShare;
 use deskbell_domain::notices::reminders::added::AddedLook;
 use deskbell_domain::notices::reminders::stays_urgent;
+use deskbell_domain::numbers::Counted;
 use deskbell_domain::{
     ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
 };
@@ -187,6 +188,7 @@ pub struct ConversationFilter {
     pub urgent: bool,
     /// Searches the customer's name, mail address and phone, and the messages and notes.
     pub text: Option<String>,
+    pub counted: Option<Counted>,
     pub order: ConversationOrder,
     /// Pagination cursor; see [`ConversationOrder::place`].
     pub after: Option<(Timestamp, ConversationId)>,
@@ -237,6 +239,8 @@ pub enum ConversationChange {
     Close {
         /// As in `EndWait`; `None` if unknown.
         seen: Option<i64>,
+        /// Whether the customer may be asked "Did we help you?"
+        asks: bool,
     },
     Reopen,
     /// Closes it as spam, until somebody reopens, takes or answers it.

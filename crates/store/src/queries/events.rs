@@ -14,6 +14,7 @@ use diesel::result::{DatabaseErrorKind, Error};
 use diesel_async::RunQueryDsl;
 
 use super::company::settings;
+use super::connections::{hooks, raise};
 use super::people::recipients;
 use super::{Conn, PipelinedConn, audit};
 use crate::model::admin::AuditEntry;
@@ -34,14 +35,16 @@ pub(crate) async fn record(
     plan: &PlanEvent<'_>,
 ) -> QueryResult<Vec<RecordedEvent>> {
     in_transaction!(conn, async |conn| {
-        let (fresh, stored, people) = run_all!(
+        let (fresh, stored, people, listeners) = run_all!(
             conn,
             insert_inbox(conn, consumer, events, now),
             settings::settings(conn),
             recipients::list(conn),
+            hooks::listeners(conn),
         )?;
         let company = Company { settings: stored.settings, recipients: people };
         let (recorded, planned) = plan_events(&company, fresh, plan, now);
+        raise::with_notices(conn, &listeners, &planned, now).await?;
         insert_deliveries(conn, &planned).await?;
         Ok(recorded)
     })

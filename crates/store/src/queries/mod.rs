@@ -7,9 +7,9 @@ use diesel_async::AsyncConnectionCore;
 
 pub(crate) use super::mark_published;
 use super::{
-    Conn, Db, MATCHES_SQL, NEED_ROOM_SQL, NOW_SQL, PAYLOAD_CONTAINS_SQL, QUARTER_HOUR_OF_ATTEMPT,
-    STARTS_ARE_ONE_STATEMENT, WORD_INDEX_SQL, append_optimistically, containing, insert_starts,
-    lock_conversations, write_appends,
+    Conn, Db, MATCHES_SQL, NEED_ROOM_SQL, NOW_SQL, PAGE_SQL, PAYLOAD_CONTAINS_SQL, STARTS_ARE_ONE_STATEMENT,
+    WORD_INDEX_SQL, append_optimistically, containing, insert_starts, instant_sql, lock_conversations,
+    seconds_sql, span_sql, write_appends,
 };
 
 /// A connection that may have several queries in flight; see `run_all!`.
@@ -32,12 +32,15 @@ macro_rules! forget_some {
 pub(crate) mod alerts;
 pub(crate) mod audit;
 pub(crate) mod company;
+pub(crate) mod connections;
 pub(crate) mod conversations;
 pub(crate) mod events;
+pub(crate) mod export;
 pub(crate) mod files;
 pub(crate) mod health;
 pub(crate) mod links;
 pub(crate) mod notices;
+pub(crate) mod numbers;
 pub(crate) mod people;
 pub(crate) mod reaching;
 pub(crate) mod retention;

@@ -5,7 +5,7 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use crate::schema::{
-    audit, conversations, dead_letters, deliveries, link_chats, links, opened_chats, visitor_keys,
+    audit, conversations, dead_letters, deliveries, link_chats, links, opened_chats, outgoing, visitor_keys,
     visitor_presence,
 };
 
@@ -40,6 +40,8 @@ pub(crate) async fn forget_conversations(conn: &mut Conn, before: Timestamp) -> 
 pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
     let told = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
     diesel::delete(told).execute(conn).await?;
+    let sent = outgoing::table.filter(outgoing::conversation_id.eq_any(ids.clone()));
+    diesel::delete(sent).execute(conn).await?;
     let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));
     diesel::delete(opened).execute(conn).await?;
     let shared = link_chats::table.filter(link_chats::conversation_id.eq_any(ids.clone()));

@@ -128,7 +128,10 @@ async fn what_did_not_happen_is_not_in_the_log(db: Db) {
         db.store.change_conversation(chat, change, &db.entry("conversation")).await.unwrap()
     };
     let unknown = start(&db, "never stored").conversation_id;
-    assert_eq!(change(unknown, ConversationChange::Close { seen: None }).await, Changed::NotFound);
+    assert_eq!(
+        change(unknown, ConversationChange::Close { seen: None, asks: true }).await,
+        Changed::NotFound
+    );
     let chat = started(&db, "Hello").await.conversation_id;
     assert!(matches!(change(chat, ConversationChange::Claim(ann.id)).await, Changed::Done(_)));
     let take_up = ConversationChange::ClaimByLink(nobody);

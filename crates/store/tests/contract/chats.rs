@@ -195,7 +195,7 @@ async fn of_those_who_were_texted_one_has_the_conversation(db: Db) {
     );
 
     // A returning customer's conversation is unassigned.
-    done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
+    done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     created(db.store.append_message(append(&db, &chat, "It leaks again")).await);
     assert_eq!(conversation(&db, &chat).await.assignee(), None);
     db.store.reply(&NewReply { recipient_id: Some(manager), ..reply(&db, &chat, None, "Hi") }).await.unwrap();
@@ -207,7 +207,7 @@ async fn what_is_closed_by_mistake_waits_as_before(db: Db) {
     created(db.store.start_conversation(chat.clone()).await);
     let before = conversation(&db, &chat).await;
     db.advance_s(5);
-    done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
+    done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     let urgent = ConversationFilter { urgent: true, ..Default::default() };
     assert_eq!(db.store.conversations(&urgent, 10).await.unwrap(), []);
     let again = done(change(&db, &chat, ConversationChange::Reopen).await);
@@ -215,7 +215,7 @@ async fn what_is_closed_by_mistake_waits_as_before(db: Db) {
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1, "somebody is told");
 
     // A message after an intended close starts a new wait.
-    done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
+    done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     db.advance_s(5);
     created(db.store.append_message(append(&db, &chat, "Thank you")).await);
     let anew = conversation(&db, &chat).await;
@@ -225,7 +225,7 @@ async fn what_is_closed_by_mistake_waits_as_before(db: Db) {
 async fn a_conversation_is_closed_and_reopened(db: Db) {
     let chat = started(&db, "Hello").await;
     db.advance_s(5);
-    let closed = done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
+    let closed = done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     assert_eq!((closed.status, closed.closed_at), (ConversationStatus::Closed, Some(db.now())));
     let reopened = done(change(&db, &chat, ConversationChange::Reopen).await);
     assert_eq!((reopened.status, reopened.closed_at), (ConversationStatus::Waiting, None));
@@ -233,10 +233,10 @@ async fn a_conversation_is_closed_and_reopened(db: Db) {
     done(change(&db, &chat, ConversationChange::Claim(UserId::mint(&db.clock))).await);
     let unchanged = done(change(&db, &chat, ConversationChange::Reopen).await);
     assert_eq!(unchanged.status, ConversationStatus::Open, "there is nothing to reopen");
-    done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
+    done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     let reopened = done(change(&db, &chat, ConversationChange::Reopen).await);
     assert_eq!(reopened.status, ConversationStatus::Open, "somebody still has it");
-    done(change(&db, &chat, ConversationChange::Close { seen: None }).await);
+    done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     db.store.reply(&reply(&db, &chat, None, "One more thing")).await.unwrap();
     let reopened = conversation(&db, &chat).await;
     assert_eq!((reopened.status, reopened.closed_at), (ConversationStatus::Open, None));

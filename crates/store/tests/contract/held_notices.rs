@@ -261,7 +261,7 @@ async fn who_shared_a_text_that_failed_is_told_of_even_if_there_is_no_time_at_fi
         let not_sent = answer(&db, attempt.attempt_id, SendOutcome::NotSent);
         db.store.apply(SENDER, &[not_sent]).await.unwrap();
         // Closing makes the notice that carried the bundle obsolete.
-        let close = ConversationChange::Close { seen: None };
+        let close = ConversationChange::Close { seen: None, asks: true };
         let chat = attempt.delivery.conversation_id.unwrap();
         db.store.change_conversation(chat, close, &db.entry("conversation.close")).await.unwrap();
     }

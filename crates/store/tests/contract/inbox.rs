@@ -106,7 +106,7 @@ async fn a_customer_waits_whoever_has_the_chat_until_somebody_answers(db: Db) {
         begun(&db, "D", "4").await,
     );
     changed(&db, &taken, ConversationChange::Claim(ann)).await;
-    changed(&db, &closed, ConversationChange::Close { seen: None }).await;
+    changed(&db, &closed, ConversationChange::Close { seen: None, asks: true }).await;
     for chat in [&asks_again, &answered] {
         db.store.reply(&reply(&db, chat, Some(ann), "When are you at home?")).await.unwrap();
     }
@@ -187,7 +187,7 @@ async fn only_what_is_not_closed_is_counted(db: Db) {
     }
     changed(&db, &chats[0], ConversationChange::Claim(ann)).await;
     changed(&db, &chats[1], ConversationChange::Claim(ann)).await;
-    changed(&db, &chats[1], ConversationChange::Close { seen: None }).await;
+    changed(&db, &chats[1], ConversationChange::Close { seen: None, asks: true }).await;
     created(db.store.append_message(urgent_append(&db, &chats[2], "It burns")).await);
     let counts = db.store.conversation_counts(ann).await.unwrap();
     let expected = ConversationCounts { waiting: 3, answered: 0, mine: 1, unassigned: 2, urgent: 1 };

@@ -180,7 +180,7 @@ async fn urgency_is_over_when_a_customer_comes_back_the_next_day(db: Db) {
 
 async fn a_message_opens_a_closed_conversation(db: Db) {
     let chat = started(&db, "Hello").await;
-    let close = ConversationChange::Close { seen: None };
+    let close = ConversationChange::Close { seen: None, asks: true };
     db.store.change_conversation(chat.conversation_id, close, &db.entry("conversation")).await.unwrap();
     db.advance_s(60);
     assert_eq!(created(db.store.append_message(append(&db, &chat, "One more thing")).await).seq, 2);

@@ -50,7 +50,7 @@ async fn pages_have_neither_gap_nor_repetition(db: Db) {
 
 async fn a_list_can_be_of_one_status(db: Db) {
     let (waiting, closed) = (started(&db, "Hello").await, started(&db, "Hello").await);
-    let close = ConversationChange::Close { seen: None };
+    let close = ConversationChange::Close { seen: None, asks: true };
     db.store.change_conversation(closed.conversation_id, close, &db.entry("conversation")).await.unwrap();
     let of =
         async |status| found(&db, ConversationFilter { status: Some(status), ..Default::default() }).await;

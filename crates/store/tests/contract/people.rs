@@ -123,7 +123,7 @@ async fn nobody_has_what_somebody_had_who_is_switched_off(db: Db) {
     for chat in [&asks, &answered, &over] {
         assert!(matches!(change(chat, ConversationChange::Claim(ann.id)).await, Changed::Done(_)));
     }
-    change(&over, ConversationChange::Close { seen: None }).await;
+    change(&over, ConversationChange::Close { seen: None, asks: true }).await;
     let switch_off = |user: &mut User| {
         user.disabled_at = Some(db.now());
         db.entry("user.update")

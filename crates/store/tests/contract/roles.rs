@@ -43,21 +43,21 @@ async fn each_role_sees_its_own_tables_only() {
     let expected = [
         (
             "chat_api",
-            "__diesel_schema_migrations blocked_numbers conversations customer_reach customer_texts daily_secrets \
-             emergencies files heartbeats inbox installations messages outbox \
+            "__diesel_schema_migrations blocked_numbers conversation_extras conversations customer_reach customer_texts daily_secrets \
+             emergencies files heartbeats hooks inbox installations messages outbox outgoing \
              sender_budgets settings silenced users visitor_keys visitor_presence",
         ),
         (
             "sms_notifier",
             "__diesel_schema_migrations absences attempts blocked_numbers chat_numbers conversations customer_reach customer_texts \
-             dead_letters deliveries files follow_ups heartbeats inbound_sms inbox link_chats links \
-             outbox push_devices push_keys recipients sender_budgets settings silenced sms_answers visitor_keys",
+             dead_letters deliveries files follow_ups heartbeats hooks inbound_sms inbox link_chats links \
+             outbox outgoing push_devices push_keys recipients sender_budgets settings silenced sms_answers visitor_keys",
         ),
         (
             "admin_api",
-            "__diesel_schema_migrations absences attempts audit blocked_numbers chat_numbers conversations customer_reach \
-             daily_secrets dead_letters deliveries duties emergencies files follow_ups heartbeats inbound_sms inbox \
-             installations invitations link_chats links messages notes offers opened_chats outbox passkey_challenges passkeys \
+            "__diesel_schema_migrations absences api_tokens attempts audit blocked_numbers chat_numbers conversation_extras conversations customer_reach \
+             daily_secrets dead_letters deliveries duties emergencies files follow_ups heartbeats hooks inbound_sms inbox \
+             installations invitations link_chats links messages notes offers opened_chats outbox outgoing passkey_challenges passkeys \
              push_devices push_keys recipients recovery_codes sender_budgets sessions settings setup_codes silenced sms_answers sms_choices totp users \
              visitor_keys visitor_presence",
         ),
@@ -102,6 +102,20 @@ async fn nobody_makes_or_empties_tables() {
     db.execute(nobody).await;
     let passer_by = AsyncPgConnection::establish(&url_as("passer_by", &db.url())).await;
     assert!(passer_by.is_err(), "only the roles may connect");
+}
+
+#[tokio::test]
+async fn only_admin_api_can_sign_webhooks_or_read_what_they_say() {
+    let db = database().await;
+    let statements = [
+        "SELECT secrets FROM hooks",
+        "SELECT url FROM hooks",
+        "SELECT body FROM outgoing",
+        "UPDATE hooks SET url = ''",
+    ];
+    for role in ["chat_api", "sms_notifier"] {
+        refused(&db, role, &statements).await;
+    }
 }
 
 #[tokio::test]

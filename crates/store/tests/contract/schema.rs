@@ -13,6 +13,7 @@ const SCHEMA: &str = concat!(
     include_str!("../../../store/src/schema.rs"),
     include_str!("../../../store/src/schema/accounts.rs"),
     include_str!("../../../store/src/schema/alerts.rs"),
+    include_str!("../../../store/src/schema/connections.rs"),
     include_str!("../../../store/src/schema/routing.rs"),
     include_str!("../../../store/src/schema/file.rs"),
     include_str!("../../../store/src/schema/reach.rs")

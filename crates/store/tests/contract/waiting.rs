@@ -136,7 +136,7 @@ async fn what_is_added_is_told_once(db: Db) {
 async fn an_answer_or_the_end_ends_it(db: Db) {
     let (answered, closed) = (waiting(&db).await, waiting(&db).await);
     db.store.reply(&reply(&db, &answered, None, "Here")).await.unwrap();
-    let close = ConversationChange::Close { seen: None };
+    let close = ConversationChange::Close { seen: None, asks: true };
     db.store.change_conversation(closed.conversation_id, close, &db.entry("conversation")).await.unwrap();
     db.advance_s(86_400);
     assert_eq!(raised(&db, &db.store).await.0, []);
@@ -208,7 +208,7 @@ async fn the_next_question_begins_anew(db: Db) {
 async fn a_thank_you_begins_no_wait(db: Db) {
     let (answered, closed) = (waiting(&db).await, waiting(&db).await);
     db.store.reply(&reply(&db, &answered, None, "Done")).await.unwrap();
-    let close = ConversationChange::Close { seen: None };
+    let close = ConversationChange::Close { seen: None, asks: true };
     db.store.change_conversation(closed.conversation_id, close, &db.entry("conversation")).await.unwrap();
     for (chat, status) in [(answered, ConversationStatus::Open), (closed, ConversationStatus::Closed)] {
         let thanks = AppendMessage { needs_answer: false, ..append(&db, &chat, "Thank you!") };
@@ -229,7 +229,7 @@ async fn a_conversation_that_was_closed_begins_anew(db: Db) {
         db.advance_s(600);
         raised(&db, &db.store).await;
     }
-    let close = ConversationChange::Close { seen: None };
+    let close = ConversationChange::Close { seen: None, asks: true };
     db.store.change_conversation(chat.conversation_id, close, &db.entry("conversation")).await.unwrap();
     created(db.store.append_message(append(&db, &chat, "One more thing")).await);
     assert_eq!(raised(&db, &db.store).await.1, [0], "as if nobody had been told of it before");

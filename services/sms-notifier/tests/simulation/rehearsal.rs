@@ -188,7 +188,10 @@ async fn happened(
         clock.set(next.min(question.at.plus(COMPARED_FOR)));
     }
     let entry = AuditEntry::new(&**clock, "owner", "conversation.close");
-    store.change_conversation(id, ConversationChange::Close { seen: None }, &entry).await.unwrap();
+    store
+        .change_conversation(id, ConversationChange::Close { seen: None, asks: true }, &entry)
+        .await
+        .unwrap();
     all.lock().unwrap().clone()
 }
 

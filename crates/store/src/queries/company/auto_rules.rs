@@ -4,26 +4,14 @@ use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::auto_answer::{AutoAnswers, AutoRules};
 use deskbell_domain::phone::Country;
 use diesel::QueryResult;
-use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
-use super::{Conn, audit, settings, site};
+use super::{Conn, settings, site};
 use crate::model::admin::AuditEntry;
-use crate::model::document::read_settings;
-use crate::schema::settings as table;
-use crate::sql::SqlJson;
 
 const AUTO_ANSWERS: &str = "auto_answers";
 
 pub(crate) async fn read(conn: &mut Conn, default_country: Country) -> QueryResult<(AutoRules, i64)> {
-    let stored: Option<(SqlJson, i64)> = table::table
-        .filter(table::section.eq(AUTO_ANSWERS))
-        .select((table::value, table::version))
-        .first(conn)
-        .await
-        .optional()?;
-    let (answers, version): (AutoAnswers, i64) =
-        stored.map(|(document, version)| (read_settings(document.0), version)).unwrap_or_default();
+    let (answers, version) = settings::section(conn, AUTO_ANSWERS).await?;
     let settings = settings::settings(conn).await?.settings;
     let (site, _) = site::section(conn).await?;
     Ok((AutoRules { answers, settings, site, default_country }, version))
@@ -35,14 +23,7 @@ pub(crate) async fn change(
     version: i64,
     entry: &AuditEntry,
 ) -> QueryResult<Option<i64>> {
-    in_transaction!(conn, async |conn| {
-        let saved = settings::save_section(conn, AUTO_ANSWERS, answers, version, entry.at).await?;
-        if saved.is_some() {
-            audit::write_audit(conn, entry).await?;
-        }
-        Ok(saved)
-    })
-    .await
+    settings::change_section(conn, AUTO_ANSWERS, answers, version, entry).await
 }
 
 pub(crate) async fn seed(conn: &mut Conn, answers: &AutoAnswers, now: Timestamp) -> QueryResult<()> {

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::conversations::{same_customer, waits};
 use super::people::recipients;
 use super::{Conn, PipelinedConn, audit, events};
-use crate::model::admin::{SettingsChange, VersionedSettings};
+use crate::model::admin::{AuditEntry, SettingsChange, VersionedSettings};
 use crate::model::document::{read_settings, update_settings};
 use crate::schema::settings as table;
 use crate::sql::SqlJson;
@@ -58,6 +58,34 @@ pub(crate) async fn save_settings(
     now: Timestamp,
 ) -> QueryResult<Option<i64>> {
     save_section(conn, NOTIFICATIONS, settings, version, now).await
+}
+
+/// Any section, with its version. Returns the defaults, at version 0, if nothing is stored.
+pub(crate) async fn section<T: Default + Serialize + DeserializeOwned>(
+    conn: &mut Conn,
+    section: &str,
+) -> QueryResult<(T, i64)> {
+    let stored = table::table.filter(table::section.eq(section)).select((table::value, table::version));
+    let stored: Option<(SqlJson, i64)> = stored.first(conn).await.optional()?;
+    Ok(stored.map(|(document, version)| (read_settings(document.0), version)).unwrap_or_default())
+}
+
+/// Like `save_section`, with its line in the audit log.
+pub(crate) async fn change_section<T: Default + Serialize + DeserializeOwned + Sync>(
+    conn: &mut Conn,
+    section: &str,
+    settings: &T,
+    version: i64,
+    entry: &AuditEntry,
+) -> QueryResult<Option<i64>> {
+    in_transaction!(conn, async |conn| {
+        let saved = save_section(conn, section, settings, version, entry.at).await?;
+        if saved.is_some() {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(saved)
+    })
+    .await
 }
 
 /// Like `save_settings`, for any section.

@@ -14,12 +14,10 @@ use diesel::result::Error::RollbackTransaction;
 use diesel::sql_types::BigInt;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, QUARTER_HOUR_OF_ATTEMPT, audit, events, settings};
+use super::{Conn, audit, events, seconds_sql, settings};
 use crate::model::admin::VersionedSettings;
-use crate::model::document::read_settings;
 use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
-use crate::schema::{attempts, deliveries, installations, settings as table};
-use crate::sql::SqlJson;
+use crate::schema::{attempts, deliveries, installations};
 
 const SITE: &str = "site";
 /// Every time zone's UTC offset is a multiple of this.
@@ -28,14 +26,7 @@ const INSTALLATIONS_MAX: i64 = 100;
 
 /// The site section with its own version. Returns the defaults, at version 0, if nothing is stored.
 pub(crate) async fn section(conn: &mut Conn) -> QueryResult<(SiteSettings, i64)> {
-    let stored: Option<(SqlJson, i64)> = table::table
-        .filter(table::section.eq(SITE))
-        .select((table::value, table::version))
-        .first(conn)
-        .await
-        .optional()?;
-    let Some((document, version)) = stored else { return Ok((SiteSettings::default(), 0)) };
-    Ok((read_settings(document.0), version))
+    settings::section(conn, SITE).await
 }
 
 pub(crate) async fn read(conn: &mut Conn) -> QueryResult<VersionedSite> {
@@ -140,14 +131,15 @@ pub(crate) async fn segments_by_day(
     let from = Timestamp::of_utc_day(first - 1);
     let other_kinds =
         NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| !only.contains(kind)));
+    let quarter = format!("{} / 900", seconds_sql("attempts.started_at"));
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::provider.ne_all(BESIDE_TEXTS))
         .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
         .filter(attempts::started_at.ge(from))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
-        .group_by(sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT))
-        .select((sql::<BigInt>(QUARTER_HOUR_OF_ATTEMPT), sum(attempts::segments)))
+        .group_by(sql::<BigInt>(&quarter))
+        .select((sql::<BigInt>(&quarter), sum(attempts::segments)))
         .load(conn)
         .await?;
     let mut days = BTreeMap::new();

@@ -8,6 +8,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::company::settings;
+use super::connections::raise;
 use super::people::{recipients, users};
 use super::reaching::unreached;
 use super::{Conn, audit, auto_answers, blocking, conversation};
@@ -45,6 +46,11 @@ pub(crate) async fn change(
         ConversationChange::Reopen => reopen(conn, id, &held, now).await?,
         ConversationChange::Block => blocking::block_chat(conn, id, now).await?,
     };
+    if let ConversationChange::Close { asks, .. } = change
+        && held.status != ConversationStatus::Closed
+    {
+        raise::closed(conn, id, asks, now).await?;
+    }
     if taker(change).is_some() || matches!(change, ConversationChange::Assign(_) | ConversationChange::Reopen)
     {
         blocking::unblock_chat(conn, id).await?;
@@ -76,7 +82,7 @@ async fn is_same_person(conn: &mut Conn, one: Assignee, other: Assignee) -> Quer
 const fn seen(change: ConversationChange) -> Option<i64> {
     match change {
         ConversationChange::EndWait { seen } => Some(seen),
-        ConversationChange::Close { seen } => seen,
+        ConversationChange::Close { seen, .. } => seen,
         _ => None,
     }
 }

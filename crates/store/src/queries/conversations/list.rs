@@ -12,10 +12,10 @@ use diesel::sql_types::Bool;
 use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
-use super::Conn;
 use super::files::{self, Said};
 use super::people::recipients;
 use super::search::SearchIn;
+use super::{Conn, numbers};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
@@ -104,6 +104,9 @@ async fn page(
             .filter(conversations::urgent_since.is_not_null())
             .filter(conversations::waiting_since.is_not_null())
             .filter(conversations::status.eq_any(["waiting", "open"]));
+    }
+    if let Some(counted) = &filter.counted {
+        query = query.filter(numbers::condition(counted));
     }
     if let Some((place, text)) = search {
         let Some(condition) = place.condition(text) else { return Ok(Vec::new()) };

@@ -28,7 +28,7 @@ pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome
     .await
 }
 
-async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
+pub(crate) async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
     diesel::insert_into(notes::table)
         .values((
             notes::id.eq(note.id),

@@ -1,4 +1,4 @@
-//! Groups chats by customer. Customers do not log in, so they are matched by mail address or phone number.
+//! Groups chats by customer. They are matched by mail address, phone number, or the id that the website has vouched for.
 
 use deskbell_domain::ConversationId;
 use diesel::QueryResult;
@@ -6,17 +6,24 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
+use super::connections::extras;
 use crate::model::conversation::{Contact, Conversation};
-use crate::schema::conversations;
 use crate::schema::conversations::dsl;
+use crate::schema::{conversation_extras, conversations};
 
-/// The latest other conversations with the same address or number.
+/// The latest other conversations with the same address, number or id.
 pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> QueryResult<Vec<Conversation>> {
+    let mut of_account: Vec<ConversationId> = Vec::new();
+    if let Some(id) = extras::of_one(conn, contact.conversation_id).await?.customer_id {
+        let same = conversation_extras::table.filter(conversation_extras::customer_id.eq(id));
+        let chat = conversation_extras::conversation_id;
+        of_account = same.select(chat).order(chat.desc()).limit(limit + 1).load(conn).await?;
+    }
     let is_same =
         dsl::known_email.eq(contact.email.as_deref()).or(dsl::known_phone.eq(contact.phone.as_deref()));
     conversations::table
         .filter(dsl::id.ne(contact.conversation_id))
-        .filter(is_same)
+        .filter(is_same.or(dsl::id.eq_any(of_account)))
         .order(dsl::last_message_at.desc())
         .limit(limit)
         .select(Conversation::as_select())

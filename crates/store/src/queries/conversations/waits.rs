@@ -16,6 +16,7 @@ use crate::model::conversation::{
 };
 use crate::model::event::OutboxEvent;
 use crate::schema::{conversations, messages};
+use crate::sql::Bool;
 
 /// How many of a customer's messages fit into one text.
 const UNANSWERED_MAX: i64 = 5;
@@ -74,6 +75,7 @@ pub(crate) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
     let waiting = conversations::table
         .filter(conversations::waiting_since.gt(now.minus(WAITS_MAX)))
         .filter(conversations::status.ne("closed"))
+        .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", super::numbers::IS_IMPORTED)))
         .order(conversations::id)
         .select(conversations::id);
     let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;

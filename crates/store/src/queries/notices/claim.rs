@@ -9,6 +9,7 @@ use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 
 use super::company::settings;
+use super::connections::{hooks, raise};
 use super::events::{insert_deliveries, insert_inbox};
 use super::people::recipients;
 use super::reaching::{checks, reach, visitor_keys};
@@ -50,16 +51,18 @@ pub(crate) async fn record_and_claim(
     request: &ClaimRequest<'_>,
 ) -> QueryResult<(Vec<RecordedEvent>, Claim)> {
     in_transaction!(conn, async |conn| {
-        let (budget, fresh, due, stored, people) = run_all!(
+        let (budget, fresh, due, stored, people, listeners) = run_all!(
             conn,
             budgets::lock(conn, request.sender),
             insert_inbox(conn, consumer, events, request.now),
             due::notices(conn, request),
             settings::settings(conn),
             recipients::list(conn),
+            hooks::listeners(conn),
         )?;
         let company = Company { settings: stored.settings, recipients: people };
         let (recorded, planned) = plan_events(&company, fresh, plan, request.now);
+        raise::with_notices(conn, &listeners, &planned, request.now).await?;
         Ok((recorded, grant(conn, request, budget, company, due, planned).await?))
     })
     .await

@@ -155,12 +155,13 @@ async fn join(
     Ok(if added { Accepted::Done(Box::new(user)) } else { Accepted::EmailTaken })
 }
 
-/// Sets the password, ends the user's sessions and removes their TOTP, recovery codes and passkeys.
+/// Sets the password, ends the user's sessions and removes their TOTP, recovery codes, passkeys and tokens.
 async fn reset(conn: &mut Conn, id: UserId, password_hash: &str) -> QueryResult<Accepted> {
     let user = users::lock_user(conn, id).await?.filter(|user| user.disabled_at.is_none());
     let Some(user) = user else { return Ok(Accepted::Gone) };
     users::set_password(conn, id, password_hash).await?;
     credentials::forget_all(conn, id).await?;
+    super::connections::tokens::forget_made_by(conn, id).await?;
     Ok(Accepted::Done(Box::new(User { password_hash: password_hash.to_owned(), ..user })))
 }
 

@@ -108,6 +108,8 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
             dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
             dsl::texts_fail.eq(recipient.texts_fail),
             dsl::text_after_s.eq(recipient.text_after_s),
+            // That an imported number takes no texts is no news.
+            dsl::unreachable_told.eq(recipient.is_lost()),
             dsl::created_at.eq(recipient.created_at),
         ))
         .on_conflict(dsl::phone)

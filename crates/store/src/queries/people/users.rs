@@ -31,6 +31,7 @@ pub(crate) async fn insert(conn: &mut Conn, user: &User) -> QueryResult<bool> {
             users::role.eq(user.role.as_str()),
             users::password_hash.eq(&user.password_hash),
             users::created_at.eq(user.created_at),
+            users::disabled_at.eq(user.disabled_at),
         ))
         .on_conflict(users::email)
         .do_nothing()

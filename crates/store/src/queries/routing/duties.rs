@@ -62,7 +62,8 @@ pub(crate) async fn tell(conn: &mut Conn, clock: &dyn Clock, default_country: Co
                 waits::look_at_emergencies(conn, now).await?;
             }
             for (to, words) in news {
-                events::insert_deliveries(conn, &notices(&setup, to, &words, clock)).await?;
+                events::insert_deliveries(conn, &notices(&setup, NoticeKind::OnDuty, to, &words, clock))
+                    .await?;
             }
         }
         Ok(())
@@ -88,7 +89,7 @@ pub(crate) async fn tell_stand_ins(
         let name = Some(&*group.name).filter(|_| settings.routing.groups.len() > 1);
         for (to, words) in new.news_ahead(&old, name, &settings.clock(default_country, now), now) {
             if author.is_none_or(|author| author.id != to) {
-                planned.extend(notices(&setup, to, &words, clock));
+                planned.extend(notices(&setup, NoticeKind::OnDuty, to, &words, clock));
             }
         }
     }
@@ -97,9 +98,16 @@ pub(crate) async fn tell_stand_ins(
 
 const STALE_AFTER: Duration = Duration::from_secs(3_600);
 
-fn notices(setup: &TextingSetup, to: RecipientId, words: &str, clock: &dyn Clock) -> Vec<Delivery> {
+/// A notice in our own words, by all ways.
+pub(crate) fn notices(
+    setup: &TextingSetup,
+    kind: NoticeKind,
+    to: RecipientId,
+    words: &str,
+    clock: &dyn Clock,
+) -> Vec<Delivery> {
     let (event_id, now) = (EventId::mint(clock), clock.now());
-    let notice = Notice { only: Some(to), ..Notice::of(NoticeKind::OnDuty) };
+    let notice = Notice { only: Some(to), ..Notice::of(kind) };
     let business_name = setup.settings.business_name.clone();
     let facts = NoticeFacts { business_name, preview: words.to_owned(), ..NoticeFacts::default() };
     let text = |planned: Planned<'_>| {

@@ -156,7 +156,7 @@ impl World {
         let (clock, now) = (&*self.clock, self.clock.now());
         for (id, talk) in &mut self.talks {
             let entry = AuditEntry::new(clock, "owner", "conversation.close");
-            let close = ConversationChange::Close { seen: None };
+            let close = ConversationChange::Close { seen: None, asks: true };
             self.store.change_conversation(*id, close, &entry).await.unwrap();
             talk.end_wait(now);
         }

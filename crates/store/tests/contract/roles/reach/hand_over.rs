@@ -87,7 +87,7 @@ async fn whoever_is_at_a_desk_is_texted_unless_they_take_it_up(db: Db) {
         ConversationChange::ClaimByLink(office.anas_phone.id),
         ConversationChange::Assign(Assignee::User(office.ben)),
         ConversationChange::Release,
-        ConversationChange::Close { seen: None },
+        ConversationChange::Close { seen: None, asks: true },
     ] {
         let id = office.handed_to_ana(true).await;
         office.change(id, change).await;

@@ -1,0 +1,6 @@
+//! Taking everything out, and bringing it back.
+
+use super::*;
+
+pub(crate) mod read;
+pub(crate) mod write;

@@ -1,0 +1,110 @@
+//! An imported chat has no timer and no event, so it rings nobody. No visitor's token opens it.
+
+use deskbell_domain::conversations::TextPrivacy;
+use deskbell_domain::conversations::auto_answer::AutoKind;
+use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::{ClientMessageId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+use serde_json::Value;
+
+use super::Conn;
+use super::conversations::notes;
+use crate::model::conversation::{Conversation, Message};
+use crate::model::export::WholeChat;
+use crate::schema::{conversation_extras as extras, conversations, messages, settings};
+use crate::sql::SqlJson;
+
+pub(crate) async fn chats(conn: &mut Conn, chats: &[WholeChat], now: Timestamp) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let mut new = 0;
+        for chat in chats {
+            if insert_conversation(conn, &chat.conversation).await? == 0 {
+                continue;
+            }
+            new += 1;
+            insert_extras(conn, chat, now).await?;
+            for message in &chat.messages {
+                insert_message(conn, message).await?;
+            }
+            for note in &chat.notes {
+                notes::insert(conn, note).await?;
+            }
+        }
+        Ok(new)
+    })
+    .await
+}
+
+async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResult<usize> {
+    let row = (
+        conversations::id.eq(chat.id),
+        conversations::start_client_message_id.eq(ClientMessageId::from_uuid(uuid::Uuid::new_v4())),
+        conversations::token_hash.eq(rand::random::<[u8; 32]>().to_vec()),
+        conversations::status.eq(chat.status.as_str()),
+        conversations::name.eq(&chat.name),
+        conversations::email.eq(&chat.email),
+        conversations::phone.eq(&chat.phone),
+        conversations::page_url.eq(&chat.page_url),
+        conversations::locale.eq(&chat.locale),
+        conversations::created_at.eq(chat.created_at),
+        conversations::last_seq.eq(chat.last_seq),
+        conversations::last_message_at.eq(chat.last_message_at),
+        conversations::waiting_since.eq(chat.waiting_since),
+        conversations::urgent_since.eq(chat.urgent_since),
+        conversations::assignee_id.eq(chat.assignee_id),
+        conversations::first_reply_at.eq(chat.first_reply_at),
+        conversations::closed_at.eq(chat.closed_at),
+        conversations::unassigned_repeat.eq(0),
+        conversations::seen_by_visitor.eq(chat.seen_by_visitor),
+        conversations::seen_by_agent.eq(chat.seen_by_agent),
+        conversations::is_blocked.eq(chat.is_blocked),
+    );
+    diesel::insert_into(conversations::table).values(row).on_conflict_do_nothing().execute(conn).await
+}
+
+async fn insert_extras(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> QueryResult<usize> {
+    let row = (
+        extras::conversation_id.eq(chat.conversation.id),
+        extras::rating.eq(chat.extras.rating.map(Rating::as_str)),
+        extras::rating_words.eq(&chat.extras.rating_words),
+        extras::rated_at.eq(chat.extras.rated_at),
+        extras::customer_id.eq(&chat.extras.customer_id),
+        extras::imported_at.eq(now),
+    );
+    diesel::insert_into(extras::table).values(row).execute(conn).await
+}
+
+async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize> {
+    let row = (
+        messages::conversation_id.eq(message.conversation_id),
+        messages::seq.eq(message.seq),
+        messages::id.eq(message.id),
+        messages::author.eq(message.author.as_str()),
+        messages::author_id.eq(message.author_id),
+        messages::recipient_id.eq(message.recipient_id),
+        messages::client_message_id.eq(message.client_message_id),
+        messages::body.eq(&message.body),
+        messages::via.eq(message.by_text.map(TextPrivacy::as_str)),
+        messages::auto.eq(message.auto.map(AutoKind::as_str)),
+        messages::created_at.eq(message.created_at),
+    );
+    diesel::insert_into(messages::table).values(row).execute(conn).await
+}
+
+pub(crate) async fn section(
+    conn: &mut Conn,
+    name: &str,
+    value: &Value,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    let set = (settings::value.eq(SqlJson(value.clone())), settings::updated_at.eq(now));
+    diesel::insert_into(settings::table)
+        .values((settings::section.eq(name), settings::version.eq(1), set.clone()))
+        .on_conflict(settings::section)
+        .do_update()
+        .set((settings::version.eq(settings::version + 1), set))
+        .execute(conn)
+        .await
+}

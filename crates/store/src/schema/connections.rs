@@ -1,0 +1,61 @@
+diesel::table! {
+    use crate::sql::{Bool, Id, Instant, Integer, Nullable, Text};
+    conversation_extras (conversation_id) {
+        conversation_id -> Id,
+        asked_at -> Nullable<Instant>,
+        is_question_over -> Bool,
+        rating -> Nullable<Text>,
+        rating_words -> Nullable<Text>,
+        rated_at -> Nullable<Instant>,
+        rating_changes -> Integer,
+        customer_id -> Nullable<Text>,
+        customer_name -> Nullable<Text>,
+        imported_at -> Nullable<Instant>,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Id, Instant, Json, Nullable, Text};
+    hooks (id) {
+        id -> Id,
+        url -> Text,
+        events -> Text,
+        secrets -> Json,
+        failing_since -> Nullable<Instant>,
+        off_reason -> Nullable<Text>,
+        created_at -> Instant,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Id, Instant, Integer, Nullable, Text};
+    outgoing (id) {
+        id -> Id,
+        hook_id -> Nullable<Id>,
+        address -> Nullable<Text>,
+        event -> Text,
+        conversation_id -> Nullable<Id>,
+        body -> Nullable<Text>,
+        attempts -> Integer,
+        next_at -> Nullable<Instant>,
+        last_at -> Nullable<Instant>,
+        last_status -> Nullable<Integer>,
+        last_error -> Nullable<Text>,
+        last_ms -> Nullable<Integer>,
+        created_at -> Instant,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Binary, Id, Instant, Nullable, Text};
+    api_tokens (id) {
+        id -> Id,
+        token_hash -> Binary,
+        name -> Text,
+        role -> Text,
+        user_id -> Id,
+        created_at -> Instant,
+        expires_at -> Instant,
+        last_used_at -> Nullable<Instant>,
+    }
+}
