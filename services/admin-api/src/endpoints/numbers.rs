@@ -1,0 +1,172 @@
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use actix_web::web::{Data, Json};
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::numbers::{CELLS_IN_DAY, Counted, HOURS_IN_CELL, Period, Step, Waited};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_http::{Problem, QueryParams};
+use deskbell_store::model::numbers::Tally;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+use validator::Validate;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::cost::Cost;
+
+const PAGES: u8 = 5;
+const TURN_WITHIN: Duration = Duration::from_secs(10);
+
+#[derive(Deserialize, IntoParams, Validate)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct ShowNumbers {
+    /// How many of the company's days, today among them: 1 to 366; 30 if absent.
+    #[validate(range(min = 1, max = 366))]
+    days: Option<u16>,
+}
+
+/// Of the chats that began in a period, without blocked and imported ones. `GET /api/v1/conversations` lists those behind
+/// each number.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Numbers {
+    #[schema(value_type = String, format = Date, example = "2026-11-23")]
+    from: Date,
+    /// Today.
+    #[schema(value_type = String, format = Date, example = "2026-12-22")]
+    to: Date,
+    chats: i64,
+    /// Every class, the shortest wait first.
+    waited: Vec<WaitedCount>,
+    /// Those in which a chat began.
+    cells: Vec<CellCount>,
+    /// Every step, the first one first.
+    steps: Vec<StepCount>,
+    texts: TextCount,
+    /// The five with the most chats.
+    pages: Vec<PageCount>,
+    ratings: RatingCount,
+}
+
+/// Chats that waited about as long for their first answer.
+#[derive(Serialize, ToSchema)]
+struct WaitedCount {
+    waited: Waited,
+    /// The class's longest wait, if it has one.
+    #[schema(required = true)]
+    up_to_s: Option<u32>,
+    chats: i64,
+}
+
+/// Three hours of the week, by the company's clock.
+#[derive(Serialize, ToSchema)]
+struct CellCount {
+    /// 1 is Monday.
+    weekday: u8,
+    /// The first of them: 0, 3, … 21.
+    hour: u8,
+    chats: i64,
+    /// Those whose `waited` is `hour`, `day`, `longer` or `never`.
+    over_15_min: i64,
+}
+
+/// How far chats came.
+#[derive(Serialize, ToSchema)]
+struct StepCount {
+    step: Step,
+    /// Those that came this far or further.
+    reached: i64,
+    /// Those that came no further.
+    stopped: i64,
+}
+
+/// The texts of the period, whatever they were about.
+#[derive(Serialize, ToSchema)]
+struct TextCount {
+    segments: u64,
+    /// Null when no price is set.
+    #[schema(required = true)]
+    cost: Option<Cost>,
+}
+
+/// Chats that began on one page.
+#[derive(Serialize, ToSchema)]
+struct PageCount {
+    /// Without `?` and `#`; a stranger's text.
+    page: String,
+    chats: i64,
+}
+
+/// The answers to "Did we help you?"
+#[derive(Serialize, ToSchema)]
+struct RatingCount {
+    good: i64,
+    bad: i64,
+}
+
+/// Count the chats of the last days
+///
+/// Counted anew each time, so what was deleted does not count.
+#[utoipa::path(get, path = "/api/v1/numbers", operation_id = "show_numbers", tag = "numbers",
+    params(ShowNumbers), responses((status = 200, description = "The numbers.", body = Numbers))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    QueryParams(ShowNumbers { days }): QueryParams<ShowNumbers>,
+) -> Result<Json<Numbers>, Problem> {
+    let turn = tokio::time::timeout(TURN_WITHIN, state.limits.counting.lock()).await;
+    let (store, _turn) = (&state.store, turn.map_err(|_| Problem::too_many_requests(TURN_WITHIN))?);
+    let settings = store.settings().await.map_err(store_problem)?.settings;
+    let period = Period::last_days(days.unwrap_or(30), settings.local_time_zone(), state.now());
+    let counted = Counted::all(period.ok_or_else(|| Problem::internal("the clock is far off"))?, state.now());
+    let first_day = settings.day_at(Timestamp::from_micros(counted.period.seconds.0 * 1_000_000)).number;
+    let (tally, pages, by_day) = tokio::try_join!(
+        store.tally(&counted),
+        store.count_pages(&counted, PAGES),
+        store.segments_by_day(first_day, None, &settings)
+    )
+    .map_err(store_problem)?;
+    let sum = |is_meant: &dyn Fn(&Tally) -> bool| {
+        tally.iter().filter(|one| is_meant(one)).map(|one| one.chats).sum()
+    };
+    let rated = |rating| sum(&|one| one.rating == Some(rating));
+    let waited = |waited: Waited| WaitedCount {
+        waited,
+        up_to_s: waited.up_to_s(),
+        chats: sum(&|one| one.waited == waited),
+    };
+    let step = |step| StepCount {
+        step,
+        reached: sum(&|one| one.step >= step),
+        stopped: sum(&|one| one.step == step),
+    };
+    Ok(Json(Numbers {
+        from: counted.period.from,
+        to: counted.period.to,
+        chats: sum(&|_| true),
+        waited: Waited::ALL.map(waited).into(),
+        cells: cells(&tally),
+        steps: Step::ALL.map(step).into(),
+        texts: texts(by_day.values().sum(), &settings),
+        pages: pages.into_iter().map(|(page, chats)| PageCount { page, chats }).collect(),
+        ratings: RatingCount { good: rated(Rating::Good), bad: rated(Rating::Bad) },
+    }))
+}
+
+fn texts(segments: u64, settings: &NotificationSettings) -> TextCount {
+    TextCount { segments, cost: Cost::of(segments, settings) }
+}
+
+fn cells(tally: &[Tally]) -> Vec<CellCount> {
+    let mut cells = BTreeMap::new();
+    for &Tally { cell, waited, chats, .. } in tally {
+        let (weekday, hour) = (cell / CELLS_IN_DAY + 1, cell % CELLS_IN_DAY * HOURS_IN_CELL);
+        let count = cells.entry(cell).or_insert(CellCount { weekday, hour, chats: 0, over_15_min: 0 });
+        count.chats += chats;
+        count.over_15_min += if waited.is_over_15_minutes() { chats } else { 0 };
+    }
+    cells.into_values().collect()
+}
