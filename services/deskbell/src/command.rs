@@ -5,6 +5,7 @@ mod dead_letters;
 mod demo;
 mod doctor;
 mod healthcheck;
+mod import;
 mod migrate;
 mod move_to_postgres;
 mod run;
@@ -51,6 +52,8 @@ enum Command {
         #[arg(long, value_name = "URL")]
         to: String,
     },
+    /// Read chats from a file of "Everything", as the panel exports it; can be repeated.
+    Import(import::Import),
     /// Users of the panel.
     #[command(subcommand)]
     Admin(admin::AdminCommand),
@@ -78,6 +81,7 @@ pub(crate) async fn execute(
         Command::Backup { file } => backup::back_up(&settings, &file),
         Command::Restore { file } => backup::restore(&settings, &file),
         Command::Move { to } => move_to_postgres::execute(&settings, to, &shutdown).await,
+        Command::Import(command) => import::execute(command, &settings, &shutdown).await,
         Command::Admin(command) => admin::execute(command, &settings, &shutdown).await,
         Command::DeadLetters(command) => dead_letters::execute(command, &settings, &shutdown).await,
         Command::Doctor => doctor::execute(&settings, &shutdown).await,

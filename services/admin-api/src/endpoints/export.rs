@@ -1,0 +1,25 @@
+//! Downloads. One runs at a time; another one meanwhile gets 409, `export_running`.
+
+pub(crate) mod chats;
+pub(crate) mod everything;
+pub(crate) mod messages;
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+/// What stands between the cells of a CSV file.
+#[derive(Clone, Copy, Default, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum Separator {
+    #[default]
+    Comma,
+    /// For Excel in countries that write 1,5 for one and a half.
+    Semicolon,
+}
+
+fn separator(chosen: Option<Separator>) -> char {
+    match chosen.unwrap_or_default() {
+        Separator::Comma => ',',
+        Separator::Semicolon => ';',
+    }
+}

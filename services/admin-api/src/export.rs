@@ -1,0 +1,7 @@
+//! Taking everything out, and bringing it back. docs/export.md has the formats.
+
+pub(crate) mod download;
+pub(crate) mod everything;
+mod format;
+pub(crate) mod import;
+pub(crate) mod tables;

@@ -1,0 +1,119 @@
+//! Writes "Everything": no password, key or link is in it.
+
+use deskbell_domain::delivery::Delivery;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_store::model::delivery::DeliveryFilter;
+use deskbell_store::model::export::WholeChat;
+use deskbell_store::model::user::User;
+use serde_json::json;
+
+use super::download::Download;
+use super::format::{Chat, ChatMessage, ChatNote, FORMAT, Line, RecipientLine, SECTIONS, UserLine};
+use crate::view::user::USERS_MAX;
+
+const DELIVERIES_AT_ONCE: i64 = 500;
+
+pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
+    let (store, mut lines) = (download.state.store.clone(), 0);
+    let mut text = |some: Vec<Line>| {
+        lines += some.len() as u64;
+        some.iter().map(|line| Ok(serde_json::to_string(line)? + "\n")).collect::<anyhow::Result<String>>()
+    };
+    let mut head = vec![Line::Deskbell { format: FORMAT, exported_at: Some(download.state.now()) }];
+    head.extend(store.users(USERS_MAX).await?.into_iter().map(user));
+    head.extend(store.recipients().await?.into_iter().map(recipient));
+    head.extend(
+        store
+            .sections(&SECTIONS)
+            .await?
+            .into_iter()
+            .map(|(section, value)| Line::Settings { section, value }),
+    );
+    download.send(text(head)?).await?;
+    while let Some(chats) = download.next_chats(i64::MAX).await? {
+        download.send(text(chats.into_iter().map(chat).collect())?).await?;
+    }
+    let mut filter = DeliveryFilter::default();
+    loop {
+        let page = store.deliveries(&filter, DELIVERIES_AT_ONCE).await?;
+        let Some(last) = page.last() else { break };
+        filter.before = Some(last.id);
+        download.send(text(page.iter().map(delivery).collect())?).await?;
+    }
+    download.send(serde_json::to_string(&Line::End { lines: lines + 1 })? + "\n").await
+}
+
+fn user(User { id, name, email, role, disabled_at, .. }: User) -> Line {
+    Line::User(UserLine { id, name, email, role, active: disabled_at.is_none() })
+}
+
+fn recipient(person: Recipient) -> Line {
+    Line::Recipient(Box::new(RecipientLine {
+        id: person.id,
+        name: person.name,
+        user_id: person.user_id,
+        phone: person.phone.as_e164().to_owned(),
+        email: person.email,
+        email_when: person.email_when,
+        role: person.role,
+        types: person.types,
+        quiet_hours: person.quiet_hours,
+        position: person.position,
+        verified_at: person.verified_at,
+        disabled_reason: person.disabled_reason,
+        text_after_s: u16::try_from(person.text_after_s).unwrap_or_default(),
+    }))
+}
+
+fn chat(WholeChat { conversation: chat, extras, messages, notes, .. }: WholeChat) -> Line {
+    let messages = messages.into_iter().map(|message| ChatMessage {
+        at: message.created_at,
+        author: message.author,
+        user_id: message.author_id,
+        recipient_id: message.recipient_id,
+        automatic: message.auto.map(|kind| kind.as_str().to_owned()),
+        by_text: message.by_text.is_some(),
+        files: message.files.to_vec(),
+        text: message.body,
+    });
+    let notes = notes.into_iter().map(|note| ChatNote {
+        at: note.created_at,
+        user_id: note.author_id,
+        text: note.body,
+    });
+    Line::Chat(Box::new(Chat {
+        id: chat.id,
+        status: chat.status,
+        customer_name: chat.name,
+        customer_email: chat.email,
+        customer_phone: chat.phone,
+        customer_id: extras.customer_id,
+        page_url: chat.page_url,
+        language: chat.locale,
+        assignee_id: chat.assignee_id,
+        waiting_since: chat.waiting_since,
+        urgent_since: chat.urgent_since,
+        closed_at: chat.closed_at,
+        is_blocked: chat.is_blocked,
+        rating: extras.rating,
+        rating_words: extras.rating_words,
+        rated_at: extras.rated_at,
+        messages: messages.collect(),
+        notes: notes.collect(),
+    }))
+}
+
+fn delivery(delivery: &Delivery) -> Line {
+    Line::Delivery(json!({
+        "id": delivery.id,
+        "at": delivery.created_at,
+        "chat_id": delivery.conversation_id,
+        "kind": delivery.kind,
+        "provider": delivery.provider,
+        "to": delivery.recipient_name,
+        "address": delivery.phone,
+        "state": delivery.state,
+        "reason": delivery.reason,
+        "attempts": delivery.attempts,
+    }))
+}

@@ -1,0 +1,119 @@
+//! The lines of "Everything". Other programs write them too, so whatever can be left out has a default.
+
+use std::collections::BTreeSet;
+
+use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::conversations::files::Attachment;
+use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::people::recipient::{DisabledReason, MailWhen, RecipientRole};
+use deskbell_domain::people::user::UserRole;
+use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+pub(super) const FORMAT: u32 = 1;
+/// The others hold a secret, or belong to one database.
+pub(super) const SECTIONS: [&str; 5] =
+    ["notifications", "site", "quick_replies", "auto_answers", "after_chat"];
+
+#[derive(Debug, Deserialize, Serialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+pub(super) enum Line {
+    /// The first one.
+    Deskbell {
+        format: u32,
+        exported_at: Option<Timestamp>,
+    },
+    User(UserLine),
+    Recipient(Box<RecipientLine>),
+    Settings {
+        section: String,
+        value: Value,
+    },
+    Chat(Box<Chat>),
+    /// Of the delivery log, which is not read back.
+    Delivery(Value),
+    /// The last one. It counts itself.
+    End {
+        lines: u64,
+    },
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct UserLine {
+    pub(super) id: UserId,
+    pub(super) name: String,
+    pub(super) email: String,
+    pub(super) role: UserRole,
+    #[serde(default)]
+    pub(super) active: bool,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct RecipientLine {
+    pub(super) id: RecipientId,
+    pub(super) name: String,
+    pub(super) user_id: Option<UserId>,
+    pub(super) phone: String,
+    pub(super) email: Option<String>,
+    pub(super) email_when: MailWhen,
+    pub(super) role: RecipientRole,
+    pub(super) types: Option<BTreeSet<NoticeType>>,
+    pub(super) quiet_hours: Option<QuietHours>,
+    pub(super) position: i32,
+    pub(super) verified_at: Option<Timestamp>,
+    pub(super) disabled_reason: Option<DisabledReason>,
+    pub(super) text_after_s: u16,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct Chat {
+    pub(super) id: ConversationId,
+    pub(super) status: ConversationStatus,
+    pub(super) customer_name: Option<String>,
+    pub(super) customer_email: Option<String>,
+    pub(super) customer_phone: Option<String>,
+    pub(super) customer_id: Option<String>,
+    pub(super) page_url: Option<String>,
+    pub(super) language: Option<String>,
+    pub(super) assignee_id: Option<UserId>,
+    pub(super) waiting_since: Option<Timestamp>,
+    pub(super) urgent_since: Option<Timestamp>,
+    pub(super) closed_at: Option<Timestamp>,
+    #[serde(default)]
+    pub(super) is_blocked: bool,
+    pub(super) rating: Option<Rating>,
+    pub(super) rating_words: Option<String>,
+    pub(super) rated_at: Option<Timestamp>,
+    pub(super) messages: Vec<ChatMessage>,
+    #[serde(default)]
+    pub(super) notes: Vec<ChatNote>,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct ChatMessage {
+    pub(super) at: Timestamp,
+    pub(super) author: Author,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) user_id: Option<UserId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) recipient_id: Option<RecipientId>,
+    /// The kind of an automatic answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) automatic: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) by_text: bool,
+    pub(super) text: String,
+    /// Without their bytes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) files: Vec<Attachment>,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct ChatNote {
+    pub(super) at: Timestamp,
+    pub(super) user_id: UserId,
+    pub(super) text: String,
+}

@@ -1,0 +1,118 @@
+//! Makes rows of a chat's line. Whatever follows from its messages is worked out here.
+
+use anyhow::{Context as _, ensure};
+use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName, Locale, PageUrl};
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, rating};
+use deskbell_domain::numbers::Step;
+use deskbell_domain::{
+    ClientMessageId, ClientNoteId, ConversationId, ManualClock, MessageId, NoteId, Timestamp,
+};
+use deskbell_store::model::connection::Extras;
+use deskbell_store::model::conversation::{Conversation, Message};
+use deskbell_store::model::export::WholeChat;
+use deskbell_store::model::note::Note;
+
+use super::company::People;
+use crate::export::format::{Chat, ChatMessage, ChatNote};
+
+pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::Result<WholeChat> {
+    let (id, is_closed) = (chat.id, chat.status == ConversationStatus::Closed);
+    let messages = (1..).zip(chat.messages).map(|(seq, said)| message(id, seq, said, people));
+    let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
+    let (first, last) = messages.first().zip(messages.last()).context("a chat needs a message")?;
+    let times =
+        || messages.iter().map(|message| message.created_at).chain(chat.notes.iter().map(|note| note.at));
+    ensure!(
+        times().all(|at| at >= Timestamp::default() && at.utc_day() <= now.utc_day() + 1),
+        "a time is before 1970, or has not come yet"
+    );
+    let of_people = || messages.iter().filter(|message| message.auto.is_none());
+    let last_message_at = of_people().map(|message| message.created_at).fold(first.created_at, Ord::max);
+    let answer = of_people().find(|message| message.author == Author::Agent);
+    let waiting_since =
+        chat.waiting_since.or((chat.status == ConversationStatus::Waiting).then_some(last_message_at));
+    let conversation = Conversation {
+        id,
+        status: chat.status,
+        name: chat.customer_name.and_then(|typed| CustomerName::new(&typed)).map(CustomerName::into_string),
+        email: chat.customer_email.and_then(|typed| ContactEmail::new(&typed)).map(ContactEmail::into_string),
+        phone: chat.customer_phone.and_then(|typed| ContactPhone::new(&typed)).map(ContactPhone::into_string),
+        page_url: chat.page_url.and_then(|url| PageUrl::parse(&url).ok()).map(PageUrl::into_string),
+        locale: chat.language.and_then(|tag| Locale::parse(&tag).ok()).map(Locale::into_string),
+        created_at: first.created_at,
+        last_seq: last.seq,
+        last_message_at,
+        waiting_since,
+        urgent_since: chat.urgent_since,
+        assignee_id: chat
+            .assignee_id
+            .map(|user| people.user(user))
+            .filter(|user| is_closed || people.is_active(*user)),
+        taker_id: None,
+        first_reply_at: answer.map(|answer| answer.created_at),
+        closed_at: is_closed.then(|| chat.closed_at.unwrap_or(last_message_at)),
+        unassigned_repeat: 0,
+        seen_by_visitor: last.seq,
+        seen_by_agent: if waiting_since.is_some() && !is_closed { 0 } else { last.seq },
+        unreached_seq: 0,
+        is_blocked: chat.is_blocked && is_closed,
+        group_id: None,
+        hand_over_id: None,
+        handed_over_by: None,
+    };
+    let extras = Extras {
+        rating: chat.rating,
+        rating_words: chat.rating_words.as_deref().and_then(rating::words),
+        rated_at: chat.rating.map(|_| chat.rated_at.unwrap_or(last_message_at)),
+        customer_id: chat.customer_id.as_deref().map(without_nul),
+        ..Extras::default()
+    };
+    let notes = chat.notes.iter().map(|noted| note(id, noted, people)).collect();
+    Ok(WholeChat { conversation, extras, messages, notes, step: Step::Written, segments: 0 })
+}
+
+fn message(
+    chat: ConversationId,
+    seq: i64,
+    said: ChatMessage,
+    people: &People<'_>,
+) -> anyhow::Result<Message> {
+    let (then, is_answer) = (ManualClock::new(said.at), said.author == Author::Agent);
+    Ok(Message {
+        conversation_id: chat,
+        seq,
+        id: MessageId::mint(&then),
+        author: said.author,
+        author_id: said.user_id.filter(|_| is_answer).map(|user| people.user(user)),
+        client_message_id: ClientMessageId::mint(&then),
+        body: without_nul(&Attachments::parse(said.files)?.marked(&said.text)),
+        created_at: said.at,
+        recipient_id: said.recipient_id.filter(|_| is_answer).map(|person| people.recipient(person)),
+        by_text: (said.by_text && !is_answer).then_some(TextPrivacy::Withheld),
+        files: Attachments::default(),
+        auto: said
+            .automatic
+            .filter(|_| is_answer)
+            .map(|kind| kind.parse())
+            .transpose()
+            .context("automatic")?,
+    })
+}
+
+fn note(chat: ConversationId, noted: &ChatNote, people: &People<'_>) -> Note {
+    let then = ManualClock::new(noted.at);
+    Note {
+        id: NoteId::mint(&then),
+        conversation_id: chat,
+        client_note_id: ClientNoteId::mint(&then),
+        author_id: people.user(noted.user_id),
+        body: without_nul(&noted.text),
+        created_at: noted.at,
+    }
+}
+
+/// PostgreSQL refuses it.
+fn without_nul(text: &str) -> String {
+    text.replace('\0', "")
+}

@@ -1,0 +1,163 @@
+//! Imports users, recipients and settings. Somebody who is here already, by mail address or number, keeps their id.
+
+use std::collections::{HashMap, HashSet};
+
+use anyhow::{Context as _, bail};
+use deskbell_domain::company::site::SiteSettings;
+use deskbell_domain::connections::AfterChat;
+use deskbell_domain::conversations::auto_answer::AutoAnswers;
+use deskbell_domain::conversations::body::{mailable, preview};
+use deskbell_domain::conversations::quick_reply::QuickReplies;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{Clock, RecipientId, UserId};
+use deskbell_store::Store;
+use deskbell_store::model::user::User;
+use secrecy::SecretString;
+use serde::Deserialize as _;
+use serde_json::Value;
+
+use super::ImportOptions;
+use crate::audit::{self, Actor};
+use crate::bootstrap::generated_password;
+use crate::export::format::{RecipientLine, UserLine};
+use crate::login::identity::MailAddress;
+use crate::login::passwords::{NewPassword, Passwords};
+
+const NAME_MAX: usize = 100;
+
+pub(super) struct People<'a> {
+    store: &'a Store,
+    clock: &'a dyn Clock,
+    options: ImportOptions,
+    /// From the file's ids to those here.
+    users: HashMap<UserId, UserId>,
+    recipients: HashMap<RecipientId, RecipientId>,
+    active: HashSet<UserId>,
+}
+
+impl<'a> People<'a> {
+    pub(super) fn new(store: &'a Store, clock: &'a dyn Clock, options: ImportOptions) -> Self {
+        Self {
+            store,
+            clock,
+            options,
+            users: HashMap::new(),
+            recipients: HashMap::new(),
+            active: HashSet::new(),
+        }
+    }
+
+    pub(super) fn user(&self, id: UserId) -> UserId {
+        self.users.get(&id).copied().unwrap_or(id)
+    }
+
+    pub(super) fn recipient(&self, id: RecipientId) -> RecipientId {
+        self.recipients.get(&id).copied().unwrap_or(id)
+    }
+
+    pub(super) fn is_active(&self, id: UserId) -> bool {
+        self.active.contains(&id)
+    }
+
+    /// Returns whether they are new. They get a password that nobody knows.
+    pub(super) async fn add_user(&mut self, line: UserLine) -> anyhow::Result<bool> {
+        let email = MailAddress::parse(&line.email).context("email")?.into_string();
+        if let Some(known) = self.store.user(line.id).await?.or(self.store.user_by_email(&email).await?) {
+            self.users.insert(line.id, known.id);
+            self.active.extend(known.disabled_at.is_none().then_some(known.id));
+            return Ok(false);
+        }
+        let (is_active, now) = (line.active && self.options.with_settings, self.clock.now());
+        self.active.extend(is_active.then_some(line.id));
+        if self.options.is_dry_run {
+            return Ok(true);
+        }
+        let password = NewPassword::try_from(SecretString::from(generated_password()))?;
+        let user = User {
+            id: line.id,
+            email,
+            name: preview(&line.name, NAME_MAX),
+            role: line.role,
+            password_hash: Passwords::new().hash(password, "the password").await?,
+            created_at: now,
+            disabled_at: (!is_active).then_some(now),
+        };
+        let entry = audit::entry(
+            self.clock,
+            &Actor::system("import"),
+            "user.create",
+            audit::of_user(user.id),
+            audit::about_user(&user),
+        );
+        Ok(self.store.add_user(&user, &entry).await?)
+    }
+
+    pub(super) async fn add_recipient(&mut self, line: RecipientLine) -> anyhow::Result<bool> {
+        let (phone, known) =
+            (PhoneNumber::from_e164_stored(&line.phone).context("phone")?, self.store.recipients().await?);
+        if let Some(known) = known.iter().find(|known| known.id == line.id || known.phone == phone) {
+            self.recipients.insert(line.id, known.id);
+            return Ok(false);
+        }
+        if self.options.is_dry_run || !self.options.with_settings {
+            return Ok(self.options.with_settings);
+        }
+        let is_free =
+            |user: &UserId| self.is_active(*user) && known.iter().all(|known| known.user_id != Some(*user));
+        let person = Recipient {
+            id: line.id,
+            name: preview(&line.name, NAME_MAX),
+            user_id: line.user_id.map(|user| self.user(user)).filter(is_free),
+            phone,
+            email: line.email.as_deref().and_then(mailable),
+            email_when: line.email_when,
+            role: line.role,
+            types: line.types,
+            quiet_hours: line.quiet_hours,
+            position: line.position,
+            verified_at: line.verified_at,
+            disabled_reason: line.disabled_reason,
+            texts_fail: false,
+            has_device: false,
+            text_after_s: line.text_after_s.into(),
+            absences: Vec::new(),
+            created_at: self.clock.now(),
+        };
+        let target = format!("recipient:{}", person.id);
+        let entry = audit::entry(
+            self.clock,
+            &Actor::system("import"),
+            "recipient.create",
+            target,
+            audit::about(&person),
+        );
+        Ok(self.store.add_recipient(&person, &entry).await?)
+    }
+
+    /// Returns whether that changes it.
+    pub(super) async fn replace_section(&self, name: &str, value: &Value) -> anyhow::Result<bool> {
+        if !self.options.with_settings {
+            return Ok(false);
+        }
+        // Groups name their members by id.
+        let renamed = |text: String, (old, new): (&RecipientId, &RecipientId)| {
+            text.replace(&old.to_string(), &new.to_string())
+        };
+        let value: Value = serde_json::from_str(&self.recipients.iter().fold(value.to_string(), renamed))?;
+        match name {
+            "notifications" => NotificationSettings::deserialize(&value)?.validate()?,
+            "site" => drop(SiteSettings::deserialize(&value)?),
+            "quick_replies" => drop(QuickReplies::deserialize(&value)?),
+            "auto_answers" => drop(AutoAnswers::deserialize(&value)?),
+            "after_chat" => drop(AfterChat::deserialize(&value)?.checked()?),
+            _ => bail!("there are no settings called {name:?}"),
+        }
+        let is_new = self.store.sections(&[name]).await?.iter().all(|(_, stored)| *stored != value);
+        if is_new && !self.options.is_dry_run {
+            self.store.import_section(name, &value, self.clock.now()).await?;
+        }
+        Ok(is_new)
+    }
+}

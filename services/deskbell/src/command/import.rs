@@ -1,0 +1,58 @@
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+use deskbell_admin_api::{ImportOptions, Imported, import};
+use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_runtime::Settings;
+use tokio_util::sync::CancellationToken;
+
+use super::{database, say};
+
+#[derive(Debug, Args)]
+pub(super) struct Import {
+    file: PathBuf,
+    /// Check the file and say what is new, without changing anything.
+    #[arg(long)]
+    dry_run: bool,
+    /// Also replace the settings, and add who is texted.
+    #[arg(long)]
+    settings: bool,
+}
+
+pub(super) async fn execute(
+    command: Import,
+    settings: &Settings,
+    shutdown: &CancellationToken,
+) -> anyhow::Result<()> {
+    let store = database::open(settings, shutdown).await?;
+    let options = ImportOptions { is_dry_run: command.dry_run, with_settings: command.settings };
+    let Imported { chats, passed_over, users, recipients, sections, oldest } =
+        import(&store, &SystemClock, &command.file, options).await?;
+    say(if command.dry_run { "The file is whole. Nothing was changed." } else { "Imported." })?;
+    say(format_args!("New chats: {chats}. Here already: {passed_over}. New users: {users}."))?;
+    if command.settings {
+        say(format_args!("New recipients: {recipients}. Changed parts of the settings: {sections}."))?;
+        if passed_over > 0 {
+            say(
+                "Users and chats that were here already are left as they are. See who is switched off, under Team.",
+            )?;
+        }
+    } else {
+        say("Settings and recipients are left as they are, and new users are switched off.")?;
+        if command.dry_run {
+            say("To bring those too, use --settings at the first import.")?;
+        }
+    }
+    if command.settings && users > 0 {
+        say("New users have no password yet: send them a link from the panel, under Team.")?;
+    }
+    let days = settings.retention.conversations_days;
+    if days > 0 && oldest.is_some_and(|at| SystemClock.now().since(at) > Duration::from_secs(86_400) * days) {
+        say(format_args!(
+            "Some chats are older than {days} days, so Deskbell deletes them within the hour. To keep them, raise \
+             DESKBELL__RETENTION__CONVERSATIONS_DAYS, restart, and import again."
+        ))?;
+    }
+    Ok(())
+}
