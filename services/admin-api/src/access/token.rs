@@ -1,0 +1,41 @@
+//! Tokens of the company's own programs. One acts for the user who made it, with the lesser of its role and theirs.
+
+use std::time::Duration;
+
+use actix_web::http::header::{AUTHORIZATION, HeaderMap};
+use deskbell_domain::people::token::ApiSecret;
+use deskbell_http::Problem;
+
+use super::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Lets scanners find one that has leaked, and tells it from what a proxy's own login sends.
+pub(crate) const PREFIX: &str = "deskbell_";
+const USE_NOTED_EVERY: Duration = Duration::from_secs(60);
+
+pub(super) fn given(headers: &HeaderMap) -> Option<&str> {
+    let (scheme, token) = headers.get(AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    token.trim().strip_prefix(PREFIX).filter(|_| scheme.eq_ignore_ascii_case("bearer"))
+}
+
+pub(super) async fn holder(state: &AppState, given: &str) -> Result<CurrentUser, Problem> {
+    let refuse =
+        |why| Problem::unauthorized(format!("{why}: make a new one in the panel, under Connections"));
+    let unknown = || refuse("this token is incomplete, or was removed");
+    let (hash, now) = (ApiSecret::parse(given).map_err(|_| unknown())?.hash(), state.now());
+    let token = state.store.api_token(hash).await.map_err(store_problem)?.ok_or_else(unknown)?;
+    if now >= token.expires_at {
+        return Err(refuse("this token has ended"));
+    }
+    let user = state.store.user(token.user_id).await.map_err(store_problem)?;
+    let user = user
+        .filter(|user| user.disabled_at.is_none())
+        .ok_or_else(|| refuse("whoever made this token was switched off"))?;
+    if token.last_used_at.is_none_or(|at| now.since(at) >= USE_NOTED_EVERY)
+        && let Err(error) = state.store.note_api_token_use(token.id, now).await
+    {
+        tracing::debug!(error = %error, "a token's use could not be noted, trying again at the next request");
+    }
+    Ok(CurrentUser::by_token(user, token, hash, now))
+}

@@ -1,0 +1,77 @@
+use std::time::Duration;
+
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use deskbell_domain::conversations::body::single_line;
+use deskbell_domain::people::token::ApiSecret;
+use deskbell_domain::people::user::UserRole;
+use deskbell_domain::{ApiTokenId, Timestamp};
+use deskbell_http::{JsonBody, Problem};
+use deskbell_store::model::connection::ApiToken;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::{AdminUser, token};
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// For which program, and for how long.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewApiToken {
+    /// Up to 60 characters. The audit log names it.
+    #[validate(length(max = 60))]
+    #[schema(example = "Our website")]
+    name: String,
+    role: UserRole,
+    /// 1 to 1,100.
+    #[validate(range(min = 1, max = 1_100))]
+    days: u32,
+}
+
+/// A new token.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApiTokenMade {
+    id: ApiTokenId,
+    /// Shown only now; its hash is stored.
+    token: String,
+    expires_at: Timestamp,
+}
+
+/// Make a token
+#[utoipa::path(post, path = "/api/v1/tokens", operation_id = "add_token", tag = "connections",
+    request_body = NewApiToken, responses((status = 201, description = "Made.", body = ApiTokenMade))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    JsonBody(body): JsonBody<NewApiToken>,
+) -> Result<HttpResponse, Problem> {
+    let (now, name) = (state.now(), single_line(&body.name).collect::<String>().trim().to_owned());
+    admin.must_be_present(now)?;
+    if name.is_empty() {
+        return Err(Problem::invalid_field("/name", "must say which program it is for"));
+    }
+    let (id, expires_at) =
+        (ApiTokenId::mint(&*state.clock), now.plus(Duration::from_secs(86_400) * body.days));
+    let new = ApiToken {
+        id,
+        name,
+        role: body.role,
+        user_id: admin.id,
+        created_at: now,
+        expires_at,
+        last_used_at: None,
+    };
+    let (secret, entry) =
+        (ApiSecret::generate(&mut rand::rng()), super::entry(&state, &admin.actor(), "token.add", &new));
+    if !state.store.add_api_token(&new, secret.hash(), &entry).await.map_err(store_problem)? {
+        return Err(Problem::conflict("too_many_tokens", "there are twenty tokens: remove one first"));
+    }
+    Ok(HttpResponse::Created().json(ApiTokenMade {
+        id,
+        token: format!("{}{}", token::PREFIX, secret.reveal()),
+        expires_at,
+    }))
+}

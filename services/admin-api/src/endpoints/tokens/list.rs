@@ -1,0 +1,27 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::token::TokenView;
+
+/// At most twenty.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApiTokens {
+    tokens: Vec<TokenView>,
+}
+
+/// List tokens
+#[utoipa::path(get, path = "/api/v1/tokens", operation_id = "list_tokens", tag = "connections",
+    responses((status = 200, description = "All, the oldest first.", body = ApiTokens))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<ApiTokens>, Problem> {
+    let mut tokens = Vec::new();
+    for token in state.store.api_tokens().await.map_err(store_problem)? {
+        let maker = state.store.user(token.user_id).await.map_err(store_problem)?;
+        tokens.extend(maker.map(|maker| TokenView::new(token, maker, state.now())));
+    }
+    Ok(Json(ApiTokens { tokens }))
+}

@@ -1,0 +1,58 @@
+//! Tokens of programs. `access.rs` tries them on every route.
+
+use std::time::Duration;
+
+use deskbell_domain::Clock as _;
+use serde_json::json;
+
+use crate::app::{ADMIN_EMAIL, TestApp};
+use crate::client::Client;
+
+const TOKENS: &str = "/api/v1/tokens";
+const CHATS: &str = "/api/v1/conversations";
+
+/// Its token holds for 30 days.
+pub(crate) async fn program<'a>(app: &'a TestApp, role: &str) -> Client<'a> {
+    made_by(app, &app.admin().await, role).await
+}
+
+async fn made_by<'a>(app: &'a TestApp, maker: &Client<'_>, role: &str) -> Client<'a> {
+    let made = maker.post(TOKENS, json!({ "name": "Website", "role": role, "days": 30 })).await.ok(201);
+    app.anonymous().with_header("authorization", &format!("Bearer {}", made["token"].as_str().unwrap()))
+}
+
+async fn a_token_sets_numbers_under_its_name_until_it_ends(app: TestApp) {
+    let website = program(&app, "admin").await;
+    app.clock.advance(Duration::from_secs(20 * 86_400));
+    let olga = json!({ "name": "Olga", "phone": "+14155552671", "role": "owner", "verified": true });
+    website.post("/api/v1/notifications/recipients", olga).await.ok(201);
+    let admin = app.admin().await;
+    let line = admin.get("/api/v1/audit").await.ok(200)["entries"][0].take();
+    assert_eq!(line["actor"], format!("Website (token of {ADMIN_EMAIL})"));
+    assert_eq!(admin.get(TOKENS).await.ok(200)["tokens"][0]["last_used_at"], json!(app.clock.now()));
+    assert!(admin.get("/api/v1/health").await.text.contains("The token “Website” ends within two weeks"));
+    app.clock.advance(Duration::from_secs(10 * 86_400));
+    assert!(website.get(CHATS).await.ok(401)["detail"].as_str().unwrap().contains("has ended"));
+}
+
+async fn a_token_can_do_no_more_than_its_maker(app: TestApp) {
+    let (admin, ben) = (app.admin().await, app.agent("Ben").await);
+    let his = format!("/api/v1/users/{}", ben.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap());
+    admin.patch(&his, json!({ "role": "admin" })).await.ok(200);
+    let website = made_by(&app, &ben, "admin").await;
+    website.get("/api/v1/audit").await.ok(200);
+    admin.patch(&his, json!({ "role": "agent" })).await.ok(200);
+    assert_eq!([website.get("/api/v1/audit").await.status, website.get(CHATS).await.status], [403, 200]);
+    admin.patch(&his, json!({ "active": false })).await.ok(200);
+    website.get(CHATS).await.ok(401);
+    admin.patch(&his, json!({ "active": true })).await.ok(200);
+    let listed = admin.get(TOKENS).await.ok(200)["tokens"][0].take();
+    admin.delete(&format!("{TOKENS}/{}", listed["id"].as_str().unwrap())).await.ok(204);
+    website.get(CHATS).await.ok(401);
+    admin.with_header("authorization", "Bearer of-a-proxy").get(CHATS).await.ok(200);
+}
+
+on_each_database! {
+    a_token_sets_numbers_under_its_name_until_it_ends,
+    a_token_can_do_no_more_than_its_maker,
+}
