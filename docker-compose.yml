@@ -87,6 +87,10 @@ services:
       OWNER_PHONE_NUMBER: ${OWNER_PHONE_NUMBER:-}
       MANAGER_PHONE_NUMBERS: ${MANAGER_PHONE_NUMBERS:-}
       SMS_NOTIFICATION_TYPES: ${SMS_NOTIFICATION_TYPES:-}
+      # For transcripts. All other mail is sent by sms-notifier.
+      MAIL_URL: ${MAIL_URL:-}
+      MAIL_FROM: ${MAIL_FROM:-}
+      MAIL_REPLY_TO: ${MAIL_REPLY_TO:-}
 
   sms-notifier:
     <<: *service

@@ -93,10 +93,11 @@ cookie=$(curl --silent --show-error --fail --output /dev/null --cookie-jar - "$a
   --data '{"email":"fuzz@example.com","password":"correct-horse-battery"}' | awk '$6 == "deskbell" { print $6 "=" $7 }')
 [ -n "$cookie" ] || { echo "the log-in gave no cookie" >&2; exit 1; }
 
-# What ends the session that the run needs, and what opens a socket, is left out.
+# Left out: what ends the session that the run needs, what opens a socket, and what would call made-up addresses.
 fuzz "$chat/openapi.json" --exclude-path-regex '/live$' "$@"
 fuzz "$admin/openapi.json" --header "Cookie: $cookie" --exclude-path-regex '/live$' \
-  --exclude-operation-id log_out --exclude-operation-id log_out_everywhere --exclude-operation-id change_password "$@"
+  --exclude-operation-id log_out --exclude-operation-id log_out_everywhere --exclude-operation-id change_password \
+  --exclude-operation-id add_hook "$@"
 
 if grep -n "ERROR\|panicked" "$data/log"; then
   echo "the server complained: see above" >&2

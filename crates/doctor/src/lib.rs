@@ -8,12 +8,14 @@ mod addresses;
 mod alerts;
 mod backups;
 mod calls;
+mod connections;
 mod content;
 mod customers;
 mod files;
 mod mail;
 
 pub use backups::earlier_backups;
+pub use connections::connections;
 pub use content::{chat_numbers, late_remedy, refusal};
 pub use mail::mails;
 

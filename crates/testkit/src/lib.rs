@@ -8,6 +8,7 @@
 //! that kill a server start their own.
 
 mod children;
+mod hook_receiver;
 mod installed;
 mod management;
 mod openapi;
@@ -25,6 +26,7 @@ mod tcp_proxy;
 mod wait;
 mod web_socket;
 
+pub use hook_receiver::{HookCall, HookReceiver};
 pub use installed::postgres_program;
 pub use openapi::check_openapi;
 pub use photo::{PLACE, photo};

@@ -3,6 +3,7 @@
 
 mod origin;
 mod principal;
+pub(crate) mod token;
 
 pub(crate) use origin::same_origin;
 pub(crate) use principal::{AdminUser, CurrentUser, LinkHolder};
@@ -32,9 +33,13 @@ const PROLONG_SHARE: u32 = 24;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
     Anyone,
-    /// Any logged-in agent or admin.
+    /// Any logged-in agent or admin, and any token.
     User,
     Admin,
+    /// Like `User`, but no token: what belongs to one's own login.
+    UserInPerson,
+    /// Like `Admin`, but no token: what gives access that would outlive one.
+    AdminInPerson,
     /// A browser that has opened the path's chat through a link; any chat, if the path names none.
     Link,
 }
@@ -65,9 +70,15 @@ async fn admit(access: Access, request: &ServiceRequest) -> Result<(), Problem> 
     }
     match access {
         Access::Anyone => Ok(()),
-        Access::User | Access::Admin => {
-            let user = logged_in(state, request).await?;
-            if access == Access::Admin && user.role != UserRole::Admin {
+        Access::User | Access::Admin | Access::UserInPerson | Access::AdminInPerson => {
+            let user = match token::given(request.headers()) {
+                Some(_) if matches!(access, Access::UserInPerson | Access::AdminInPerson) => {
+                    return Err(Problem::forbidden("no token may do this: log in to the panel"));
+                }
+                Some(given) => token::holder(state, given).await?,
+                None => logged_in(state, request).await?,
+            };
+            if matches!(access, Access::Admin | Access::AdminInPerson) && user.role != UserRole::Admin {
                 return Err(Problem::forbidden("only an admin may do this"));
             }
             request.extensions_mut().insert(user);

@@ -15,9 +15,10 @@ use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
 use crate::background::retention::RetentionSweeper;
-use crate::background::{auto_answers, duty, files, follow_ups, reaching, sharing, sms_answers};
+use crate::background::{auto_answers, duty, files, follow_ups, outgoing, reaching, sharing, sms_answers};
 use crate::live::Live;
 use crate::login::credentials::Credentials;
+use crate::outgoing::Courier;
 use crate::readiness::probes;
 use crate::state::{AppState, Limits, Site};
 use crate::{bootstrap, panel, routes};
@@ -87,15 +88,10 @@ impl Application {
             credentials,
             limits: Limits::new(settings),
             site: Site::new(settings),
+            courier: Courier::new(settings),
             live,
         });
-        tasks.spawn("answers by SMS", sms_answers::run(state.clone().into_inner(), shutdown.clone()));
-        tasks.spawn("reaching customers", reaching::run(state.clone().into_inner(), shutdown.clone()));
-        tasks.spawn("looking after files", files::run(state.clone().into_inner(), shutdown.clone()));
-        tasks.spawn("follow-ups", follow_ups::run(state.clone().into_inner(), shutdown.clone()));
-        tasks.spawn("telling of turns", duty::run(state.clone().into_inner(), shutdown.clone()));
-        tasks.spawn("handing out chats", sharing::run(state.clone().into_inner(), shutdown.clone()));
-        tasks.spawn("automatic answers", auto_answers::run(state.clone().into_inner(), shutdown.clone()));
+        start_background(&mut tasks, &state.clone().into_inner(), &shutdown);
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::at(&settings.public.admin_url);
         let server = bind(&listener(settings), drained, move |config| {
@@ -128,6 +124,17 @@ impl Application {
         .await;
         served.context("the admin API's server failed").and(finished)
     }
+}
+
+fn start_background(tasks: &mut Tasks, state: &Arc<AppState>, stop: &CancellationToken) {
+    tasks.spawn("answers by SMS", sms_answers::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("reaching customers", reaching::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("looking after files", files::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("follow-ups", follow_ups::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("telling of turns", duty::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("handing out chats", sharing::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("automatic answers", auto_answers::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("webhooks and transcripts", outgoing::run(Arc::clone(state), stop.clone()));
 }
 
 fn listener(settings: &Settings) -> Listener {

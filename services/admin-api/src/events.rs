@@ -98,6 +98,7 @@ pub(crate) fn passed_on(
         preview: preview(&first.marked(), PREVIEW_MAX_CHARS),
         locale: conversation.locale.clone().unwrap_or_default(),
         group_id: group.to_string(),
+        passed_on: true,
         ..ChatEvent::default()
     };
     let is_urgent = conversation.is_urgent(clock.now());

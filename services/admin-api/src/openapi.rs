@@ -2,24 +2,29 @@
 
 use deskbell_http::ProblemBody;
 use utoipa::openapi::path::Operation;
-use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityRequirement, SecurityScheme};
+use utoipa::openapi::security::{
+    ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder, SecurityRequirement, SecurityScheme,
+};
 use utoipa::openapi::{Content, Ref, RefOr, Response, ResponseBuilder};
 use utoipa::{OpenApi, openapi};
 
 use crate::access::Access;
 use crate::live::frames::{ClientFrame, ServerFrame};
+use crate::outgoing::Webhook;
 use crate::routes::{Operations, endpoints};
 
 const SCHEME: &str = "session";
+const TOKEN_SCHEME: &str = "token";
 
 #[derive(OpenApi)]
 #[openapi(
     info(
         title = "Deskbell admin API",
-        description = "Settings, recipients, chats and logs for the people of the company. Log in with POST /api/v1/session; \
-                       the cookie it sets is the session. Browsers may call it from the panel's own pages only."
+        description = "Settings, recipients, chats and logs for the people of the company. Programs send a token, people \
+                       log in with `POST /api/v1/session`. Browsers may call it from the panel's own pages only, so keep \
+                       a token on your server. What webhooks send is the type `Webhook`."
     ),
-    components(schemas(ProblemBody, ClientFrame, ServerFrame))
+    components(schemas(ProblemBody, ClientFrame, ServerFrame, Webhook))
 )]
 struct Document;
 
@@ -29,7 +34,12 @@ pub fn document() -> openapi::OpenApi {
         "__Host-deskbell",
         "Set by POST /api/v1/session; named `deskbell` where the panel is reached by plain http.",
     ));
-    document.components.get_or_insert_default().add_security_scheme(SCHEME, SecurityScheme::ApiKey(cookie));
+    let token = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(
+        "Make one in the panel under Connections, and send it as `Authorization: Bearer deskbell_…`.",
+    ));
+    let components = document.components.get_or_insert_default();
+    components.add_security_scheme(SCHEME, SecurityScheme::ApiKey(cookie));
+    components.add_security_scheme(TOKEN_SCHEME, SecurityScheme::Http(token.build()));
     for endpoint in endpoints() {
         let Some(item) = document.paths.paths.get_mut(&endpoint.path) else { continue };
         let operation = match endpoint.method.as_str() {
@@ -47,16 +57,20 @@ pub fn document() -> openapi::OpenApi {
 }
 
 fn describe_access(operation: &mut Operation, access: Access) {
-    let who = match access {
-        Access::Anyone => "Open to everybody.",
-        Access::User => "For agents and admins.",
-        Access::Admin => "For admins.",
-        Access::Link => "For the bearer of a link.",
+    let (who, schemes): (_, &[_]) = match access {
+        Access::Anyone => ("Open to everybody.", &[]),
+        Access::User => ("For agents and admins.", &[SCHEME, TOKEN_SCHEME]),
+        Access::Admin => ("For admins.", &[SCHEME, TOKEN_SCHEME]),
+        Access::UserInPerson => ("For agents and admins. Not with a token.", &[SCHEME]),
+        Access::AdminInPerson => ("For admins. Not with a token.", &[SCHEME]),
+        Access::Link => ("For the bearer of a link.", &[SCHEME]),
     };
     let told = operation.description.take().map(|text| format!("{text}\n\n")).unwrap_or_default();
     operation.description = Some(format!("{told}{who}"));
     if access != Access::Anyone {
-        operation.security = Some(vec![SecurityRequirement::new::<_, _, String>(SCHEME, [])]);
+        operation.security = Some(
+            schemes.iter().map(|scheme| SecurityRequirement::new::<_, _, String>(*scheme, [])).collect(),
+        );
     }
     operation.responses.responses.insert("default".to_owned(), RefOr::T(refused()));
 }

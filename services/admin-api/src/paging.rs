@@ -1,10 +1,15 @@
-//! Cursor pagination. Cursors are opaque to clients.
+//! Parameters that lists share. Cursors are opaque to clients.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use deskbell_domain::numbers::{Counted, Period};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
+use jiff::civil::Date;
 use uuid::Uuid;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
 
 pub(crate) const DEFAULT_LIMIT: u16 = 50;
 
@@ -67,4 +72,26 @@ pub(crate) fn search_text(q: Option<&str>) -> Result<Option<String>, Problem> {
         }
         text => Ok(text.filter(|text| !text.is_empty()).map(str::to_owned)),
     }
+}
+
+/// The parameters `from` and `to`; `None` without them.
+pub(crate) async fn counted_between(
+    state: &AppState,
+    from: Option<Date>,
+    to: Option<Date>,
+) -> Result<Option<Counted>, Problem> {
+    if from.or(to).is_none() {
+        return Ok(None);
+    }
+    let zone = state.store.settings().await.map_err(store_problem)?.settings.local_time_zone();
+    let period = from.zip(to).and_then(|(from, to)| Period::new(from, to, zone));
+    let period = period.ok_or_else(|| {
+        bad("from", "and to go together: two days from 2000 to 2099, the earlier one first")
+    })?;
+    Ok(Some(Counted::all(period, state.now())))
+}
+
+pub(crate) fn bad(parameter: &'static str, what: &str) -> Problem {
+    Problem::bad_request("invalid_query", format!("{parameter} {what}"))
+        .with_field(parameter, what.to_owned())
 }

@@ -37,3 +37,14 @@ pub(crate) fn number_taken() -> Problem {
     Problem::conflict("number_taken", "another recipient has this number already")
         .with_field("/phone", "belongs to another recipient")
 }
+
+pub(crate) fn no_such_hook() -> Problem {
+    Problem::new(StatusCode::NOT_FOUND, "hook_not_found", "No such webhook")
+}
+
+pub(crate) fn no_mail() -> Problem {
+    Problem::conflict(
+        "mail_not_set_up",
+        "mail is not set up: whoever runs the server gives admin-api MAIL_URL and MAIL_FROM",
+    )
+}

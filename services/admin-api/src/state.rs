@@ -11,12 +11,13 @@ use deskbell_push::Services;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
-use tokio::sync::{mpsc, watch};
+use tokio::sync::{Mutex, mpsc, watch};
 use url::Url;
 
 use crate::live::Live;
 use crate::login::credentials::Credentials;
 use crate::login::known_browser::Nonce;
+use crate::outgoing::Courier;
 use crate::problems::store_problem;
 
 /// Shared by all browsers that the account does not know; limits an attacker with many addresses.
@@ -30,6 +31,8 @@ const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 /// They cost nothing, and finding the right switch on a phone takes several.
 const TEST_ALERTS_PER_HOUR: u32 = 30;
 const PASSES_PER_HOUR: u32 = 60;
+const TRANSCRIPTS_PER_HOUR: u32 = 60;
+const HOOK_TESTS_PER_MINUTE: u32 = 20;
 const NEW_LINKS_PER_HOUR: u32 = 3;
 /// Shared by all users, because each run queries the provider.
 const DOCTORS_PER_MINUTE: u32 = 10;
@@ -45,6 +48,7 @@ pub(crate) struct AppState {
     pub(crate) credentials: Credentials,
     pub(crate) limits: Limits,
     pub(crate) site: Site,
+    pub(crate) courier: Courier,
     pub(crate) live: Live,
 }
 
@@ -86,6 +90,12 @@ pub(crate) struct Limits {
     pub(crate) passes: RateLimiter<UserId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
+    pub(crate) transcripts: RateLimiter<UserId>,
+    pub(crate) hook_tests: RateLimiter<()>,
+    /// Held while numbers are counted, which takes two of the database's connections.
+    pub(crate) counting: Mutex<()>,
+    /// Held while an export runs.
+    pub(crate) exporting: Arc<Mutex<()>>,
 }
 
 impl Limits {
@@ -103,6 +113,10 @@ impl Limits {
             passes: RateLimiter::per_hour(PASSES_PER_HOUR),
             new_links: RateLimiter::per_hour(NEW_LINKS_PER_HOUR),
             doctor: RateLimiter::per_minute(DOCTORS_PER_MINUTE),
+            transcripts: RateLimiter::per_hour(TRANSCRIPTS_PER_HOUR),
+            hook_tests: RateLimiter::per_minute(HOOK_TESTS_PER_MINUTE),
+            counting: Mutex::default(),
+            exporting: Arc::default(),
         }
     }
 

@@ -11,6 +11,7 @@ use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::people::user::UserRole;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
 use deskbell_http::Problem;
+use deskbell_store::model::connection::ApiToken;
 use deskbell_store::model::user::{Session, User};
 
 use crate::audit::Actor;
@@ -27,6 +28,8 @@ pub(crate) struct CurrentUser {
     pub(crate) session: TokenHash,
     /// When the user last logged in or confirmed their identity.
     shown_at: Timestamp,
+    /// The name of the token, if a program calls for them.
+    program: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -43,7 +46,29 @@ pub(crate) struct LinkHolder {
 impl CurrentUser {
     pub(crate) fn new(user: User, token: TokenHash, session: &Session) -> Self {
         let shown_at = session.confirmed_at.unwrap_or(session.created_at);
-        Self { id: user.id, email: user.email, name: user.name, role: user.role, session: token, shown_at }
+        Self {
+            id: user.id,
+            email: user.email,
+            name: user.name,
+            role: user.role,
+            session: token,
+            shown_at,
+            program: None,
+        }
+    }
+
+    /// A token's hash names no session.
+    pub(super) fn by_token(user: User, token: ApiToken, hash: TokenHash, now: Timestamp) -> Self {
+        let User { id, email, name, role, .. } = user;
+        Self {
+            id,
+            email,
+            name,
+            role: role.min(token.role),
+            session: hash,
+            shown_at: now,
+            program: Some(token.name),
+        }
     }
 
     /// Guards actions that grant or remove access, so that an unattended browser is not enough. Fails with 403
@@ -68,7 +93,10 @@ impl CurrentUser {
     }
 
     pub(crate) fn actor(&self) -> Actor {
-        Actor::user(self.id, &self.email)
+        match &self.program {
+            Some(program) => Actor::user(self.id, &format!("{program} (token of {})", self.email)),
+            None => Actor::user(self.id, &self.email),
+        }
     }
 }
 

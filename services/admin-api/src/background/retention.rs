@@ -18,6 +18,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 const DEAD_LETTERS_KEPT: Duration = Duration::from_secs(90 * 86_400);
 /// How long an expired link or invitation is reported as expired rather than unknown.
 const LINKS_KEPT: Duration = Duration::from_secs(30 * 86_400);
+const OUTGOING_KEPT: Duration = Duration::from_secs(30 * 86_400);
 /// How long inbound SMS are remembered. The search for missed ones looks back one day.
 const INBOUND_NOTED: Duration = Duration::from_secs(3 * 86_400);
 /// How long the time that a customer left the website is kept.
@@ -68,6 +69,7 @@ impl RetentionSweeper {
         self.store.forget_presence(now.minus(PRESENCE_KEPT)).await?;
         self.store.forget_daily_secrets(now).await?;
         self.store.forget_emergencies(now.minus(DAY)).await?;
+        self.store.forget_outgoing(now.minus(OUTGOING_KEPT)).await?;
         let country = self.store.settings().await?.settings.country;
         index_customers(&self.store, country.unwrap_or(self.default_country)).await?;
         let mut forgotten = 0;

@@ -1,4 +1,4 @@
-//! Customers do not log in, so their conversations are matched by mail address or phone number.
+//! A customer's conversations are matched by mail address, phone number, or the id that the website has vouched for.
 
 use deskbell_domain::conversations::body::mail_address;
 use deskbell_domain::phone::{Country, dialled};
@@ -15,7 +15,7 @@ pub(crate) const CONVERSATIONS_MAX: usize = 200;
 /// Customers indexed per transaction.
 const NOTED_AT_ONCE: i64 = 500;
 
-/// Latest first. Empty if the customer left neither a mail address nor a phone number.
+/// Latest first.
 pub(crate) async fn other_conversations(
     state: &AppState,
     conversation: &Conversation,
@@ -23,7 +23,11 @@ pub(crate) async fn other_conversations(
     let country = state.country().await?;
     let Conversation { id, email, phone, .. } = conversation.clone();
     let contact = comparable(Contact { conversation_id: id, email, phone }, country);
-    if contact.email.is_none() && contact.phone.is_none() {
+    let extras = state.store.extras(&[id]).await.map_err(store_problem)?;
+    if contact.email.is_none()
+        && contact.phone.is_none()
+        && extras.values().all(|one| one.customer_id.is_none())
+    {
         return Ok(Vec::new());
     }
     let others = async {

@@ -13,6 +13,7 @@ pub(crate) mod list;
 pub(crate) mod list_messages;
 pub(crate) mod list_notes;
 pub(crate) mod list_same_customer;
+pub(crate) mod mail_transcript;
 pub(crate) mod put_file;
 pub(crate) mod remove_file;
 pub(crate) mod reopen;

@@ -34,7 +34,9 @@ pub(crate) async fn end_wait(state: Data<AppState>, holder: LinkHolder, body: Bo
 
 pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
     match form::read(&body) {
-        Ok(Shown { seen }) => change(&state, holder, ConversationChange::Close { seen: Some(seen) }).await,
+        Ok(Shown { seen }) => {
+            change(&state, holder, ConversationChange::Close { seen: Some(seen), asks: true }).await
+        }
         Err(problem) => refusal(&problem),
     }
 }

@@ -3,6 +3,7 @@ use std::collections::HashMap;
 use deskbell_domain::GroupId;
 use deskbell_domain::conversations::body::mailto_uri;
 use deskbell_domain::conversations::files::{FileAddresses, FileView};
+use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::search::Hit;
 use deskbell_domain::conversations::{Author, ConversationStatus, VISIT_HOLDS, Via};
 use deskbell_domain::phone::{Country, tel_uri};
@@ -67,6 +68,17 @@ pub(crate) struct ConversationView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     group_id: Option<GroupId>,
+    /// Set once the customer has answered "Did we help you?"
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    rating: Option<RatingView>,
+    /// Set only if the website has vouched for them with a token, and that was checked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    known_customer: Option<KnownCustomerView>,
+    /// Present once the customer was asked "Did we help you?", which happens only once.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    was_asked: bool,
     first_reply_at: Option<Timestamp>,
     closed_at: Option<Timestamp>,
     /// How often people were told again that the customer waits.
@@ -98,6 +110,26 @@ struct HandOverView {
     /// Another one for each handing over.
     id: EventId,
     by: Person,
+}
+
+/// What the customer thought of it.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = GivenRating)]
+struct RatingView {
+    rating: Rating,
+    /// A stranger's text.
+    words: Option<String>,
+    at: Timestamp,
+}
+
+/// Who is logged in on the website.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = KnownCustomer)]
+struct KnownCustomerView {
+    /// The website's own id for them.
+    id: String,
+    /// As the website has it.
+    name: Option<String>,
 }
 
 /// The beginning of a message.
@@ -134,6 +166,7 @@ impl ConversationView {
         let ids: Vec<ConversationId> = conversations.iter().map(|conversation| conversation.id).collect();
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
+        let mut extras = store.extras(&ids).await?;
         let reach = store.reach_of(&conversations, default_country).await?;
         let shown = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
@@ -141,7 +174,14 @@ impl ConversationView {
             let is_free = conversation.assignee().is_none() && conversation.needs_answer_since().is_some();
             let offer = offers.get(&conversation.id).filter(|_| is_free);
             let group = routing.group(conversation.group_id).filter(|_| routing.groups.len() > 1);
+            let extras = extras.remove(&conversation.id).unwrap_or_default();
+            let rated = extras.rating.zip(extras.rated_at);
             Self {
+                rating: rated.map(|(rating, at)| RatingView { rating, words: extras.rating_words, at }),
+                known_customer: extras
+                    .customer_id
+                    .map(|id| KnownCustomerView { id, name: extras.customer_name }),
+                was_asked: extras.asked_at.is_some(),
                 offer: offer
                     .map(|(to, at)| Offer { to: names.person(*to), until: routing.share.offer_ends_at(*at) }),
                 group_id: group.map(|group| group.id),
@@ -196,6 +236,9 @@ impl ConversationView {
             taker,
             hand_over: hand_over.map(|(id, by)| HandOverView { id, by: names.person(by) }),
             offer: None,
+            rating: None,
+            known_customer: None,
+            was_asked: false,
             group_id: None,
             hit: None,
             first_words: None,

@@ -36,6 +36,7 @@ enum Part {
     Backup,
     Files,
     Alerts,
+    Connections,
 }
 
 /// How a part stands.
@@ -275,6 +276,10 @@ impl HealthItem {
 
     pub(crate) fn of_alerts(check: &Check) -> Self {
         of_check(Part::Alerts, check)
+    }
+
+    pub(crate) fn of_connection(check: &Check) -> Self {
+        of_check(Part::Connections, check)
     }
 
     pub(crate) fn of_files(check: &Check) -> Self {

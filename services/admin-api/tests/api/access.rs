@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::app::TestApp;
 use crate::client::{Answer, Client};
-use crate::{link, notifier};
+use crate::{link, notifier, tokens};
 
 const ID: &str = "01919191-9191-7191-9191-919191919191";
 
@@ -21,29 +21,45 @@ enum Caller {
     Link,
     /// Puts a link's token into the panel's cookie.
     LinkAsPanel,
+    AgentsToken,
+    AdminsToken,
 }
 
-const CALLERS: [Caller; 5] =
-    [Caller::Anonymous, Caller::Agent, Caller::Admin, Caller::Link, Caller::LinkAsPanel];
+const CALLERS: [Caller; 7] = [
+    Caller::Anonymous,
+    Caller::Agent,
+    Caller::Admin,
+    Caller::Link,
+    Caller::LinkAsPanel,
+    Caller::AgentsToken,
+    Caller::AdminsToken,
+];
 
 /// 401 for unauthenticated callers, 403 for forbidden ones, `None` for allowed ones.
 fn expected(access: Access, caller: Caller) -> Option<u16> {
     match (access, caller) {
         (Access::Anyone, _)
-        | (Access::User, Caller::Agent | Caller::Admin)
-        | (Access::Admin, Caller::Admin)
+        | (Access::User | Access::UserInPerson, Caller::Agent | Caller::Admin)
+        | (Access::Admin | Access::AdminInPerson, Caller::Admin)
+        | (Access::User, Caller::AgentsToken)
+        | (Access::User | Access::Admin, Caller::AdminsToken)
         | (Access::Link, Caller::Link) => None,
-        (Access::Admin, Caller::Agent) => Some(403),
-        _ => Some(401),
+        (Access::Link, _) | (_, Caller::Anonymous | Caller::Link | Caller::LinkAsPanel) => Some(401),
+        _ => Some(403),
     }
 }
 
 async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: TestApp) {
     add_recipient(&app).await;
+    let programs = [tokens::program(&app, "agent").await, tokens::program(&app, "admin").await];
     for endpoint in endpoints() {
         for caller in CALLERS {
             // A route may end the session that it is called with, so each call has its own.
-            let (client, chat) = become_caller(&app, caller).await;
+            let (client, chat) = match caller {
+                Caller::AgentsToken => (programs[0].clone(), ID.to_owned()),
+                Caller::AdminsToken => (programs[1].clone(), ID.to_owned()),
+                _ => become_caller(&app, caller).await,
+            };
             let id = if endpoint.access == Access::Link { &chat } else { ID };
             let path = endpoint
                 .path
@@ -76,7 +92,7 @@ fn assert_form(answer: &Answer, path: &str, what: &str) {
 async fn become_caller(app: &TestApp, caller: Caller) -> (Client<'_>, String) {
     let chat = app.chat("Maria", "Hello").await;
     let client = match caller {
-        Caller::Anonymous => app.anonymous(),
+        Caller::Anonymous | Caller::AgentsToken | Caller::AdminsToken => app.anonymous(),
         Caller::Agent => app.agent("Ada").await,
         Caller::Admin => app.admin().await,
         Caller::Link | Caller::LinkAsPanel => {

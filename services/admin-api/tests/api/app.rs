@@ -24,7 +24,8 @@ pub(crate) const ADMIN_PASSWORD: &str = "correct horse battery";
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// Limits are off unless a test sets them.
-const DEFAULTS: [(&str, &str); 7] = [
+const DEFAULTS: [(&str, &str); 8] = [
+    ("DESKBELL__OUTGOING__PRIVATE_HOSTS", "127.0.0.1"),
     ("ADMIN_API_BIND", "127.0.0.1:0"),
     ("ADMIN_EMAIL", ADMIN_EMAIL),
     ("ADMIN_PASSWORD", ADMIN_PASSWORD),
@@ -159,6 +160,17 @@ impl TestApp {
         // The chat's own event is not under test.
         self.store.mark_published(&[event_id], clock.now()).await.unwrap();
         Chat { id, token }
+    }
+
+    /// The admin answers.
+    pub(crate) async fn answer(&self, chat: &Chat, text: &str) {
+        let answer = serde_json::json!({ "client_message_id": uuid::Uuid::new_v4(), "body": text });
+        self.admin().await.post(&chat.path("/messages"), answer).await.ok(201);
+    }
+
+    /// The admin posts an action such as `/close`.
+    pub(crate) async fn act(&self, chat: &Chat, action: &str) {
+        self.admin().await.post(&chat.path(action), serde_json::json!({})).await.ok(200);
     }
 
     pub(crate) async fn visitor_writes(&self, chat: &Chat, text: &str) {

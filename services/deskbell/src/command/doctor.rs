@@ -53,6 +53,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
     checks.extend(doctor.mail().await);
     if let Ok(store) = &store {
         checks.push(doctor.alerts(store).await);
+        checks.extend(deskbell_doctor::connections(store, SystemClock.now()).await.ok().flatten());
         checks.extend(doctor.content(store, SystemClock.now()).await);
     }
     for check in &checks {

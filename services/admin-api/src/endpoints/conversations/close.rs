@@ -21,6 +21,8 @@ pub(crate) struct Close {
     /// changed. Absent: it is closed whatever was written.
     #[validate(range(min = 0))]
     seen: Option<i64>,
+    /// `false` spares the customer the question "Did we help you?", where that is switched on.
+    ask: Option<bool>,
 }
 
 /// Close a conversation
@@ -31,7 +33,14 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     user: CurrentUser,
     id: Path<ConversationId>,
-    QueryParams(Close { seen }): QueryParams<Close>,
+    QueryParams(Close { seen, ask }): QueryParams<Close>,
 ) -> Result<Json<ConversationView>, Problem> {
-    changed::apply(&state, &user, *id, ConversationChange::Close { seen }, json!({})).await
+    changed::apply(
+        &state,
+        &user,
+        *id,
+        ConversationChange::Close { seen, asks: ask != Some(false) },
+        json!({}),
+    )
+    .await
 }

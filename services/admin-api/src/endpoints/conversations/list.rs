@@ -1,14 +1,21 @@
+use std::str::FromStr;
+
 use actix_web::web::{Data, Json};
 use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::names::NameError;
+use deskbell_domain::numbers::{CELLS_IN_DAY, Counted, HOURS_IN_CELL, Step};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::conversation::{ConversationFilter, ConversationOrder};
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::paging::{DEFAULT_LIMIT, limit_plus_one, place_cursor, read_place, search_text, split_page};
+use crate::paging::{
+    DEFAULT_LIMIT, bad, counted_between, limit_plus_one, place_cursor, read_place, search_text, split_page,
+};
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -33,6 +40,31 @@ pub(crate) struct ListConversations {
     /// accents do not matter.
     #[validate(length(max = 100))]
     q: Option<String>,
+    /// With `to`: only those that `GET /api/v1/numbers` counts for these days of the company. The parameters from here
+    /// to `rating` narrow that down to the chats behind one number.
+    #[param(value_type = Option<String>, format = Date)]
+    from: Option<Date>,
+    /// The last of those days.
+    #[param(value_type = Option<String>, format = Date)]
+    to: Option<Date>,
+    /// Classes of the type `Waited`, with commas between.
+    #[param(example = "minute,five_minutes")]
+    waited: Option<String>,
+    /// With `hour`: the day on which they began; 1 is Monday.
+    #[validate(range(min = 1, max = 7))]
+    weekday: Option<u8>,
+    /// The first of the three hours in which they began.
+    #[validate(range(max = 23))]
+    hour: Option<u8>,
+    /// Those that came this far or further.
+    reached: Option<Step>,
+    /// Those that came this far and no further.
+    stopped_at: Option<Step>,
+    /// The page on which they began, without `?` and `#`.
+    #[validate(length(max = 2_048))]
+    page: Option<String>,
+    /// `good`, `bad` or `good,bad`.
+    rating: Option<String>,
     /// `waiting` goes with `needs_answer=true` only.
     #[param(inline)]
     order: Option<Order>,
@@ -74,7 +106,7 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ListConversations>,
 ) -> Result<Json<ConversationPage>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
-    let filter = query.filter(user.id)?;
+    let filter = ConversationFilter { counted: query.counted(&state).await?, ..query.filter(user.id)? };
     let rows = state.store.conversations(&filter, limit_plus_one(limit)).await.map_err(store_problem)?;
     let (rows, next_cursor) = split_page(rows, limit, |last| place_cursor(filter.order.place(last)));
     let names = Names::read(&state.store).await?;
@@ -92,6 +124,36 @@ pub(crate) async fn handle(
 }
 
 impl ListConversations {
+    async fn counted(&self, state: &AppState) -> Result<Option<Counted>, Problem> {
+        let Some(all) = counted_between(state, self.from, self.to).await? else {
+            let texts = [&self.waited, &self.page, &self.rating].into_iter().any(Option::is_some);
+            let is_narrowed =
+                texts || self.weekday.or(self.hour).is_some() || self.reached.or(self.stopped_at).is_some();
+            return if is_narrowed {
+                Err(bad("from", "and to are needed for the chats behind a number"))
+            } else {
+                Ok(None)
+            };
+        };
+        let cell = match (self.weekday, self.hour) {
+            (Some(weekday), Some(hour)) => Some((weekday - 1) * CELLS_IN_DAY + hour / HOURS_IN_CELL),
+            (None, None) => None,
+            _ => return Err(bad("weekday", "and hour go together")),
+        };
+        if self.page.as_ref().is_some_and(|page| page.contains('\0')) {
+            return Err(bad("page", "contains NUL"));
+        }
+        Ok(Some(Counted {
+            waited: names("waited", self.waited.as_deref())?,
+            cell,
+            steps: self.stopped_at.max(self.reached).unwrap_or(Step::Written)
+                ..=self.stopped_at.unwrap_or(Step::Answered),
+            page: self.page.clone(),
+            ratings: names("rating", self.rating.as_deref())?,
+            ..all
+        }))
+    }
+
     fn filter(self, me: UserId) -> Result<ConversationFilter, Problem> {
         let order = match self.order.unwrap_or_default() {
             Order::Recent => ConversationOrder::Recent,
@@ -112,12 +174,19 @@ impl ListConversations {
             assignee,
             urgent: self.urgent.unwrap_or(false),
             text: search_text(self.q.as_deref())?,
+            counted: None,
             order,
             after: self.cursor.as_deref().map(read_place).transpose()?,
         })
     }
 }
 
-fn bad(parameter: &'static str, what: &'static str) -> Problem {
-    Problem::bad_request("invalid_query", format!("{parameter} {what}")).with_field(parameter, what)
+fn names<T: FromStr<Err = NameError>>(
+    parameter: &'static str,
+    listed: Option<&str>,
+) -> Result<Vec<T>, Problem> {
+    let names = listed.into_iter().flat_map(|listed| listed.split(','));
+    names
+        .map(|name| name.parse().map_err(|error| bad(parameter, &format!("is not known: {error}"))))
+        .collect()
 }

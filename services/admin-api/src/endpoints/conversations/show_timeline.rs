@@ -4,6 +4,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::connection::OutgoingFilter;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -14,6 +15,7 @@ use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::delivery::{DeliveryView, Detail, with_attempts};
+use crate::view::hook::OutgoingView;
 use crate::view::note::NoteView;
 use crate::view::user::Names;
 
@@ -24,6 +26,8 @@ const SHOWN_MAX: u16 = 500;
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Timeline {
     entries: Vec<TimelineEntry>,
+    /// Where it was mailed in the last 30 days, the latest first.
+    transcripts: Vec<OutgoingView>,
     /// Whether there is more than is shown: earlier messages and notes, or later notices and changes.
     truncated: bool,
 }
@@ -101,7 +105,11 @@ pub(crate) async fn handle(
     entries.extend(deliveries.into_iter().map(TimelineEntry::from));
     entries.extend(changes.into_iter().map(TimelineEntry::from));
     entries.sort_by_key(|entry| entry.at);
-    Ok(Json(Timeline { entries, truncated }))
+    let mailed = OutgoingFilter { hook: Some(None), conversation: Some(*id), ..OutgoingFilter::default() };
+    let mailed = store.outgoing(&mailed, SHOWN_MAX.into()).await.map_err(store_problem)?;
+    let transcripts =
+        mailed.into_iter().map(|one| OutgoingView::new(one, conversation.name.clone())).collect();
+    Ok(Json(Timeline { entries, transcripts, truncated }))
 }
 
 impl From<DeliveryView> for TimelineEntry {

@@ -84,6 +84,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     let is_misset = trouble.as_ref().is_some_and(|check| check.status == Status::Failed);
     let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing || is_misset;
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let connections = deskbell_doctor::connections(&state.store, now).await.map_err(store_problem)?;
     let used = state.store.file_usage(None).await.map_err(store_problem)?;
     let files = state.file_trouble.borrow().clone().unwrap_or_else(|| state.site.doctor.room_for_files(used));
     let alerts =
@@ -121,6 +122,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .chain(alerts.as_ref().map(HealthItem::of_alerts))
         .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
         .chain(state.site.doctor.backup(&state.store, now).as_ref().map(HealthItem::of_backup))
+        .chain(connections.as_ref().map(HealthItem::of_connection))
         .chain([HealthItem::of_files(&files)])
         .collect(),
     }))

@@ -1,0 +1,96 @@
+//! Another program's end of a webhook.
+
+use std::collections::VecDeque;
+use std::io;
+use std::sync::{Arc, Mutex, MutexGuard};
+
+use serde_json::Value;
+use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+
+#[derive(Clone, Debug)]
+pub struct HookCall {
+    /// With names in lower case.
+    pub headers: Vec<(String, String)>,
+    pub body: String,
+    /// `None` if it got no answer.
+    pub answered: Option<u16>,
+}
+
+impl HookCall {
+    pub fn header(&self, name: &str) -> &str {
+        self.headers.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value)
+    }
+
+    pub fn json(&self) -> Value {
+        serde_json::from_str(&self.body).expect("a webhook is JSON")
+    }
+}
+
+#[derive(Debug, Default)]
+struct State {
+    calls: Vec<HookCall>,
+    answers: VecDeque<Option<u16>>,
+}
+
+/// Runs as long as the test's runtime does.
+#[derive(Clone, Debug)]
+pub struct HookReceiver {
+    pub url: String,
+    state: Arc<Mutex<State>>,
+}
+
+impl HookReceiver {
+    pub async fn start() -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
+        let url = format!("http://{}/hook", listener.local_addr().expect("it listens"));
+        let receiver = Self { url, state: Arc::default() };
+        let serving = receiver.clone();
+        tokio::spawn(async move {
+            while let Ok((socket, _)) = listener.accept().await {
+                tokio::spawn(serving.clone().serve(socket));
+            }
+        });
+        receiver
+    }
+
+    /// The statuses for the next calls; `None` keeps one waiting. After them it is 200.
+    pub fn script(&self, answers: impl IntoIterator<Item = Option<u16>>) {
+        self.state().answers.extend(answers);
+    }
+
+    /// Oldest first.
+    pub fn calls(&self) -> Vec<HookCall> {
+        self.state().calls.clone()
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().expect("nothing panics under the lock")
+    }
+
+    async fn serve(self, socket: TcpStream) -> io::Result<()> {
+        let mut socket = BufReader::new(socket);
+        let mut call = HookCall { headers: Vec::new(), body: String::new(), answered: None };
+        let mut line = String::new();
+        while socket.read_line(&mut line).await? > "\r\n".len() {
+            call.headers.extend(
+                line.split_once(": ").map(|(name, value)| (name.to_lowercase(), value.trim().to_owned())),
+            );
+            line.clear();
+        }
+        let mut body = vec![0; call.header("content-length").parse().map_err(io::Error::other)?];
+        socket.read_exact(&mut body).await?;
+        let answered = self.state().answers.pop_front().unwrap_or(Some(200));
+        self.state().calls.push(HookCall {
+            body: String::from_utf8(body).map_err(io::Error::other)?,
+            answered,
+            ..call
+        });
+        let Some(status) = answered else { return socket.read_to_end(&mut Vec::new()).await.map(drop) };
+        let head = format!(
+            "HTTP/1.1 {status} Answer\r\nlocation: {}\r\ncontent-length: 0\r\nconnection: close\r\n\r\n",
+            self.url
+        );
+        socket.write_all(head.as_bytes()).await
+    }
+}

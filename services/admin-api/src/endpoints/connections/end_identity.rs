@@ -1,0 +1,20 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::connections::secrets::Secrets;
+use deskbell_http::Problem;
+
+use super::show_identity::{Identity, change};
+use crate::access::AdminUser;
+use crate::state::AppState;
+
+/// Remove the secret for customers who are logged in
+///
+/// No token counts from now on.
+#[utoipa::path(delete, path = "/api/v1/identity", operation_id = "end_identity", tag = "connections",
+    responses((status = 200, description = "There is none.", body = Identity))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+) -> Result<Json<Identity>, Problem> {
+    change(state, &admin, "identity.remove", |_| Secrets::default()).await
+}

@@ -1,0 +1,20 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+
+use super::show_identity::{Identity, change};
+use crate::access::AdminUser;
+use crate::state::AppState;
+
+/// Make a new secret for customers who are logged in
+///
+/// For 24 hours, the one before holds too.
+#[utoipa::path(post, path = "/api/v1/identity", operation_id = "renew_identity", tag = "connections",
+    responses((status = 200, description = "The new secret.", body = Identity))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+) -> Result<Json<Identity>, Problem> {
+    let now = state.now();
+    change(state, &admin, "identity.renew", |secrets| secrets.renewed("", &mut rand::rng(), now)).await
+}

@@ -1,0 +1,50 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::body::{mailable, masked_address};
+use deskbell_http::{JsonBody, Problem};
+use deskbell_live::hint::{self, ConversationActivity};
+use serde::Deserialize;
+use serde_json::json;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::problems::{no_mail, no_such_conversation, store_problem};
+use crate::state::AppState;
+
+/// Where to.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct MailTranscript {
+    #[schema(example = "office@example.com")]
+    address: String,
+}
+
+/// Mail a conversation
+///
+/// Its messages as plain text, without notes and files. The timeline says what became of it.
+#[utoipa::path(post, path = "/api/v1/conversations/{id}/transcript", operation_id = "mail_transcript", tag = "conversations",
+    params(("id" = Uuid, Path)), request_body = MailTranscript, responses((status = 202, description = "It is on its way."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    id: Path<ConversationId>,
+    JsonBody(body): JsonBody<MailTranscript>,
+) -> Result<HttpResponse, Problem> {
+    let address = mailable(&body.address).ok_or_else(|| {
+        Problem::invalid_field("/address", "must be a mail address such as office@example.com")
+    })?;
+    state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    if !state.courier.has_mail() {
+        return Err(no_mail());
+    }
+    state.limits.transcripts.check(&user.id)?;
+    let (target, detail) = (audit::of_conversation(*id), json!({ "to": masked_address(&address) }));
+    let entry = audit::entry(&*state.clock, &user.actor(), "conversation.mail", target, detail);
+    state.store.mail_transcript(*id, &address, &entry).await.map_err(store_problem)?;
+    hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
+    Ok(HttpResponse::Accepted().finish())
+}

@@ -1,0 +1,64 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::HookId;
+use deskbell_http::{Problem, QueryParams};
+use deskbell_store::model::connection::OutgoingFilter;
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+use validator::Validate;
+
+use crate::paging::{DEFAULT_LIMIT, limit_plus_one, read_id, split_page};
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::hook::OutgoingView;
+
+#[derive(Deserialize, IntoParams, Validate)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct ListOutgoing {
+    /// Only those to this webhook.
+    hook: Option<HookId>,
+    /// `true`: only transcripts.
+    transcripts: Option<bool>,
+    /// `true`: only those whose last attempt has failed, also if another follows.
+    failed: Option<bool>,
+    /// `next_cursor` of the page before.
+    cursor: Option<String>,
+    /// 1 to 200; 50 if absent.
+    #[validate(range(min = 1, max = 200))]
+    limit: Option<u16>,
+}
+
+/// A page of the log.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct OutgoingPage {
+    outgoing: Vec<OutgoingView>,
+    /// Leads to the next page; null on the last.
+    next_cursor: Option<String>,
+}
+
+/// List the webhooks and transcripts of the last 30 days
+#[utoipa::path(get, path = "/api/v1/outgoing", operation_id = "list_outgoing", tag = "connections",
+    params(ListOutgoing), responses((status = 200, description = "A page, the latest first.", body = OutgoingPage))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    QueryParams(query): QueryParams<ListOutgoing>,
+) -> Result<Json<OutgoingPage>, Problem> {
+    let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
+    let filter = OutgoingFilter {
+        hook: if query.transcripts == Some(true) { Some(None) } else { query.hook.map(Some) },
+        conversation: None,
+        failed: query.failed == Some(true),
+        before: read_id(query.cursor.as_deref())?,
+    };
+    let rows = state.store.outgoing(&filter, limit_plus_one(limit).into()).await.map_err(store_problem)?;
+    let (rows, next_cursor) = split_page(rows, limit, |last| last.id.to_string());
+    let ids: Vec<_> = rows.iter().filter_map(|row| row.conversation_id).collect();
+    let chats = state.store.conversations_of(&ids).await.map_err(store_problem)?;
+    let shown = rows.into_iter().map(|row| {
+        let name =
+            chats.iter().find(|chat| Some(chat.id) == row.conversation_id).and_then(|chat| chat.name.clone());
+        OutgoingView::new(row, name)
+    });
+    Ok(Json(OutgoingPage { outgoing: shown.collect(), next_cursor }))
+}

@@ -1,0 +1,22 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::HookId;
+use deskbell_http::Problem;
+
+use crate::access::AdminUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Remove a webhook, with its log
+#[utoipa::path(delete, path = "/api/v1/hooks/{id}", operation_id = "remove_hook", tag = "connections",
+    params(("id" = Uuid, Path)), responses((status = 204, description = "Removed."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    id: Path<HookId>,
+) -> Result<HttpResponse, Problem> {
+    let entry = super::entry(&state, &admin.actor(), "hook.remove", &super::find(&state, *id).await?);
+    state.store.remove_hook(*id, &entry).await.map_err(store_problem)?;
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,29 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::OutgoingId;
+use deskbell_http::Problem;
+use serde_json::json;
+
+use crate::access::AdminUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Send a webhook or transcript again
+///
+/// Now, with the same id and the same body. If it fails, it is repeated like a new one.
+#[utoipa::path(post, path = "/api/v1/outgoing/{id}/again", operation_id = "send_outgoing_again", tag = "connections",
+    params(("id" = Uuid, Path)), responses((status = 202, description = "It is on its way."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    id: Path<OutgoingId>,
+) -> Result<HttpResponse, Problem> {
+    let entry =
+        audit::entry(&*state.clock, &admin.actor(), "outgoing.again", format!("outgoing:{id}"), json!({}));
+    if !state.store.send_outgoing_again(*id, &entry).await.map_err(store_problem)? {
+        return Err(Problem::not_found("it is older than 30 days, or its chat or webhook was deleted"));
+    }
+    Ok(HttpResponse::Accepted().finish())
+}

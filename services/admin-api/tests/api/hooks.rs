@@ -1,0 +1,165 @@
+//! Webhooks. `tests/tests/chaos/webhooks.rs` kills what sends them.
+
+use std::time::Duration;
+
+use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_testkit::{HookCall, HookReceiver, wait_until};
+use reqwest::header::HeaderMap;
+use serde_json::{Value, json};
+use standardwebhooks::Webhook;
+
+use crate::access::add_recipient;
+use crate::app::TestApp;
+
+const HOOKS: &str = "/api/v1/hooks";
+const PATIENCE: Duration = Duration::from_secs(15);
+
+/// Returns its path and its secret.
+async fn hook(app: &TestApp, receiver: &HookReceiver) -> (String, String) {
+    let made = app
+        .admin()
+        .await
+        .post(HOOKS, json!({ "url": receiver.url, "events": ["chat.closed"] }))
+        .await
+        .ok(201);
+    (format!("{HOOKS}/{}", made["id"].as_str().unwrap()), made["secret"].as_str().unwrap().to_owned())
+}
+
+/// Moves the clock, waits until the latest row has been tried at that time, and returns it.
+async fn after(app: &TestApp, seconds: u64) -> Value {
+    app.clock.advance(Duration::from_secs(seconds));
+    let admin = app.admin().await;
+    let latest = async || admin.get("/api/v1/outgoing").await.ok(200)["outgoing"][0].take();
+    wait_until("it was tried", PATIENCE, async || latest().await["last_at"] == json!(app.clock.now())).await;
+    latest().await
+}
+
+async fn close_a_chat(app: &TestApp) -> Value {
+    app.clock.advance(Duration::from_secs(1));
+    app.act(&app.chat("Ada @here", "Hello").await, "/close").await;
+    after(app, 0).await
+}
+
+fn is_signed(call: &HookCall, secret: &str) -> bool {
+    let headers: HeaderMap =
+        call.headers.iter().map(|(name, value)| (name.parse().unwrap(), value.parse().unwrap())).collect();
+    Webhook::new(secret).unwrap().verify(call.body.as_bytes(), &headers).is_ok()
+}
+
+async fn a_call_is_repeated_under_its_id_and_signed_anew_each_time(app: TestApp) {
+    // The specification's library takes only what is within five minutes of its own clock.
+    app.clock.set(SystemClock.now().minus(Duration::from_secs(150)));
+    let receiver = HookReceiver::start().await;
+    let (path, secret) = hook(&app, &receiver).await;
+    receiver.script([Some(500), Some(307)]);
+    let first = close_a_chat(&app).await;
+    assert_eq!(
+        (&first["state"], &first["last_status"], &first["customer_name"]),
+        (&json!("waiting"), &json!(500), &json!("Ada @here"))
+    );
+    let failing = app.admin().await.get("/api/v1/outgoing?failed=true").await.ok(200);
+    assert_eq!(failing["outgoing"][0]["id"], first["id"]);
+    assert!(after(&app, 5).await["last_error"].as_str().unwrap().contains("another address"));
+    let renewed = app.admin().await.post(&format!("{path}/secret"), json!({})).await.ok(200)["secret"].take();
+    assert_eq!(after(&app, 300).await["state"], "done");
+
+    let calls = receiver.calls();
+    assert_eq!(calls.len(), 3, "the redirect was not followed");
+    for call in &calls {
+        assert_eq!((call.header("webhook-id"), &call.body), (first["id"].as_str().unwrap(), &calls[0].body));
+        assert!(is_signed(call, &secret), "{call:?}");
+    }
+    assert_eq!(
+        calls.iter().map(|call| is_signed(call, renewed.as_str().unwrap())).collect::<Vec<_>>(),
+        [false, false, true]
+    );
+    let body = calls[0].json();
+    assert_eq!((&body["type"], &body["data"]["first_message"]), (&json!("chat.closed"), &json!("Hello")));
+    assert!(
+        body["text"]
+            .as_str()
+            .unwrap()
+            .starts_with("Chat with Ada @\u{200b}here closed after a minute. http://panel.example/inbox/")
+    );
+    assert_eq!(app.admin().await.get(HOOKS).await.ok(200)["hooks"][0]["failing_since"], Value::Null);
+}
+
+async fn five_days_of_failures_switch_it_off_and_the_owner_hears_of_it(app: TestApp) {
+    add_recipient(&app).await;
+    let receiver = HookReceiver::start().await;
+    let (path, _) = hook(&app, &receiver).await;
+    receiver.script([Some(503); 3]);
+    close_a_chat(&app).await;
+    after(&app, 5).await;
+    let given_up = after(&app, 5 * 86_400).await;
+    let admin = app.admin().await;
+    assert_eq!(
+        (&given_up["state"], &admin.get(HOOKS).await.ok(200)["hooks"][0]["off_reason"]),
+        (&json!("failed"), &json!("failing"))
+    );
+    assert!(admin.get("/api/v1/health").await.text.contains("The connection to 127.0.0.1 is switched off"));
+    let notices = app.store.deliveries(&Default::default(), 10).await.unwrap();
+    assert_eq!(
+        Vec::from_iter(notices.iter().map(|notice| &*notice.facts.preview)),
+        ["127.0.0.1 has failed for 5 days."]
+    );
+
+    admin.patch(&path, json!({ "on": true })).await.ok(200);
+    app.clock.advance(Duration::from_secs(1));
+    admin
+        .post(&format!("/api/v1/outgoing/{}/again", given_up["id"].as_str().unwrap()), json!({}))
+        .await
+        .ok(202);
+    assert_eq!(after(&app, 0).await["state"], "done");
+}
+
+async fn one_that_hangs_holds_up_no_other_and_an_erased_chat_leaves_nothing(app: TestApp) {
+    let (hanging, quick) = (HookReceiver::start().await, HookReceiver::start().await);
+    hanging.script([None; 9]);
+    for receiver in [&hanging, &quick] {
+        hook(&app, receiver).await;
+    }
+    let mut chats = Vec::new();
+    for name in ["Ada", "Ben", "Cem", "Dot", "Edo", "Fay"] {
+        chats.push(app.chat(name, "Hello").await);
+        for action in ["/close", "/close"] {
+            app.act(chats.last().unwrap(), action).await;
+        }
+    }
+    wait_until("the quick one has all", PATIENCE / 2, async || quick.calls().len() == 6).await;
+    assert!(hanging.calls().len() <= 4);
+    app.admin().await.delete(&chats[0].path("")).await;
+    assert_eq!(app.store.outgoing(&Default::default(), 99).await.unwrap().len(), 10);
+}
+
+async fn a_private_address_is_refused_and_a_test_takes_the_real_way(app: TestApp) {
+    let (admin, receiver) = (app.admin().await, HookReceiver::start().await);
+    let by_name = receiver.url.replace("127.0.0.1", "localhost");
+    let refused = admin.post(HOOKS, json!({ "url": by_name, "events": ["chat.closed"] })).await;
+    refused.assert_problem(422, "address_not_allowed");
+    assert!(refused.text.contains("private network"));
+
+    let (path, _) = hook(&app, &receiver).await;
+    receiver.script([Some(410)]);
+    admin.post(&format!("{path}/test"), json!({})).await.ok(202);
+    assert_eq!(after(&app, 0).await["state"], "failed");
+    assert_eq!(admin.get(HOOKS).await.ok(200)["hooks"][0]["off_reason"], Value::Null);
+    assert!(receiver.calls()[0].json()["data"].as_object().unwrap().values().all(|field| !field.is_null()));
+
+    // As if the name had been public when it was entered.
+    let id = path.rsplit('/').next().unwrap().parse().unwrap();
+    let rename = |hook: &mut deskbell_domain::connections::hook::Hook| {
+        hook.url = by_name.replace("http:", "https:");
+        deskbell_store::model::admin::AuditEntry::new(&*app.clock, "test", "hook.update")
+    };
+    app.store.edit_hook(id, &rename).await.unwrap();
+    assert!(close_a_chat(&app).await["last_error"].as_str().unwrap().contains("private network"));
+    assert_eq!(receiver.calls().len(), 1);
+}
+
+on_each_database! {
+    a_call_is_repeated_under_its_id_and_signed_anew_each_time,
+    five_days_of_failures_switch_it_off_and_the_owner_hears_of_it,
+    one_that_hangs_holds_up_no_other_and_an_erased_chat_leaves_nothing,
+    a_private_address_is_refused_and_a_test_takes_the_real_way,
+}
