@@ -1,3 +1,4 @@
+pub(crate) mod ask_for_transcript;
 pub(crate) mod change_contact;
 pub(crate) mod decline_link;
 pub(crate) mod follow_conversation;
@@ -5,7 +6,9 @@ pub(crate) mod list_messages;
 pub(crate) mod message;
 pub(crate) mod open_link;
 pub(crate) mod put_file;
+pub(crate) mod rate;
 pub(crate) mod send_message;
+pub(crate) mod show_after_chat;
 pub(crate) mod show_contact;
 pub(crate) mod show_widget;
 pub(crate) mod start_conversation;

@@ -14,6 +14,7 @@ mod endpoints;
 mod fields;
 mod front_page;
 mod installations;
+mod known_customer;
 mod limits;
 mod live;
 mod loader;

@@ -34,7 +34,7 @@ impl Modify for VisitorTokenScheme {
     fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
         let scheme = HttpBuilder::new()
             .scheme(HttpAuthScheme::Bearer)
-            .description(Some("The `visitor_token` of the conversation"))
+            .description(Some("Send the conversation's `visitor_token` as `Authorization: Bearer …`."))
             .build();
         let components = document.components.get_or_insert_default();
         components.add_security_scheme("visitor_token", SecurityScheme::Http(scheme));
@@ -133,12 +133,36 @@ pub(crate) struct ContactProblems;
 
 impl IntoResponses for ContactProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
-        let own = problems(&[(
-            "409",
+        with_conflict(
             "`too_many_corrections`: number and address were replaced three times, or the number has texted",
-        )]);
-        MessageProblems::responses().into_iter().chain(own).collect()
+        )
     }
+}
+
+pub(crate) struct RatingProblems;
+
+impl IntoResponses for RatingProblems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        with_conflict(
+            "`not_asked`: there is no such question. `too_many_corrections`: it was given four times",
+        )
+    }
+}
+
+pub(crate) struct TranscriptProblems;
+
+impl IntoResponses for TranscriptProblems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        with_conflict(
+            "`not_offered`: it is off, or nobody has answered yet. `too_many_transcripts`: one an hour for a conversation, \
+             three a day to an address, a hundred a day in all",
+        )
+    }
+}
+
+/// Those of a message, with another meaning of 409.
+fn with_conflict(meaning: &str) -> BTreeMap<String, RefOr<Response>> {
+    MessageProblems::responses().into_iter().chain(problems(&[("409", meaning)])).collect()
 }
 
 pub(crate) struct HandshakeProblems;

@@ -4,8 +4,8 @@ use deskbell_http::{Origins, Probes, StrictTransport};
 
 use crate::chat_page::{self, BasePath};
 use crate::endpoints::{
-    change_contact, decline_link, follow_conversation, list_messages, open_link, put_file, send_message,
-    show_contact, show_widget, start_conversation,
+    ask_for_transcript, change_contact, decline_link, follow_conversation, list_messages, open_link,
+    put_file, rate, send_message, show_after_chat, show_contact, show_widget, start_conversation,
 };
 use crate::front_page::{self, PanelUrl};
 use crate::loader::{self, Loader};
@@ -22,6 +22,9 @@ deskbell_http::documented_routes! {
     follow_conversation,
     show_contact,
     change_contact,
+    show_after_chat,
+    rate,
+    ask_for_transcript,
     open_link,
     decline_link,
     show_widget,

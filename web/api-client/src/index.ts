@@ -18,3 +18,6 @@ export type ChangeContact = Schemas["ChangeContact"];
 export type LinkOpened = Schemas["LinkOpened"];
 export type AnnouncedFile = Schemas["AnnouncedFile"];
 export type StoredFile = Schemas["File"];
+export type AfterChat = Schemas["AfterChat"];
+export type Rate = Schemas["Rate"];
+export type Transcript = Schemas["Transcript"];

@@ -12,6 +12,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::show_contact::Contact;
+use crate::known_customer;
 use crate::openapi::{ContactProblems, OriginProblem, VisitorProblems};
 use crate::problems::{conversation_not_found, read};
 use crate::state::AppState;
@@ -27,6 +28,8 @@ pub(crate) struct ChangeContact {
     /// Whether the sentence about texts stood under the number; kept as proof.
     #[serde(default)]
     agrees_to_texts: bool,
+    /// A JWT by which the website vouches for the visitor. Its name, address and number fill what is missing; from then on its name stays.
+    customer_token: Option<String>,
 }
 
 /// Gives or corrects the visitor's details.
@@ -45,10 +48,11 @@ pub(crate) async fn handle(
     client: ClientIp,
     visitor: VisitorAuth,
     id: Path<ConversationId>,
-    JsonBody(body): JsonBody<ChangeContact>,
+    JsonBody(mut body): JsonBody<ChangeContact>,
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
+    let customer_token_problem = body.take_in_customer(&state, *id).await?;
     let settings = state.settings.current();
     let texting = state.texting(&settings);
     let change = ContactChange {
@@ -62,11 +66,42 @@ pub(crate) async fn handle(
     match read(state.store.change_own_contact(*id, &change, author)).await? {
         ContactChanged::Done(chat) => {
             hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
-            Ok(Json(Contact::of(*chat, &state)))
+            let mut contact = Contact::of(*chat, &state);
+            contact.customer_token_problem = customer_token_problem;
+            Ok(Json(contact))
         }
         ContactChanged::TooOften => {
             Err(Problem::conflict("too_many_corrections", "write the number or the address into the chat"))
         }
         ContactChanged::NotFound => Err(conversation_not_found()),
+    }
+}
+
+impl ChangeContact {
+    /// What a visitor types never replaces the name that the website has vouched for. Returns the token's problem.
+    async fn take_in_customer(
+        &mut self,
+        state: &AppState,
+        id: ConversationId,
+    ) -> Result<Option<String>, Problem> {
+        let (known, problem) = known_customer::check(state, self.customer_token.as_deref()).await?;
+        if let Some(customer) = known {
+            if !read(state.store.know_customer(id, &customer)).await? {
+                (self.name, self.email, self.phone) = (None, None, None);
+                return Ok(Some(
+                    "this chat is another customer's: call reset() when somebody logs out".to_owned(),
+                ));
+            }
+            let chat = read(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
+            self.email = self.email.take().or(customer.email.filter(|_| chat.email.is_none()));
+            // Nobody has agreed to texts to a number that they have not entered.
+            self.agrees_to_texts &= self.phone.is_some();
+            self.phone = self.phone.take().or(customer.phone.filter(|_| chat.phone.is_none()));
+        }
+        if self.name.is_some() || self.customer_token.is_some() {
+            let extras = read(state.store.extras(&[id])).await?.remove(&id).unwrap_or_default();
+            self.name = extras.customer_name.or(self.name.take());
+        }
+        Ok(problem)
     }
 }

@@ -27,6 +27,10 @@ pub(crate) struct Contact {
     /// The address to which they are mailed where no text arrives; null if they are not.
     #[schema(required = true)]
     mails_to: Option<String>,
+    /// Why `customer_token` was passed over, for whoever builds the website.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub(super) customer_token_problem: Option<String>,
 }
 
 impl Contact {
@@ -36,7 +40,7 @@ impl Contact {
         let answers_to =
             texting.number(phone.as_deref()).ok().map(|number| number.written_in(texting.country()));
         let mails_to = texting.mailbox(email.as_deref()).ok();
-        Self { name, phone, email, answers_to, mails_to }
+        Self { name, phone, email, answers_to, mails_to, customer_token_problem: None }
     }
 }
 

@@ -6,6 +6,7 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
+use deskbell_domain::connections::customer_token::KnownCustomer;
 use deskbell_domain::conversations::body::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
 };
@@ -13,6 +14,7 @@ use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::people::token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
+use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::Visitor;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -20,8 +22,10 @@ use validator::Validate;
 
 use super::message::MessageView;
 use crate::fields::FieldReader;
+use crate::known_customer;
 use crate::networks::Source;
 use crate::openapi::{MessageProblems, OriginProblem};
+use crate::problems::read;
 use crate::starting::{FirstMessage, begin};
 use crate::state::AppState;
 use crate::store_message::Stored;
@@ -62,6 +66,8 @@ pub(crate) struct StartConversationRequest {
     /// 32 random bytes in base64url, if the client chooses the token itself in order to retry safely.
     #[schema(min_length = 43, max_length = 43)]
     visitor_token: Option<String>,
+    /// A JWT by which the website vouches for the visitor. Its name, address and number replace those above.
+    customer_token: Option<String>,
 }
 
 /// The conversation that the message began.
@@ -74,6 +80,10 @@ pub(crate) struct StartConversationResponse {
     visitor_token: String,
     /// The message as it is stored.
     message: MessageView,
+    /// Why `customer_token` was passed over, for whoever builds the website.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    customer_token_problem: Option<String>,
 }
 
 impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
@@ -151,9 +161,15 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     client: ClientIp,
     trace: RequestTrace,
-    JsonBody(request): JsonBody<StartConversationRequest>,
+    JsonBody(mut request): JsonBody<StartConversationRequest>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_conversation(client.network())?;
+    let (known, customer_token_problem) =
+        known_customer::check(&state, request.customer_token.as_deref()).await?;
+    if let Some(KnownCustomer { name, email, phone, .. }) = known.clone() {
+        (request.name, request.email, request.phone) =
+            (name.or(request.name), email.or(request.email), phone.or(request.phone));
+    }
     let (first, token): (FirstMessage, VisitorToken) = request.try_into()?;
     state.limits.count_stored(client.network(), first.texts().chain(first.files.to_json().as_deref()))?;
     let visitor_token = token.reveal();
@@ -162,9 +178,15 @@ pub(crate) async fn handle(
         state.limits.forget_conversation(client.network());
     }
     let Stored { message, status } = begun?;
+    // If this fails, the client repeats the request and gets here again.
+    if let Some(customer) = &known {
+        read(state.store.know_customer(message.conversation_id, customer)).await?;
+        hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
+    }
     Ok(HttpResponse::build(status).json(StartConversationResponse {
         conversation_id: message.conversation_id,
         visitor_token,
+        customer_token_problem,
         message: MessageView::new(&message, &state.files.addresses),
     }))
 }

@@ -135,7 +135,7 @@ async fn windows_show_who_answers_and_that_it_is_over(app: TestApp) {
     let claim = ConversationChange::Claim(ada);
     changed(&app, &chat, claim).await;
     assert_eq!(status(&mut window).await, (json!("Ada"), json!(false)));
-    changed(&app, &chat, ConversationChange::Close { seen: None }).await;
+    changed(&app, &chat, ConversationChange::Close { seen: None, asks: true }).await;
     assert_eq!(status(&mut window).await, (json!("Ada"), json!(true)));
     window.say(&send(&Uuid::new_v4().to_string(), "One more thing")).await;
     assert_eq!(status(&mut window).await, (json!("Ada"), json!(false)), "a message opens it again");

@@ -1,0 +1,56 @@
+//! `POST /api/v1/conversations/{id}/transcript`
+
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::body::mailable;
+use deskbell_http::{ClientIp, JsonBody, Problem};
+use deskbell_store::model::connection::TranscriptAsked;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::openapi::{OriginProblem, TranscriptProblems, VisitorProblems};
+use crate::problems::read;
+use crate::state::AppState;
+use crate::visitor_auth::VisitorAuth;
+
+/// Where a conversation is mailed.
+#[derive(Deserialize, Serialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Transcript {
+    #[schema(example = "maria@example.com")]
+    address: String,
+}
+
+/// Mails the conversation to the visitor.
+#[utoipa::path(
+    post,
+    path = "/api/v1/conversations/{conversation_id}/transcript",
+    operation_id = "ask_for_transcript",
+    tag = "conversations",
+    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    request_body = Transcript,
+    responses((status = 202, description = "It is on its way there", body = Transcript), VisitorProblems, TranscriptProblems, OriginProblem),
+    security(("visitor_token" = [])),
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    visitor: VisitorAuth,
+    id: Path<ConversationId>,
+    JsonBody(body): JsonBody<Transcript>,
+) -> Result<HttpResponse, Problem> {
+    state.limits.count_message(client.network(), visitor.0)?;
+    visitor.check(&state.store, *id).await?;
+    let address = mailable(&body.address).ok_or_else(|| {
+        Problem::invalid_field("/address", "must be a mail address such as maria@example.com")
+    })?;
+    match read(state.store.ask_for_transcript(*id, &address, state.clock.now())).await? {
+        TranscriptAsked::OnItsWay => Ok(HttpResponse::Accepted().json(Transcript { address })),
+        TranscriptAsked::NotOffered => Err(Problem::conflict("not_offered", "ask for it in the chat")),
+        TranscriptAsked::TooOften => {
+            Err(Problem::conflict("too_many_transcripts", "try again later, or ask for it in the chat"))
+        }
+    }
+}

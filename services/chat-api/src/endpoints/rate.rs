@@ -1,0 +1,59 @@
+//! `PUT /api/v1/conversations/{id}/rating`
+
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::rating::{self, Rating};
+use deskbell_http::{ClientIp, JsonBody, Problem};
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_store::model::connection::Rated;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use super::show_after_chat::AfterChat;
+use crate::openapi::{OriginProblem, RatingProblems, VisitorProblems};
+use crate::problems::read;
+use crate::state::AppState;
+use crate::visitor_auth::VisitorAuth;
+
+/// The answer to "Did we help you?"
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Rate {
+    rating: Rating,
+    /// The first 500 characters count. If absent or blank, earlier ones stay.
+    words: Option<String>,
+}
+
+/// Gives the visitor's rating, or adds words to it.
+#[utoipa::path(
+    put,
+    path = "/api/v1/conversations/{conversation_id}/rating",
+    operation_id = "rate",
+    tag = "conversations",
+    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    request_body = Rate,
+    responses((status = 200, description = "Stored", body = AfterChat), VisitorProblems, RatingProblems, OriginProblem),
+    security(("visitor_token" = [])),
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    visitor: VisitorAuth,
+    id: Path<ConversationId>,
+    JsonBody(body): JsonBody<Rate>,
+) -> Result<Json<AfterChat>, Problem> {
+    state.limits.count_message(client.network(), visitor.0)?;
+    visitor.check(&state.store, *id).await?;
+    let words = body.words.as_deref().and_then(rating::words);
+    match read(state.store.rate(*id, body.rating, words.as_deref(), state.clock.now())).await? {
+        Rated::Done => hint::publish_activity(&state.bus, *id, ConversationActivity::Changed),
+        Rated::NotAsked => {
+            return Err(Problem::conflict("not_asked", "nobody has asked: write it into the chat"));
+        }
+        Rated::TooOften => {
+            return Err(Problem::conflict("too_many_corrections", "write the rest into the chat"));
+        }
+    }
+    AfterChat::of(&state, *id).await.map(Json)
+}

@@ -1,0 +1,67 @@
+//! `GET /api/v1/conversations/{id}/after-chat`
+
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::rating::Rating;
+use deskbell_http::{ClientIp, Problem};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
+use crate::problems::{conversation_not_found, read};
+use crate::state::AppState;
+use crate::visitor_auth::VisitorAuth;
+
+/// What a window can offer once the company has answered. Read it again when the conversation is closed.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct AfterChat {
+    /// Whether to show "Did we help you?" now. It is asked once, and vanishes when the conversation goes on.
+    asks: bool,
+    /// What the visitor has answered.
+    #[schema(required = true)]
+    rating: Option<Rating>,
+    /// Whether they have added words to that.
+    has_words: bool,
+    /// A page for reviews. It is there after any rating, good or bad.
+    #[schema(required = true)]
+    review_url: Option<String>,
+    /// Whether the visitor can have the conversation mailed.
+    transcript: bool,
+}
+
+impl AfterChat {
+    pub(super) async fn of(state: &AppState, id: ConversationId) -> Result<Self, Problem> {
+        let chat = read(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
+        let extras = read(state.store.extras(&[id])).await?.remove(&id).unwrap_or_default();
+        let (settings, _) = read(state.store.after_chat()).await?;
+        Ok(Self {
+            asks: extras.is_asked() && chat.status == ConversationStatus::Closed && !chat.is_blocked,
+            rating: extras.rating,
+            has_words: extras.rating_words.is_some(),
+            review_url: settings.review_url.filter(|_| extras.rating.is_some()),
+            transcript: settings.customer_transcripts && chat.first_reply_at.is_some() && !chat.is_blocked,
+        })
+    }
+}
+
+/// Tells what can be offered after an answer.
+#[utoipa::path(
+    get,
+    path = "/api/v1/conversations/{conversation_id}/after-chat",
+    operation_id = "show_after_chat",
+    tag = "conversations",
+    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    responses((status = 200, description = "The offers", body = AfterChat), VisitorProblems, QueryProblems, OriginProblem),
+    security(("visitor_token" = [])),
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    client: ClientIp,
+    visitor: VisitorAuth,
+    id: Path<ConversationId>,
+) -> Result<Json<AfterChat>, Problem> {
+    state.limits.count_read(client.network())?;
+    visitor.check(&state.store, *id).await?;
+    AfterChat::of(&state, *id).await.map(Json)
+}
