@@ -7,7 +7,7 @@ use diesel_async::{AsyncConnection as _, AsyncPgConnection, RunQueryDsl as _};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use crate::checker::Stored;
+use crate::checker::{RecordedEvent, Stored};
 
 /// Chats with answers that the customer has not read.
 const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
@@ -125,6 +125,13 @@ impl Database {
             attempts: self.rows(&attempts, "FROM attempts ORDER BY id").await,
             passes: self.rows("'target', target", "FROM audit WHERE action = 'conversation.pass_on'").await,
         }
+    }
+
+    /// The webhooks and transcripts, which are no notices.
+    pub(crate) async fn outgoing_ids(&self) -> Vec<String> {
+        let rows: Vec<RecordedEvent> =
+            self.rows(&format!("'id', {}", self.text_of_id("id")), "FROM outgoing").await;
+        rows.into_iter().map(|row| row.id.to_string()).collect()
     }
 
     /// `of` is a table name, optionally with a `WHERE` clause.

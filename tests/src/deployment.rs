@@ -306,7 +306,9 @@ impl Deployment {
         let (sent, mut texts, mails) =
             (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.mails());
         let stored = self.database().all().await;
-        texts.extend(mails.into_iter().map(|mail| checker::Text::of_mail(mail, &stored)));
+        let transcripts = self.database().outgoing_ids().await;
+        let notices = mails.into_iter().map(|mail| checker::Text::of_mail(mail, &stored));
+        texts.extend(notices.filter(|mail| !transcripts.iter().any(|id| mail.sid.contains(id))));
         texts.extend(self.twilio.calls().into_iter().map(checker::Text::of_call));
         Facts { sent, stored, texts }
     }

@@ -68,6 +68,7 @@ impl Setup {
             .with("OWNER_PHONE_NUMBER", OWNER)
             .with("DESKBELL__FILES__STORE", "files")
             .with("DESKBELL__PUSH__CONTACT", ADMIN_EMAIL)
+            .with("DESKBELL__OUTGOING__PRIVATE_HOSTS", "127.0.0.1")
             .with("BUSINESS_NAME", BUSINESS)
             .with("ADMIN_EMAIL", ADMIN_EMAIL)
             .with("ADMIN_PASSWORD", ADMIN_PASSWORD)

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use deskbell_domain::people::token::VisitorToken;
-use reqwest::{Client, StatusCode};
+use reqwest::{Client, Method, StatusCode};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -28,6 +28,7 @@ pub struct Opening {
     body: String,
     name: Option<String>,
     email: Option<String>,
+    customer_token: Option<String>,
     urgent: bool,
     files: Vec<Value>,
 }
@@ -53,6 +54,7 @@ impl Opening {
             body: body.into(),
             name: None,
             email: None,
+            customer_token: None,
             urgent: false,
             files: Vec::new(),
         }
@@ -64,6 +66,10 @@ impl Opening {
 
     pub fn reached_at(self, email: &str) -> Self {
         Self { email: Some(email.to_owned()), ..self }
+    }
+
+    pub fn vouched_for(self, token: &str) -> Self {
+        Self { customer_token: Some(token.to_owned()), ..self }
     }
 
     pub fn announcing(self, files: &[Value]) -> Self {
@@ -92,12 +98,15 @@ impl Website {
 
     /// Can be retried with the same opening.
     pub async fn try_begin(&self, opening: &Opening) -> Result<Chat, String> {
-        let Opening { client_message_id, token, body, name, email, urgent, files } = opening;
+        let Opening { client_message_id, token, body, name, email, customer_token, urgent, files } = opening;
         self.ledger.sending(*client_message_id, body);
-        let request = json!({
+        let mut request = json!({
             "client_message_id": client_message_id, "visitor_token": token, "body": body, "name": name,
             "email": email, "urgent": urgent, "files": files,
         });
+        if let Some(token) = customer_token {
+            request["customer_token"] = json!(token);
+        }
         let answer = self.post("/api/v1/conversations", None, &request).await?;
         let id = uuid_of(&answer["conversation_id"]);
         self.ledger.acknowledged(*client_message_id, id, seq_of(&answer["message"]));
@@ -163,9 +172,14 @@ impl Chat {
     }
 
     async fn give(&self, contact: &Value) -> Value {
-        let url = format!("{}/api/v1/conversations/{}/contact", self.website.url, self.id);
-        let request = self.website.http.put(url).bearer_auth(&self.token).json(contact);
-        Answer::of(request).await.expect("chat-api answers").succeeded().json()
+        self.call(Method::PUT, "/contact", contact).await.succeeded().json()
+    }
+
+    /// Calls an address below the conversation's. A `body` that is null is left out.
+    pub async fn call(&self, method: Method, below: &str, body: &Value) -> Answer {
+        let url = format!("{}/api/v1/conversations/{}{below}", self.website.url, self.id);
+        let request = self.website.http.request(method, url).bearer_auth(&self.token);
+        Answer::of(if body.is_null() { request } else { request.json(body) }).await.expect("chat-api answers")
     }
 
     /// Sends the bytes of an announced file to this address of chat-api.

@@ -7,6 +7,7 @@ mod customers;
 mod database;
 mod notifier;
 mod process;
+mod webhooks;
 
 use deskbell_e2e::{Deployment, Load, Mode, Setup};
 

@@ -1,6 +1,7 @@
 //! A customer writes, phones ring, somebody answers.
 
-use deskbell_e2e::{BUSINESS, Chat, Deployment, MANAGER, OWNER, Opening, Setup, stories};
+use deskbell_e2e::{BUSINESS, Chat, Deployment, MANAGER, OWNER, Opening, SOON, Setup, eventually, stories};
+use deskbell_testkit::HookReceiver;
 use serde_json::json;
 
 stories! {
@@ -110,6 +111,9 @@ async fn an_agents_answer_reaches_the_visitor(deskbell: &mut Deployment) {
 }
 
 async fn a_chat_that_nobody_answers_rings_again(deskbell: &mut Deployment) {
+    let receiver = HookReceiver::start().await;
+    let hook = json!({ "url": receiver.url, "events": ["chat.waiting"] });
+    deskbell.admin().await.post("/api/v1/hooks", &hook).await;
     let chat = deskbell.website.begin(Opening::saying("Is anybody there?")).await;
     deskbell.first_text(OWNER).await;
 
@@ -117,6 +121,11 @@ async fn a_chat_that_nobody_answers_rings_again(deskbell: &mut Deployment) {
 
     let texts = deskbell.texts(OWNER, 2).await;
     assert!(texts[1].body.contains("Still waiting"), "{}", texts[1].body);
+    let call = eventually("other programs hear of it too", SOON, async || receiver.calls().pop()).await;
+    assert_eq!(
+        (&call.json()["type"], deskbell.database().count("outgoing").await),
+        (&json!("chat.waiting"), 1)
+    );
 
     answer(deskbell, &chat, "Yes!").await;
     assert_eq!(deskbell.database().count(DUE).await, 0);

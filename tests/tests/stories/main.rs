@@ -1,5 +1,6 @@
 //! End-to-end stories, run twice: in one process on SQLite, and as three services on PostgreSQL and RabbitMQ.
 
+mod after_chat;
 mod alerts;
 mod backups;
 mod broker;
