@@ -12,6 +12,12 @@ export const plain = (body: string, head = "") =>
 export const withChat = (chat: FakeServer, body = "<h1>Shop</h1>", head = "") =>
   plain(body, `${head}<script src="${chat.url}/widget.js" async></script>`);
 
+/** As a website hands it to `identify`. The fake server checks no signature. */
+export const tokenOf = (claims: object) =>
+  [{ alg: "HS256" }, claims, "signed"]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+    .join(".");
+
 /** Serves a file of an installed package, and gives the tag that loads it. */
 export function library(site: FakeServer, file: string): string {
   const isStyle = file.endsWith(".css");

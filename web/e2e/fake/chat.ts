@@ -46,6 +46,8 @@ export class FakeChat {
   /** The changes of it that came in. */
   changes: ChangeContact[] = [];
   landlines: string[] = [];
+  /** What is said of every token of the website; without it, all hold. */
+  tokenProblem: string | null = null;
   /** Frames that came in, for tests to look at. */
   received: ClientFrame[] = [];
   /** How many copies of the next message frame are sent: 0 loses it, 2 repeats it. */
@@ -87,6 +89,14 @@ export class FakeChat {
   changeContact(change: ChangeContact): void {
     this.changes.push(change);
     this.#note(change);
+    if (!change.customer_token || this.tokenProblem) return;
+    const claims = JSON.parse(Buffer.from(change.customer_token.split(".")[1] ?? "", "base64url").toString());
+    for (const field of ["name", "phone", "email"] as const) this.contact[field] ??= claims[field] ?? null;
+  }
+
+  /** What the answer to a request says of its token. */
+  problemWith({ customer_token }: { customer_token?: unknown }): object {
+    return customer_token && this.tokenProblem ? { customer_token_problem: this.tokenProblem } : {};
   }
 
   #note(change: ChangeContact): void {

@@ -6,6 +6,7 @@ import { extname } from "node:path";
 import type { SendMessage } from "@deskbell/api-client";
 import { WebSocketServer } from "ws";
 import type { Served } from "../../widget/src/contract.ts";
+import { FakeAfterChat } from "./after-chat.ts";
 import { FakeChat } from "./chat.ts";
 import { FakeFiles } from "./files.ts";
 
@@ -30,6 +31,7 @@ interface Page {
 
 export class FakeServer {
   chat = new FakeChat();
+  readonly after = new FakeAfterChat();
   readonly files = new FakeFiles(this);
   /** Every connection is cut without an answer. */
   down = false;
@@ -157,7 +159,13 @@ export class FakeServer {
     if (this.earlier || request.headers.authorization !== `Bearer ${this.chat.token}`)
       return json(404, { code: "conversation_not_found" });
     if (change) this.chat.changeContact(JSON.parse(change));
-    json(200, this.chat.contact);
+    json(200, { ...this.chat.contact, ...this.chat.problemWith(JSON.parse(change || "{}")) });
+  }
+
+  #afterChat(request: IncomingMessage, json: Json, what: string, text = ""): void {
+    if (this.earlier || request.headers.authorization !== `Bearer ${this.chat.token}`)
+      return json(404, { code: "conversation_not_found" });
+    json(...this.after.answer(this.chat, what, text));
   }
 
   #link(request: IncomingMessage, json: Json): void {
@@ -179,6 +187,7 @@ export class FakeServer {
     const json = (status: number, body: object) =>
       void response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
     if (path === "/api/v1/widget") return json(200, this.#info());
+    if (path.endsWith("/after-chat")) return this.#afterChat(request, json, "after-chat");
     const isContact = path.endsWith("/contact");
     if (request.method === "GET") return isContact ? this.#contact(request, json) : this.#page(request, json);
     let text = "";
@@ -189,6 +198,8 @@ export class FakeServer {
       return json(refusal.status, refusal.body);
     }
     if (isContact) return this.#contact(request, json, text);
+    for (const what of ["rating", "transcript"])
+      if (path.endsWith(`/${what}`)) return this.#afterChat(request, json, what, text);
     if (path.startsWith("/api/v1/links/")) return this.#link(request, json);
     const body = JSON.parse(text) as Record<string, unknown>;
     const { client_message_id, body: words, files } = body as SendMessage;
@@ -205,6 +216,7 @@ export class FakeServer {
         conversation_id: this.chat.conversationId,
         visitor_token: this.chat.token,
         message,
+        ...this.chat.problemWith(body),
       });
     }
     if (request.headers.authorization !== `Bearer ${this.chat.token}`)

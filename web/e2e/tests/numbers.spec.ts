@@ -31,6 +31,7 @@ test("in Arabic, numbers read from left to right", async ({ page, server, site, 
   site.page("/", withChat(server));
   await page.goto(site.url);
   await visitor.open();
+  await expect(page.locator(".hello bdi")).toHaveText(NUMBER);
   await page.locator("#name").fill("Maria");
   await page.locator("#phone").fill(NUMBER);
   await visitor.writeFirst(sentence);

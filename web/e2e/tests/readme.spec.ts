@@ -1,7 +1,7 @@
 /** The examples of web/README.md, run as they stand there. */
 import { readFileSync } from "node:fs";
 import { test as base, expect } from "../fixtures.ts";
-import { plain } from "../website.ts";
+import { plain, tokenOf } from "../website.ts";
 
 const README = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 
@@ -130,4 +130,14 @@ test("identify and reset", async ({ page, visit, visitor }) => {
   await page.evaluate(example("`reset`"));
   await expect(page.locator("#name")).toHaveValue("");
   await expect(page.locator(".bubble")).toHaveCount(0);
+});
+
+test("identify with a token", async ({ page, server, visit, visitor }) => {
+  const token = tokenOf({ sub: "7", name: "Maria Lopez", email: "maria@example.com" });
+  await visit(`<script>var tokenFromYourServer = "${token}";</script>${LINE}`);
+  await page.evaluate(example("With a token"));
+  await visitor.open();
+  await expect(page.locator("#name")).toHaveValue("Maria Lopez");
+  await visitor.writeFirst();
+  await expect.poll(() => server.chat.started).toMatchObject({ customer_token: token });
 });

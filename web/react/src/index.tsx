@@ -25,6 +25,8 @@ export interface DeskbellChatProps {
   name?: string;
   email?: string;
   phone?: string;
+  /** A JWT by which your server vouches for the visitor. */
+  token?: string;
   /** The page knows that nobody is logged in: a chat that somebody began while they were is forgotten. */
   loggedOut?: boolean;
   /** The nonce of the page's Content Security Policy. */
@@ -42,7 +44,7 @@ export interface DeskbellChatProps {
 const EVENTS = ["Opened", "Closed", "Started", "Answered", "Unread"] as const;
 type Handlers = Pick<DeskbellChatProps, `on${(typeof EVENTS)[number]}`>;
 
-type Person = Record<"name" | "email" | "phone", string | undefined>;
+type Person = Record<"name" | "email" | "phone" | "token", string | undefined>;
 type Look = Omit<DeskbellChatProps, "src" | "nonce" | "loggedOut" | keyof Person | keyof Handlers>;
 type Call =
   | ["hide" | "show" | "reset"]
@@ -77,6 +79,7 @@ export function DeskbellChat({
   name,
   email,
   phone,
+  token,
   ...look
 }: DeskbellChatProps): null {
   useEffect(() => {
@@ -98,12 +101,12 @@ export function DeskbellChat({
   const told = JSON.stringify(look);
   useEffect(() => call(["update", JSON.parse(told)]), [told]);
   useEffect(() => {
-    const isKnown = Boolean(name || email || phone);
-    if (isKnown) call(["identify", { name, email, phone }]);
+    const isKnown = Boolean(name || email || phone || token);
+    if (isKnown) call(["identify", { name, email, phone, token }]);
     // A page that does not know yet who is there says nothing of them.
     else if (wasKnown || (loggedOut && wasKnownOnEarlierPage())) call(["reset"]);
     wasKnown = isKnown;
-  }, [name, email, phone, loggedOut]);
+  }, [name, email, phone, token, loggedOut]);
   return null;
 }
 

@@ -68,6 +68,18 @@ test("says who is there, and nothing of whoever was there before", async () => {
   ]);
 });
 
+test("a token alone says who is there, a fresh one is passed on, and without one the chat is forgotten", async () => {
+  await act(() => root.render(<DeskbellChat src={SRC} token="first" />));
+  await act(() => root.render(<DeskbellChat src={SRC} token="fresh" />));
+  await act(() => root.render(<DeskbellChat src={SRC} />));
+  expect(page.deskbell?.slice(1)).toEqual([
+    ["update", {}],
+    ["identify", { token: "first" }],
+    ["identify", { token: "fresh" }],
+    ["reset"],
+  ]);
+});
+
 test("listens once, and calls the handler of the moment while it is there", async () => {
   const [first, second] = [vi.fn(), vi.fn()];
   await act(() => root.render(<DeskbellChat src={SRC} button="none" label="Ask us" onUnread={first} />));

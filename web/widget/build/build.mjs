@@ -105,16 +105,20 @@ for (const file of await readdir(new URL("src/window/words/", root)))
 const wordsHash = hashOf([...modules.values()].join());
 
 /** What the window fetches when it needs it; gives the hash in its name. */
-async function emitPart(name) {
-  const code = await bundleDrawing(`src/${name}/${name}.ts`, "src/part.ts");
+async function emitPart(name, define) {
+  const code = await bundleDrawing(`src/${name}/${name}.ts`, "src/part.ts", define);
   await emit(`widget/${name}-${hashOf(code)}.js`, code);
   return hashOf(code);
 }
 
+const laterHash = await emitPart("later", {
+  AFTER_HASH: JSON.stringify(await emitPart("after")),
+  LOGIN_HASH: JSON.stringify(await emitPart("login")),
+});
 const window = await bundleDrawing("src/window/main.tsx", "build/jsx.mjs", {
   WORDS_HASH: JSON.stringify(wordsHash),
   FILES_HASH: JSON.stringify(await emitPart("files")),
-  LATER_HASH: JSON.stringify(await emitPart("later")),
+  LATER_HASH: JSON.stringify(laterHash),
 });
 const extras = await bundle("src/extras/extras.ts", { format: "esm", ...ANY_BROWSER });
 // The window has the hashes of the words and of its parts, so this stands for them, too.

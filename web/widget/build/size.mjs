@@ -27,6 +27,8 @@ const sizes = [
   ["window in its largest language", Math.max(...(await Promise.all(windows))), 24_000],
   ["what comes when one writes", await part("later"), 5_000],
   ["photos, PDFs and voice messages", await part("files"), 13_500],
+  ["what comes with an answer", await part("after"), 5_000],
+  ["customers who are logged in", await part("login"), 1_500],
   ["React wrapper", await weigh(new URL("react/dist/index.js", web)), 1_000],
   ["panel, until Live Chat shows", await firstRoute(), 180_000],
 ];

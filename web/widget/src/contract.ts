@@ -12,6 +12,8 @@ export interface Identified {
   name?: string;
   email?: string;
   phone?: string;
+  /** A JWT by which the website vouches for the visitor. It is never stored. */
+  token?: string;
 }
 
 export interface Options {

@@ -1,5 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { WORDS as AFTER_WORDS } from "../src/after/words.ts";
 import { LOCALES } from "../src/contract.ts";
 import { WORDS } from "../src/files/context.ts";
 import { WORDS as LATER_WORDS } from "../src/later/words.ts";
@@ -24,7 +25,8 @@ test.each(others)("%s leaves a place for a value where English does", async (loc
 test.each(others)("%s leaves the same places in the words of the parts", (locale) => {
   const places = (words: object) =>
     Object.entries(words).map(([name, text]) => [name, text.split("%").length]);
-  for (const words of [WORDS, LATER_WORDS]) expect(places(words[locale])).toEqual(places(words.en));
+  for (const words of [WORDS, LATER_WORDS, AFTER_WORDS])
+    expect(places(words[locale])).toEqual(places(words.en));
 });
 
 test("a language tag leads to its language, an unknown one to English", () => {

@@ -9,6 +9,11 @@ export interface Visitor {
   email?: string;
 }
 
+/** What the page says of them; `sub` is the website's own id, from its token. */
+export interface Person extends Visitor {
+  sub?: string;
+}
+
 /** What they hand in; `agrees_to_texts` if the sentence about texts stood under the number. */
 export interface Given extends Visitor {
   agrees_to_texts?: boolean;

@@ -37,7 +37,7 @@ export class Recorder {
       else this.focus(".recording .primary");
     } catch (error) {
       outgoing.note = /NotAllowed|Security/.test((error as Error).name) ? "denied" : "noMicrophone";
-      this.focus("textarea");
+      this.focus(".box textarea");
     }
     this.#asking = false;
   }
@@ -70,6 +70,6 @@ export class Recorder {
     if (draft) this.outgoing.keep(draft);
     else this.outgoing.note = "tooShort";
     if (draft && why === "stopped" && this.context.scene.open) this.stopped.add(draft.id);
-    this.focus(draft ? ".box > .primary" : "textarea");
+    this.focus(draft ? ".box > .primary" : ".box textarea");
   };
 }

@@ -20,7 +20,8 @@ function addressOf({ contact, identity }: State) {
 
 /** Not before the first message is stored: the question would push "Not sent" out of sight. */
 export function isToBeAsked(state: State): boolean {
-  return takesContact(state) && state.timeline.upTo > 0 && !state.identity?.asked && !addressOf(state);
+  const isGoingOn = state.timeline.upTo > 0 && !state.presence?.closed;
+  return takesContact(state) && isGoingOn && !state.identity?.asked && !addressOf(state);
 }
 
 /** The last number that the visitor wrote in a message. */
@@ -79,6 +80,7 @@ export function Reach({ useLayoutEffect, useRef }: LaterHost, scene: Scene & { c
     if (changeable && !document.hidden) act.readContact();
   }, [changeable, identity?.conversationId, document.hidden]);
 
+  if (state.presence?.closed && !identity?.given && !contactRefused) return null;
   const promise = contact?.answers_to
     ? around(words.weText, contact.answers_to)
     : contact?.mails_to

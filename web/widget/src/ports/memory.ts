@@ -1,6 +1,6 @@
 /** The browser's storage as the chat's memory. It may be missing or full: then the chat forgets, and still works. */
 import type { Memory, Saved } from "../chat/engine.ts";
-import type { Identity, Stored, Visitor } from "../chat/state.ts";
+import type { Identity, Person, Stored } from "../chat/state.ts";
 import { IDENTITY_KEY, STORED, VISITOR_KEY } from "../contract.ts";
 
 const PENDING = "deskbell:pending:";
@@ -13,8 +13,8 @@ export interface BrowserMemory extends Memory {
   sound(): boolean;
   saveSound(on: boolean): void;
   /** Who the page said it was when all this was written. */
-  visitor(): Visitor;
-  saveVisitor(visitor: Visitor): void;
+  visitor(): Person;
+  saveVisitor(visitor: Person): void;
   /** Forgets everything. */
   clear(): void;
 }
@@ -41,7 +41,7 @@ export function browserMemory(changedElsewhere: () => void): BrowserMemory {
     saveDraft: (text) => write(DRAFT, text || null),
     sound: () => read(SOUND) === true,
     saveSound: (on) => write(SOUND, on ? "true" : null),
-    visitor: () => (read(VISITOR_KEY) as Visitor | null) ?? {},
+    visitor: () => (read(VISITOR_KEY) as Person | null) ?? {},
     saveVisitor: (visitor) => write(VISITOR_KEY, JSON.stringify(visitor)),
     clear: () =>
       attempt(() => {

@@ -21,27 +21,39 @@ const PAGE_URL_MAX = 2_048;
 
 type Body = StartConversation | SendMessage | ChangeContact;
 
-interface Answer {
+/** The website's word for who the visitor is. */
+export interface Login {
+  /** None while the chat is still that of somebody who was here before. */
+  token(): string | undefined;
+  /** The answer to the last first message that had a token, with that token. */
+  started?: ConversationStarted & { customer_token: string };
+}
+
+export interface Answer {
   status: number;
   retryAfterMs: number;
   body: unknown;
 }
 
-export function httpServer(api: URL, locale: () => string): Server {
+export function httpServer(api: URL, locale: () => string, login: Login): Server {
   const call = (path: string, token?: string, body?: Body, method = "POST") =>
     request(new URL(path, api), body ? method : "GET", token, body);
   return {
     async start({ token, visitor }, pending) {
+      const customer_token = login.token();
       const answer = await call("conversations", undefined, {
         ...wire(pending),
         ...visitor,
+        // Servers of earlier releases refuse the field.
+        ...(customer_token && { customer_token }),
         visitor_token: token,
         page_url: location.href.replace(/#.*/, "").slice(0, PAGE_URL_MAX),
         locale: locale(),
       });
       if (!succeeded(answer)) return refusal(answer);
-      const { conversation_id: conversationId, message } = answer.body as ConversationStarted;
-      return stored(message, pending, { conversationId });
+      const started = answer.body as ConversationStarted;
+      if (customer_token) login.started = { ...started, customer_token };
+      return stored(started.message, pending, { conversationId: started.conversation_id });
     },
     async append(conversationId, token, pending) {
       const answer = await call(`conversations/${conversationId}/messages`, token, wire(pending));
@@ -68,7 +80,12 @@ export function httpServer(api: URL, locale: () => string): Server {
   };
 }
 
-async function request(url: URL, method: string, token?: string, body?: Body): Promise<Answer | null> {
+export async function request(
+  url: URL,
+  method: string,
+  token?: string,
+  body?: object,
+): Promise<Answer | null> {
   const headers: Record<string, string> = {};
   if (token) headers.Authorization = `Bearer ${token}`;
   if (body) headers["Content-Type"] = "application/json";
@@ -84,7 +101,7 @@ async function request(url: URL, method: string, token?: string, body?: Body): P
   }
 }
 
-function succeeded(answer: Answer | null): answer is Answer & { status: 200 | 201 } {
+export function succeeded(answer: Answer | null): answer is Answer & { status: 200 | 201 } {
   return answer !== null && answer.status < 300;
 }
 
@@ -92,7 +109,7 @@ function stored(message: ApiMessage, { clientId }: Pending, more?: { conversatio
   return { kind: "stored", message: { ...messageFrom(message), clientId }, ...more };
 }
 
-function refusal(answer: Answer | null): Refusal {
+export function refusal(answer: Answer | null): Refusal {
   if (!answer || answer.status >= 500 || answer.status === 429 || answer.status === 408) {
     return { kind: "unreachable", retryAfterMs: answer?.retryAfterMs ?? 0 };
   }

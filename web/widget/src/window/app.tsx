@@ -16,7 +16,7 @@ export function App(view: View) {
   useLayoutEffect(() => {
     // Who comes to the page to read an answer needs no keyboard over it.
     const isReading = options.page && full && state.identity?.conversationId;
-    const field = panel.current?.querySelector("textarea") as HTMLTextAreaElement;
+    const field = panel.current?.querySelector(".box textarea") as HTMLTextAreaElement;
     field.selectionStart = field.value.length;
     if (view.takesFocus && !isReading) field.focus();
   }, [begun]);

@@ -2,7 +2,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { clock } from "./format.ts";
 import type { Item } from "./items.ts";
-import { linked } from "./links.tsx";
 import type { View } from "./view.ts";
 
 interface Props extends View {
@@ -44,7 +43,7 @@ export function Bubble({ item, newest, words, options, act, files, later, agent,
       )}
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
-          {body ? linked(body, author === "visitor" ? undefined : later?.asLink) : <i>{words.byText}</i>}
+          {body ? (later?.linked(body, author === "visitor") ?? body) : <i>{words.byText}</i>}
         </p>
       )}
       {item.files &&

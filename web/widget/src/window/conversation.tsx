@@ -115,6 +115,7 @@ export function Conversation(view: View) {
             {agentTypes && fill(words.typing, agent)}
           </p>
           {later && asking && <later.Question {...view} called={called} done={answered} />}
+          {later && <later.After {...view} />}
         </div>
         {!atEnd && (
           <button type="button" class="latest" onClick={toEnd}>

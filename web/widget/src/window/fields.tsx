@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Given } from "../chat/state.ts";
 import { fill } from "./format.ts";
 import { excess, type View } from "./view.ts";
-import { named } from "./visitor.ts";
+import { named, personOf } from "./visitor.ts";
 import { answersBy, mailsOnly } from "./ways.ts";
 
 type Field = "body" | "name" | "phone" | "email";
@@ -25,7 +25,7 @@ export function useFields(
   const hasFiles = files?.part?.hint();
   const { rejected, info } = state;
   const said = state.contact ? named(state.contact) : state.identity?.visitor;
-  const known = { ...options.visitor, ...said, ...typed };
+  const known = { ...personOf(options.visitor), ...said, ...typed };
   const ref = useRef<HTMLFormElement>(null);
   const texted = state.contact?.answers_to;
   const hasAddress = (!texted && state.contact?.mails_to) || (!(said ?? known).phone && known.email);

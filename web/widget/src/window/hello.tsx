@@ -1,11 +1,11 @@
 /** The company's greeting, with which every chat begins. */
-import { linked } from "./links.tsx";
 import type { View } from "./view.ts";
 
-export function Hello({ state, words }: View) {
+export function Hello({ state, words, later }: View) {
+  const greeting = state.info?.greeting ?? words.hello;
   return (
     <h3 class="hello" dir="auto">
-      {linked(state.info?.greeting ?? words.hello)}
+      {later?.linked(greeting, true) ?? greeting}
     </h3>
   );
 }

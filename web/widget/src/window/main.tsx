@@ -10,7 +10,7 @@ import { type ChatWindow, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../co
 import type { LaterHost, LaterPart } from "../later/contract.ts";
 import { browserMemory } from "../ports/memory.ts";
 import { visitorToken } from "../ports/random.ts";
-import { httpServer } from "../ports/server.ts";
+import { httpServer, type Login } from "../ports/server.ts";
 import { openSocket } from "../ports/socket.ts";
 import { onWake } from "../ports/wake.ts";
 import { addStyle } from "../style.ts";
@@ -25,7 +25,7 @@ import { keepEventsIn } from "./own-events.ts";
 import { lazy } from "./parts.ts";
 import { styles } from "./style.ts";
 import type { Actions, Contact } from "./view.ts";
-import { isSomebodyElse, named } from "./visitor.ts";
+import { isSomebodyElse, personOf } from "./visitor.ts";
 import { builtIn, wordsOf } from "./words.ts";
 
 /** Filled in by the build. */
@@ -51,6 +51,9 @@ export function start(launcher: Launcher): ChatWindow {
   let leftToken: string | undefined;
 
   const memory = browserMemory(share);
+  const login: Login = {
+    token: () => (options.visitor.token && !isOther() ? `${options.visitor.token}` : undefined),
+  };
   const engine = new Engine(
     {
       now: Date.now,
@@ -61,7 +64,7 @@ export function start(launcher: Launcher): ChatWindow {
         return () => clearTimeout(timer);
       },
       openSocket: (id, events) => openSocket(api, id, events),
-      server: httpServer(api, () => options.locale),
+      server: httpServer(api, () => options.locale, login),
       memory,
     },
     (state) => {
@@ -75,7 +78,7 @@ export function start(launcher: Launcher): ChatWindow {
   let typed: Contact = {};
   /** Changes with whoever is here, so that nothing stays in a field. */
   let visit = {};
-  /** Somebody else is here, and what the one before has written is still on its way. */
+  /** The chat is hidden: its customer may have logged out, or somebody else is here while it is still being sent. */
   let isStranger = false;
   /** What that somebody has written meanwhile. */
   let next = nobody();
@@ -95,6 +98,7 @@ export function start(launcher: Launcher): ChatWindow {
     useLayoutEffect,
     useRef,
     useFields,
+    login,
   };
   const files = keepFiles(launcher, host, belong);
   const later = lazy<LaterPart>(`./later-${LATER_HASH}.js`, host);
@@ -106,7 +110,7 @@ export function start(launcher: Launcher): ChatWindow {
       takesFocus = true;
       if (isStranger) {
         next.sent = [body, urgent, contact];
-        return;
+        return schedule();
       }
       draft = "";
       memory.saveDraft("");
@@ -164,8 +168,9 @@ export function start(launcher: Launcher): ChatWindow {
     cancelAnimationFrame(drawn);
     drawn = 0;
     if (!words) return;
+    if (isStranger) recognise();
     const { state } = engine;
-    const { rejected, timeline, historyUpTo } = state;
+    const { rejected, timeline, historyUpTo, info } = state;
     if (rejected && rejected !== returned) {
       returned = rejected;
       draft = rejected.body;
@@ -173,17 +178,18 @@ export function start(launcher: Launcher): ChatWindow {
     }
     // The server was out of reach when the window was opened, and is back.
     if (state.unreachable && state.connection === "live") inform();
-    if (isStranger) recognise();
     files.follow(state, open && !isStranger);
     // From the first letter on, so that it is there when the message is stored, or the network goes.
-    if (!state.paused && (draft || state.identity || state.info?.text_terms)) void later.load();
-    const count = unread(state);
+    if (!state.paused && (draft || state.identity || info?.text_terms || /\p{N}/u.test(`${info?.greeting}`)))
+      void later.load();
+    const count = isStranger ? 0 : unread(state);
     if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     heard = count;
     showOnButton(open, open ? 0 : count, fill(words.unread, `${count}`), state.presence?.agent ?? "");
+    later.part?.vouch(state, act);
     later.part?.showCount(open ? 0 : count);
     const seen = isStranger
-      ? { state: { ...INITIAL, info: state.info, unreachable: state.unreachable, busy: true }, ...next }
+      ? { state: { ...INITIAL, info, unreachable: state.unreachable, busy: isOther() }, ...next }
       : { state, draft, typed, files };
     render(
       open ? (
@@ -265,18 +271,27 @@ export function start(launcher: Launcher): ChatWindow {
 
   /** What is written here is that of whom the page speaks. */
   function belong(): void {
-    memory.saveVisitor({ ...memory.visitor(), ...named(options.visitor) });
+    memory.saveVisitor({ ...memory.visitor(), ...personOf(options.visitor) });
+  }
+
+  function isOther(): boolean {
+    const { identity } = engine.state;
+    if (next.sent && isLoggedOut()) return true;
+    return isSomebodyElse(personOf(options.visitor), memory.visitor(), identity?.visitor ?? typed);
+  }
+
+  /** Or the page has not said yet who is here. The link in a text is its own proof. */
+  function isLoggedOut(): boolean {
+    return !launcher.key && !!memory.visitor().sub && !personOf(options.visitor).sub;
   }
 
   /** The page may say at any time that somebody else is there. */
   function recognise(): void {
     const { identity, outbox } = engine.state;
-    const visitor = named(options.visitor);
-    const isOther = isSomebodyElse(visitor, memory.visitor(), identity?.visitor ?? typed);
     // What is on its way is sent first.
-    isStranger = isOther && outbox.some(({ phase }) => phase !== "refused");
+    isStranger = isOther() ? outbox.some(({ phase }) => phase !== "refused") : isLoggedOut();
     if (isStranger) return;
-    if (isOther) {
+    if (isOther()) {
       leave();
       const { sent } = next;
       typed = next.typed;

@@ -1,5 +1,9 @@
 /** Whether the page speaks of another visitor than the one who wrote here: devices are shared. */
-import type { Visitor } from "../chat/state.ts";
+import type { Person, Visitor } from "../chat/state.ts";
+import type { Identified } from "../contract.ts";
+import { attempt } from "../ports/memory.ts";
+
+type Claims = Partial<Record<keyof Person, unknown>>;
 
 const FIELDS = ["email", "phone", "name"] as const;
 
@@ -13,11 +17,27 @@ export function named(given: Partial<Record<keyof Visitor, unknown>>): Visitor {
   return visitor;
 }
 
+/** What stands in the token wins over what stands beside it. Only the server checks the signature. */
+export function personOf(given: Identified): Person {
+  const { token } = given;
+  const claims: Claims = (token && attempt(() => claimsOf(token))) || {};
+  const person: Person = { ...named(given), ...named(claims) };
+  if (claims.sub !== undefined) person.sub = `${claims.sub}`;
+  return person;
+}
+
+/** `escape` lets the bytes be read as UTF-8. */
+function claimsOf(token: string): Claims {
+  const base64 = (token.split(".")[1] as string).replace(/-/g, "+").replace(/_/g, "/");
+  return JSON.parse(decodeURIComponent(escape(atob(base64))));
+}
+
 /**
- * The mail address decides, then the telephone number, then the name, of what the page says now and what it said before. If
- * it said nothing, the name does that the visitor typed, unless address or number agree.
+ * The website's id decides, then the mail address, the telephone number, the name, of what the page says now and what it said
+ * before. If it said nothing, the name does that the visitor typed, unless address or number agree.
  */
-export function isSomebodyElse(now: Visitor, before: Visitor, typed: Visitor): boolean {
+export function isSomebodyElse(now: Person, before: Person, typed: Visitor): boolean {
+  if (now.sub && before.sub) return now.sub !== before.sub;
   let agree = false;
   for (const field of FIELDS) {
     if (now[field] && before[field]) return !isSame(now[field], before[field]);

@@ -1,0 +1,107 @@
+/** "Did we help you?" and "Send me this chat". */
+import { expectAccessible } from "../accessible.ts";
+import { expect, test } from "../fixtures.ts";
+import { withChat } from "../website.ts";
+
+const REVIEWS = "https://reviews.example/harbor";
+
+test("a customer comes back to a closed chat, slips, corrects it, adds words and writes on", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  Object.assign(server.after, { asks: true, reviewUrl: REVIEWS });
+  const question = page.getByRole("group", { name: "Did we help you?" });
+  const yes = question.getByRole("button", { name: "Yes" });
+  const reviews = question.getByRole("link", { name: "Tell others about us" });
+  const comment = question.getByLabel("Anything to add?");
+  await page.goto(`${server.url}/demo`);
+  await visitor.begin();
+  await expect.poll(() => server.chat.connections).toBe(1);
+  await page.goto("about:blank");
+  server.chat.agentSays("It is mended.");
+  server.chat.setStatus({ closed: true });
+  await page.goto(`${server.url}/demo`);
+
+  await expect(question).toBeVisible();
+  await expect(reviews).toBeHidden();
+  await question.getByRole("button", { name: "No" }).click();
+  await expect(reviews).toHaveAttribute("href", REVIEWS);
+  await expect(reviews).toHaveAttribute("target", "_blank");
+  await yes.click();
+  await expect(yes).toHaveAttribute("aria-pressed", "true");
+  await expect.poll(() => server.after.ratings).toEqual([{ rating: "bad" }, { rating: "good" }]);
+
+  await page.route("**/rating", (route) => route.abort());
+  await comment.fill("Quick and tidy");
+  await question.getByRole("button", { name: "Send" }).click();
+  await expect(question).toContainText("Not sent. Please check your connection and try again.");
+  await expectAccessible(page);
+  await page.keyboard.press("Escape");
+  await visitor.open();
+  await expect(visitor.composer).toBeFocused();
+  await expect(comment).toHaveValue("Quick and tidy");
+  await page.unroute("**/rating");
+  await question.getByRole("button", { name: "Send" }).press("Enter");
+  await expect(question).toContainText("Thank you. We have your comment.");
+  await expect(yes).toBeFocused();
+  expect(server.after.ratings.at(-1)).toEqual({ rating: "good", words: "Quick and tidy" });
+
+  await visitor.say("One more thing");
+  await expect(question).toBeHidden();
+});
+
+test("a customer has the chat mailed once a person has answered", async ({ page, server, visitor }) => {
+  server.after.mails = true;
+  const offer = page.getByRole("button", { name: "Send me this chat" });
+  const address = page.getByLabel("Email address");
+  await page.goto(`${server.url}/demo`);
+  await page.evaluate("deskbell.identify({ name: 'Ada', email: 'ada@example.com' })");
+  await visitor.open();
+  await visitor.writeFirst();
+  await expect.poll(() => server.chat.connections).toBe(1);
+  server.chat.machineSays("We open at eight.");
+  await expect(visitor.log).toContainText("We open at eight.");
+  expect(server.requests.join()).not.toContain("/widget/after-");
+
+  server.chat.agentSays("We come at nine.");
+  await offer.click();
+  await expect(address).toBeFocused();
+  await expect(address).toHaveValue("ada@example.com");
+  await address.fill("ada@work");
+  await address.press("Enter");
+  await expect(address).toHaveAccessibleDescription("Please enter an email address.");
+  await address.fill("ada@work.example");
+  await address.press("Enter");
+  await expect(page.getByText("On its way to ada@work.example")).toBeVisible();
+  await expect(offer).toBeFocused();
+
+  await offer.click();
+  await address.press("Enter");
+  await expect(address).toHaveAccessibleDescription(/Please try later/);
+  expect(server.after.mailedTo).toEqual(["ada@work.example"]);
+});
+
+test("on a phone, in Arabic, the question comes into sight; a link that would run code is left out", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
+  Object.assign(server.after, { asks: true, reviewUrl: "javascript:void 0" });
+  server.look.locale = "ar";
+  const question = page.getByRole("group", { name: "هل ساعدناك؟" });
+  await page.setViewportSize({ width: 360, height: 640 });
+  site.page("/", withChat(server));
+  await page.goto(site.url);
+  await visitor.begin();
+  await expect.poll(() => server.chat.connections).toBe(1);
+  for (let i = 0; i < 12; i += 1) server.chat.agentSays("تم الإصلاح");
+  await expect(page.locator(".bubble")).toHaveCount(13);
+  server.chat.setStatus({ closed: true });
+
+  await expect(question.getByRole("button", { name: "نعم" })).toBeInViewport({ ratio: 1 });
+  await question.getByRole("button", { name: "نعم" }).click();
+  await expect(question.getByText("شكرًا لك.")).toBeInViewport();
+  await expect(question.getByRole("link")).toHaveCount(0);
+});

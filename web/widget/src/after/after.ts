@@ -1,0 +1,21 @@
+/** "Did we help you?" and "Send me this chat": the part that comes once a person has answered. */
+import type { AfterPart, LaterHost, Scene } from "../later/contract.ts";
+import { drawWith } from "../part.ts";
+import css from "./after.css?inline";
+import { Offers } from "./offers.tsx";
+import { Visit } from "./visit.ts";
+
+export function start(host: LaterHost): AfterPart {
+  drawWith(host);
+  host.style(css);
+  let last: Visit | undefined;
+  /** Whoever comes next on this device finds nothing in the fields. */
+  const visitOf = ({ identity }: Scene["state"]) => {
+    if (!last || last.identity?.token !== identity?.token) last = new Visit(host, identity);
+    return last;
+  };
+  return {
+    After: (scene) => Offers(host, scene, visitOf(scene.state)),
+    hasField: ({ identity }) => !!last && last.identity?.token === identity?.token && last.hasField,
+  };
+}

@@ -1,0 +1,16 @@
+export const words = {
+  question: "Did we help you?",
+  good: "Yes",
+  bad: "No",
+  more: "Anything to add?",
+  thanks: "Thank you.",
+  thanksForWords: "Thank you. We have your comment.",
+  forAnswer: "If you need an answer, please write to us below.",
+  review: "Tell others about us",
+  transcript: "Send me this chat",
+  onItsWay: "On its way to %",
+  notSent: "Not sent. Please check your connection and try again.",
+  notSaved: "We could not save that. Please write it in the chat.",
+  notMailed: "We could not send it. Please ask us for it in the chat.",
+  tooOften: "We cannot send it again yet. Please try later, or ask us for it in the chat.",
+};

@@ -1,0 +1,59 @@
+/** Hands the website's token to a chat that began without it, and tells whoever builds the website what is wrong with one. */
+import type { ChangeContact, Contact } from "@deskbell/api-client";
+import type { Identity } from "../chat/state.ts";
+import { IDENTITY_KEY } from "../contract.ts";
+import type { LaterHost, LoginPart } from "../later/contract.ts";
+import { read, write } from "../ports/memory.ts";
+import { refusal, request, succeeded } from "../ports/server.ts";
+
+/** The conversation for which the server has taken a token, so that the fresh one of each page costs no request. */
+const VOUCHED_KEY = "deskbell:vouched";
+const RETRY_MS = 10_000;
+
+export function start({ api, login, redraw }: LaterHost): LoginPart {
+  /** Each a conversation and a token. */
+  const tried = new Set<string>();
+  const named = new Set<string>();
+
+  function answered(conversationId: string, problem: string | undefined): void {
+    if (problem) {
+      if (!named.has(problem)) console.warn(`Deskbell cannot use the token: ${problem}.`);
+      named.add(problem);
+      return;
+    }
+    // Nothing is kept of somebody who has left meanwhile.
+    if ((read(IDENTITY_KEY) as Identity | null)?.conversationId === conversationId)
+      write(VOUCHED_KEY, JSON.stringify(conversationId));
+  }
+
+  return {
+    async vouch({ identity }, act) {
+      const token = login.token();
+      const id = identity?.conversationId;
+      if (!token || !identity || !id) return;
+      const { started } = login;
+      if (started?.conversation_id === id && !tried.has(id + started.customer_token)) {
+        tried.add(id + started.customer_token);
+        answered(id, started.customer_token_problem);
+      }
+      if (tried.has(id + token) || read(VOUCHED_KEY) === id) return;
+      tried.add(id + token);
+
+      const change: ChangeContact = { customer_token: token };
+      const contact = new URL(`conversations/${id}/contact`, api);
+      const answer = await request(contact, "PUT", identity.token, change);
+      if (succeeded(answer)) {
+        answered(id, (answer.body as Contact).customer_token_problem);
+        // The token may have told how to reach them.
+        act.readContact();
+        return;
+      }
+      const refused = refusal(answer);
+      if (refused.kind !== "unreachable") return;
+      setTimeout(() => {
+        tried.delete(id + token);
+        redraw();
+      }, refused.retryAfterMs || RETRY_MS);
+    },
+  };
+}
