@@ -1,0 +1,263 @@
+// @ts-check
+// Writes a Chatwoot account to standard output, in the format of docs/export.md. It needs only Node.
+import { createHash } from "node:crypto";
+import { pipeline } from "node:stream/promises";
+import { setTimeout as pause } from "node:timers/promises";
+
+/**
+ * @typedef {{ id: number, name: string, type?: string, email?: string, role?: string }} Person
+ * @typedef {{ file_type: string, coordinates_lat?: number, coordinates_long?: number }} Attachment
+ * @typedef {{ rating?: number, feedback_message?: string }} Survey
+ *
+ * @typedef {object} Attributes
+ * @property {boolean} [deleted]
+ * @property {number} [automation_rule_id]
+ * @property {boolean} [external_echo]
+ * @property {{ csat_survey_response?: Survey }} [submitted_values]
+ *
+ * @typedef {object} Message
+ * @property {number} id
+ * @property {number} created_at
+ * @property {number} message_type
+ * @property {boolean} private
+ * @property {string | null} content
+ * @property {string} content_type
+ * @property {Attributes | null} content_attributes
+ * @property {Person} [sender]
+ * @property {(Attachment | null)[]} [attachments]
+ *
+ * @typedef {{ name?: string, email?: string, phone_number?: string, identifier?: string }} Contact
+ *
+ * @typedef {object} Conversation
+ * @property {number} id
+ * @property {string} uuid
+ * @property {string} status
+ * @property {number} [waiting_since]
+ * @property {{ referer?: string, browser_language?: string } | null} additional_attributes
+ * @property {{ sender?: Contact, assignee?: Person, assignee_type?: string, hmac_verified?: boolean }} meta
+ */
+
+const USAGE = "Run: CHATWOOT_TOKEN=… node chatwoot.mjs https://chatwoot.example.com ACCOUNT_ID > chats.jsonl";
+const TOKEN_ADVICE = "Set CHATWOOT_TOKEN to the access token in the profile of an administrator there.";
+const [INCOMING, OUTGOING, ACTIVITY] = [0, 1, 2];
+const MESSAGE_ID_MAX = 2 ** 31 - 1;
+const WAITS_MAX = 10;
+const WAIT_MAX_S = 60;
+const ANSWER_WITHIN_MS = 60_000;
+const URL_NAMESPACE = Buffer.from("6ba7b8119dad11d180b400c04fd430c8", "hex");
+/** @type {Record<string, string>} */
+const MARKS = { image: "photo", audio: "voice" };
+/** Signs the notes of bots, rules and deleted users. */
+const NOBODY = { id: 0, name: "Chatwoot" };
+
+const [address = "", account = ""] = process.argv.slice(2);
+const base = address.replace(/\/+$/, "");
+const token = process.env.CHATWOOT_TOKEN?.trim() ?? "";
+
+/** @param {string} path @returns {Promise<any>} */
+async function get(path) {
+  for (let waits = 0; waits <= WAITS_MAX; waits++) {
+    const answer = await fetch(`${base}/api/v1/${path}`, {
+      // Chatwoot reads it with hyphens too, and nginx drops a name with underscores.
+      headers: { "api-access-token": token },
+      // The token would go along to the other address.
+      redirect: "manual",
+      signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+    }).catch(() => fail(`${base} does not answer. Check the address and its certificate.`));
+    if (answer.ok) return answer.json().catch(() => fail(`${path} gave no whole JSON. Check the address.`));
+    await answer.body?.cancel();
+    if (answer.status !== 429) fail(`Chatwoot answered ${answer.status} to ${path}. ${advice(answer)}`);
+    if (waits === WAITS_MAX) break;
+    const asked = Number.parseInt(answer.headers.get("retry-after") ?? "", 10);
+    const seconds = asked >= 0 ? Math.min(asked, WAIT_MAX_S) : WAIT_MAX_S;
+    console.error(`Chatwoot wants fewer requests. Waiting ${seconds} s.`);
+    await pause(seconds * 1_000);
+  }
+  return fail("Chatwoot keeps answering 429. Try later, or raise its limit on requests.");
+}
+
+/** @param {Response} answer */
+function advice({ status, headers }) {
+  if (status < 400) return `Use the address that it points to: ${headers.get("location")}`;
+  if (status === 401 || status === 403) return TOKEN_ADVICE;
+  return status === 404 ? "Check the address: it ends before /app." : "Its own log says why.";
+}
+
+/** @param {string} why @returns {never} */
+function fail(why) {
+  throw new Error(why);
+}
+
+/** The oldest first, so that pages stay as they are while people write. */
+async function* conversations() {
+  const seen = new Set();
+  let counted = 0;
+  for (let page = 1; ; page++) {
+    const query = `status=all&sort_by=created_at_asc&page=${page}`;
+    /** @type {{ data: { meta: { all_count: number }, payload: Conversation[] } }} */
+    const { data } = await get(`accounts/${account}/conversations?${query}`);
+    const fresh = data.payload.filter(({ id }) => !seen.has(id));
+    if (fresh.length === 0) break;
+    counted = Math.max(counted, data.meta.all_count);
+    for (const { id } of fresh) seen.add(id);
+    yield* fresh;
+  }
+  if (seen.size < counted) fail(`Only ${seen.size} of ${counted} conversations came. Delete none meanwhile.`);
+}
+
+/** With both bounds, a page has 1,000 and not 20, and begins at `after` itself. @param {number} id */
+async function messagesOf(id) {
+  /** @type {Message[]} */
+  const all = [];
+  for (let after = 0; ; ) {
+    const query = `after=${after}&before=${MESSAGE_ID_MAX}`;
+    /** @type {{ payload: Message[] }} */
+    const { payload } = await get(`accounts/${account}/conversations/${id}/messages?${query}`);
+    if (payload.length === 0) return all.sort((a, b) => a.created_at - b.created_at || a.id - b.id);
+    const ids = payload.map((message) => message.id);
+    if (Math.min(...ids) < after) fail("This Chatwoot is too old to give all messages. Update it.");
+    all.push(...payload);
+    after = Math.max(...ids) + 1;
+  }
+}
+
+/** Version 5. @param {string} name */
+function uuid(name) {
+  const bytes = createHash("sha1").update(URL_NAMESPACE).update(name).digest();
+  bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x50, 6);
+  bytes.writeUInt8((bytes.readUInt8(8) & 0x3f) | 0x80, 8);
+  return bytes.toString("hex", 0, 16).replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+}
+
+/** @param {number} seconds */
+const time = (seconds) => new Date(seconds * 1_000).toISOString();
+
+/** Under another address the id differs, and the import knows them by their mail. @param {Person} person */
+const userId = ({ id }) => uuid(`${base}/users/${id}`);
+
+/** Of those who have left, Chatwoot tells only the name. @param {Person} person */
+const user = (person) => ({
+  type: "user",
+  id: userId(person),
+  name: person.name,
+  email: person.email ?? `user-${person.id}@chatwoot.invalid`,
+  role: person.role === "administrator" ? "admin" : "agent",
+});
+
+/** @param {Message} message */
+const writer = ({ sender }) => (sender?.type === "user" ? sender : undefined);
+
+/** @param {Attachment} file */
+function mark({ file_type, coordinates_lat, coordinates_long }) {
+  if (file_type === "location") return `(location ${coordinates_lat}, ${coordinates_long})`;
+  return `(${MARKS[file_type] ?? file_type})`;
+}
+
+/** @param {Message} message */
+function words({ content, attachments = [] }) {
+  return [content, ...attachments.map((file) => file && mark(file))].filter(Boolean).join(" ");
+}
+
+/** @param {Message} message */
+function isKept(message) {
+  if (message.message_type === ACTIVITY || message.content_type === "input_csat") return false;
+  return !message.content_attributes?.deleted && words(message) !== "";
+}
+
+/** @param {Message} message */
+function author(message) {
+  if (message.message_type === INCOMING) return { author: "visitor" };
+  const [person, about] = [writer(message), message.content_attributes];
+  // An echo was typed in another app, such as WhatsApp's, so it has no sender.
+  if (message.message_type === OUTGOING && !about?.automation_rule_id && (person || about?.external_echo)) {
+    return { author: "agent", user_id: person && userId(person) };
+  }
+  // Deskbell has no kind for bots. Any kind keeps it from counting as a person's answer.
+  return { author: "agent", automatic: "late" };
+}
+
+/** Of five faces, the middle one is no thumb. @param {Message[]} messages */
+function rating(messages) {
+  const surveys = messages.map((one) => one.content_attributes?.submitted_values?.csat_survey_response);
+  const last = surveys.findLast((survey) => survey?.rating);
+  const thumb = ["bad", "bad", undefined, "good", "good"][Number(last?.rating) - 1];
+  return { rating: thumb, rating_words: last?.feedback_message };
+}
+
+/** Its line and the people in it; nothing without a message. @param {Conversation} conversation */
+async function chat(conversation) {
+  const { meta, additional_attributes: about, waiting_since } = conversation;
+  const all = await messagesOf(conversation.id);
+  const kept = all.filter(isKept);
+  const [said, noted] = [kept.filter((one) => !one.private), kept.filter((one) => one.private)];
+  if (said.length === 0) return undefined;
+  const assignee = (meta.assignee_type ?? "User") === "User" ? meta.assignee : undefined;
+  const isClosed = conversation.status === "resolved";
+  const line = {
+    type: "chat",
+    // Without the address, since one Chatwoot can have several.
+    id: uuid(`chatwoot:${account}/${conversation.id}/${conversation.uuid}`),
+    status: isClosed ? "closed" : waiting_since && !assignee ? "waiting" : "open",
+    customer_name: meta.sender?.name,
+    customer_email: meta.sender?.email,
+    customer_phone: meta.sender?.phone_number,
+    // Deskbell shows a customer with an id as logged in.
+    customer_id: meta.hmac_verified ? meta.sender?.identifier : undefined,
+    page_url: about?.referer,
+    language: about?.browser_language,
+    assignee_id: assignee && userId(assignee),
+    waiting_since: waiting_since && !isClosed ? time(waiting_since) : undefined,
+    ...rating(all),
+    messages: said.map((one) => ({ at: time(one.created_at), ...author(one), text: words(one) })),
+    notes: noted.map((one) => ({
+      at: time(one.created_at),
+      user_id: userId(writer(one) ?? NOBODY),
+      text: words(one),
+    })),
+  };
+  return { line, people: [assignee, ...said.map(writer), ...noted.map((one) => writer(one) ?? NOBODY)] };
+}
+
+async function* lines() {
+  if (!/^https?:\/\//.test(base) || !/^\d+$/.test(account) || !token) fail(USAGE);
+  /** @type {{ accounts: { id: number, role: string }[] }} */
+  const { accounts } = await get("profile");
+  const role = accounts.find(({ id }) => id === Number(account))?.role;
+  if (!role) fail(`This token has no account ${account}. Take the number behind /app/accounts/ in Chatwoot.`);
+  if (role !== "administrator") fail(`An agent sees only some inboxes. ${TOKEN_ADVICE}`);
+  /** @type {Person[]} */
+  const agents = await get(`accounts/${account}/agents`);
+  const known = new Set(agents.map(({ id }) => id));
+  yield { type: "deskbell", format: 1 };
+  yield* agents.map(user);
+  let [chats, empty] = [0, 0];
+  for await (const conversation of conversations()) {
+    const found = await chat(conversation);
+    if (!found) {
+      empty++;
+      continue;
+    }
+    for (const person of found.people) {
+      if (!person || known.has(person.id)) continue;
+      known.add(person.id);
+      yield user(person);
+    }
+    chats++;
+    yield found.line;
+  }
+  console.error(`Chats: ${chats}. Users: ${known.size}. Left out, since they have no message: ${empty}.`);
+}
+
+async function* file() {
+  let count = 0;
+  for await (const line of lines()) {
+    count++;
+    yield `${JSON.stringify(line)}\n`;
+  }
+  yield `${JSON.stringify({ type: "end", lines: count + 1 })}\n`;
+}
+
+await pipeline(file, process.stdout).catch((error) => {
+  console.error(`${error.message}\nThe file is not whole, so Deskbell refuses it. Run this again.`);
+  process.exitCode = 1;
+});

@@ -1,0 +1,122 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+
+const SCRIPT = fileURLToPath(new URL("../import/chatwoot.mjs", import.meta.url));
+const SAM = { id: 1, name: "Sam", type: "user" };
+const AT = "2026-12-22T14:00:00.000Z";
+
+const message = (id: number, message_type: number, content: string | null, more = {}) => ({
+  id,
+  message_type,
+  content,
+  created_at: Date.parse(AT) / 1_000,
+  ...more,
+});
+
+const survey = { csat_survey_response: { rating: 5, feedback_message: "Quick" } };
+const CONVERSATIONS = [
+  {
+    id: 1,
+    status: "resolved",
+    meta: { sender: { name: "Ada", identifier: "42" }, hmac_verified: true },
+    messages: [
+      message(1, 0, null, { attachments: [{ file_type: "image" }] }),
+      message(2, 3, "We are away"),
+      message(3, 1, "I am a bot", { sender: { id: 1, name: "Bot", type: "agent_bot" } }),
+      message(4, 1, "By a rule", { sender: SAM, content_attributes: { automation_rule_id: 1 } }),
+      message(5, 2, "Assigned to Sam"),
+      message(6, 1, "Called her", { private: true, sender: { id: 9, name: "Kim", type: "user" } }),
+      message(7, 1, "On my way", { sender: SAM }),
+      message(8, 1, "Deleted", { sender: SAM, content_attributes: { deleted: true } }),
+      message(9, 3, "Rate", { content_type: "input_csat", content_attributes: { submitted_values: survey } }),
+    ],
+  },
+  { id: 2, status: "open", meta: {}, messages: [message(10, 2, "Opened")] },
+  {
+    id: 3,
+    status: "snoozed",
+    waiting_since: Date.parse(AT) / 1_000,
+    meta: { sender: { name: "Ben", identifier: "42" }, hmac_verified: false },
+    messages: [message(11, 0, "Hello")],
+  },
+];
+
+/** Runs the script on a stand-in with pages of two, which answers `status` so many `times` for chat 3. */
+async function convert({ token = "right", role = "administrator", status = 200, times = 0, counted = 3 }) {
+  const server = createServer((request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
+    const send = (body: unknown) => response.end(JSON.stringify(body));
+    if (request.headers["api-access-token"] !== "right") return response.writeHead(401).end();
+    if (pathname === "/api/v1/profile") return send({ accounts: [{ id: 7, role }] });
+    const [, what, id] = /^\/api\/v1\/accounts\/7\/(\w+)(?:\/(\d+)\/messages)?$/.exec(pathname) ?? [];
+    if (what === "agents") return send([{ ...SAM, email: "sam@example.com", role: "administrator" }]);
+    if (id === "3" && times-- > 0) return response.writeHead(status, { "retry-after": "0" }).end();
+    if (id) {
+      const messages = CONVERSATIONS[Number(id) - 1]?.messages ?? [];
+      const later = messages.filter((one) => one.id >= Number(searchParams.get("after")));
+      return send({ payload: later.slice(0, 2) });
+    }
+    const wanted = searchParams.get("status") ?? "open";
+    const listed = CONVERSATIONS.filter((one) => wanted === "all" || one.status === wanted);
+    const end = Number(searchParams.get("page")) * 2;
+    return send({ data: { meta: { all_count: counted }, payload: listed.slice(end - 2, end) } });
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const child = spawn(process.execPath, [SCRIPT, address, "7"], { env: { CHATWOOT_TOKEN: token } });
+  const [written, said] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+  server.close();
+  const lines = written.split("\n").flatMap((line) => (line ? [JSON.parse(line)] : []));
+  return { lines, said, code: child.exitCode };
+}
+
+test("an account comes over whole, and only people's answers are people's", async () => {
+  const { lines, said, code } = await convert({});
+  const [first, sam, kim, ada, ben, last] = lines;
+  expect(code).toBe(0);
+  expect(first).toEqual({ type: "deskbell", format: 1 });
+  expect([sam.email, sam.role]).toEqual(["sam@example.com", "admin"]);
+  expect([kim.name, kim.email]).toEqual(["Kim", "user-9@chatwoot.invalid"]);
+  expect([ada.status, ada.customer_id]).toEqual(["closed", "42"]);
+  expect([ada.rating, ada.rating_words]).toEqual(["good", "Quick"]);
+  expect(ada.messages).toEqual([
+    { at: AT, author: "visitor", text: "(photo)" },
+    { at: AT, author: "agent", automatic: "late", text: "We are away" },
+    { at: AT, author: "agent", automatic: "late", text: "I am a bot" },
+    { at: AT, author: "agent", automatic: "late", text: "By a rule" },
+    { at: AT, author: "agent", user_id: sam.id, text: "On my way" },
+  ]);
+  expect(ada.notes).toEqual([{ at: AT, user_id: kim.id, text: "Called her" }]);
+  expect([ben.status, ben.customer_name, ben.customer_id]).toEqual(["waiting", "Ben", undefined]);
+  expect(last).toEqual({ type: "end", lines: lines.length });
+  expect(said).toContain("no message: 1.");
+});
+
+test("chats keep their ids at another address, and after waiting for 429", async () => {
+  const runs = await Promise.all([convert({}), convert({ status: 429, times: 10 })]);
+  const [one, other] = runs.map(({ lines }) => lines.flatMap((line) => (line.messages ? [line.id] : [])));
+  expect(other).toEqual(one);
+  expect(new Set(one).size).toBe(2);
+  expect(one?.[0]).toMatch(/^[\da-f]{8}-[\da-f]{4}-5[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
+});
+
+for (const [trouble, advice] of [
+  [{ token: "" }, "Run: CHATWOOT_TOKEN="],
+  [{ token: "wrong" }, "Set CHATWOOT_TOKEN"],
+  [{ role: "agent" }, "only some inboxes"],
+  [{ status: 429, times: 11 }, "Try later"],
+  [{ status: 500, times: 1 }, "Its own log"],
+  [{ counted: 4 }, "Only 3 of 4"],
+] as const) {
+  test(`${JSON.stringify(trouble)} leaves the file without its end, and says what to do`, async () => {
+    const { lines, said, code } = await convert(trouble);
+    expect(code).toBe(1);
+    expect(lines.filter((line) => line.type === "end")).toEqual([]);
+    expect(said).toContain(advice);
+  });
+}
