@@ -1,0 +1,107 @@
+/** The four things that an owner asks next: who got no answer, did we help, when are we slow, what does it cost. */
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
+import { counted, sum } from "../notifications/words.ts";
+import styles from "./facts.module.css";
+import { asksRatingQuery } from "./queries.ts";
+import { chatsThatWaited, ENOUGH_CHATS, slowestOf } from "./sums.ts";
+import { ToChats } from "./to-chats.tsx";
+import type { Numbers } from "./types.ts";
+import { cellName, figure, SLOW } from "./words.ts";
+
+interface Props {
+  numbers: Numbers;
+}
+
+export function Facts({ numbers }: Props) {
+  return (
+    <ul className={styles.facts}>
+      <Unanswered numbers={numbers} />
+      <Ratings numbers={numbers} />
+      <Slowest numbers={numbers} />
+      <Texts numbers={numbers} />
+    </ul>
+  );
+}
+
+function Unanswered({ numbers }: Props) {
+  const never = chatsThatWaited(numbers, "never");
+  const still = chatsThatWaited(numbers, "still");
+  return (
+    <li>
+      <ToChats count={never} which={{ waited: "never" }} className={styles.fact}>
+        <b>{figure(never)}</b> had no answer in the chat
+      </ToChats>
+      {never > 0 && <small>You may have called them.</small>}
+      {still > 0 && (
+        <ToChats count={still} which={{ waited: "still" }} className={styles.more}>
+          {figure(still)} still {still === 1 ? "waits" : "wait"}.
+        </ToChats>
+      )}
+    </li>
+  );
+}
+
+function Ratings({ numbers }: Props) {
+  const { good, bad } = numbers.ratings;
+  const rated = good + bad;
+  const { data: isAsked } = useQuery({ ...asksRatingQuery, enabled: rated === 0 });
+  if (rated === 0) return isAsked && <Nothing title="No ratings" text="Nobody has said if we helped." />;
+  return (
+    <li>
+      <ToChats count={good} which={{ rating: "good" }} className={styles.fact}>
+        <b>{`${figure(good)} of ${figure(rated)}`}</b> said that we helped
+      </ToChats>
+      {bad > 0 && (
+        <ToChats count={bad} which={{ rating: "bad" }} className={styles.more}>
+          {figure(bad)} did not. Read why.
+        </ToChats>
+      )}
+    </li>
+  );
+}
+
+function Slowest({ numbers }: Props) {
+  const cell = slowestOf(numbers.cells);
+  if (!cell) {
+    const isQuick = numbers.chats >= ENOUGH_CHATS && numbers.cells.every((one) => one.over_15_min === 0);
+    if (isQuick) return <Nothing title="No slow hours" text="Every answer so far came within 15 minutes." />;
+    return <Nothing title="Slowest hours" text="Too few chats to tell." />;
+  }
+  const { weekday, hour, chats, over_15_min } = cell;
+  return (
+    <li>
+      <ToChats count={chats} which={{ weekday, hour }} className={styles.fact}>
+        <b>{cellName(weekday, hour)}</b> were slowest
+      </ToChats>
+      <ToChats count={over_15_min} which={{ weekday, hour, waited: SLOW }} className={styles.more}>
+        {figure(over_15_min)} of {figure(chats)} waited over 15 minutes.
+      </ToChats>
+    </li>
+  );
+}
+
+function Texts({ numbers: { from, to, chats, texts } }: Props) {
+  const { segments, cost } = texts;
+  if (segments === 0) return <Nothing title="No texts" text="were sent" />;
+  const each = cost && sum({ ...cost, amount: (Number(cost.amount) / chats).toFixed(4) });
+  return (
+    <li>
+      <Link to="/notifications" search={{ days: `${from}..${to}` }} hash="sent" className={styles.fact}>
+        <b>{cost ? sum(cost) : counted(segments, "text")}</b>{" "}
+        {cost ? `for ${counted(segments, "text")}` : "went out"}
+      </Link>
+      {each && <small>{each} a chat</small>}
+    </li>
+  );
+}
+
+function Nothing({ title, text }: { title: string; text: string }) {
+  return (
+    <li>
+      <span className={styles.fact}>
+        <b>{title}</b> {text}
+      </span>
+    </li>
+  );
+}

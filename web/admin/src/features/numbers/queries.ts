@@ -1,0 +1,28 @@
+/** The numbers, and the chats behind one of them. */
+import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
+import { api, the } from "../../api/client.ts";
+import type { Counted } from "./types.ts";
+
+export const numbersQuery = (days: number) =>
+  queryOptions({
+    queryKey: ["numbers", days],
+    queryFn: ({ signal }) => the(api.GET("/api/v1/numbers", { params: { query: { days } }, signal })),
+  });
+
+/** Whether customers are asked "Did we help you?" */
+export const asksRatingQuery = queryOptions({
+  queryKey: ["numbers", "asks-rating"],
+  queryFn: async ({ signal }) => (await the(api.GET("/api/v1/after-chat", { signal }))).ask_rating,
+});
+
+/** Not under "conversations": the socket sorts chats into those lists. */
+export const countedQuery = (counted: Counted) =>
+  infiniteQueryOptions({
+    queryKey: ["numbers", "chats", counted],
+    queryFn: ({ pageParam: cursor, signal }) => {
+      const query = { ...counted, ...(cursor && { cursor }) };
+      return the(api.GET("/api/v1/conversations", { params: { query }, signal }));
+    },
+    initialPageParam: "",
+    getNextPageParam: ({ next_cursor }) => next_cursor ?? undefined,
+  });

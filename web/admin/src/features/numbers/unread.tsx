@@ -1,0 +1,24 @@
+/** What stands in place of what has not been read: why, and what to do. */
+import { useIsOffline } from "../../app/network.ts";
+import { Button } from "../../ui/button.tsx";
+import { Empty } from "../../ui/empty.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Spinner } from "../../ui/spinner.tsx";
+
+export function Unread({ error, onAgain }: { error: Error | null; onAgain: () => void }) {
+  if (useIsOffline())
+    return (
+      <Empty title="Needs a network">
+        <p>This comes by itself once you have one again.</p>
+      </Empty>
+    );
+  if (!error) return <Spinner label="Loading" />;
+  return (
+    <Notice kind="bad">
+      <p>{error.message}</p>
+      <Button small onClick={onAgain}>
+        Try again
+      </Button>
+    </Notice>
+  );
+}

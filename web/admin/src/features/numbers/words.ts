@@ -1,0 +1,77 @@
+/** What numbers are called, and the chats behind them. */
+import { locale } from "../../ui/locale.ts";
+import { pageName, webAddress } from "../inbox/words.ts";
+import type { Counted, Step, Waited } from "./types.ts";
+
+/** `chats` goes on after "Chats" in a heading. */
+export const WAITS: Record<Waited, { label: string; chats: string }> = {
+  minute: { label: "Up to 1 min", chats: "answered within a minute" },
+  five_minutes: { label: "1 to 5 min", chats: "answered after 1 to 5 minutes" },
+  quarter_hour: { label: "5 to 15 min", chats: "answered after 5 to 15 minutes" },
+  hour: { label: "15 to 60 min", chats: "answered after 15 to 60 minutes" },
+  day: { label: "1 to 24 hours", chats: "answered after 1 to 24 hours" },
+  longer: { label: "Longer", chats: "answered after more than a day" },
+  never: { label: "No answer", chats: "without an answer" },
+  still: { label: "Still waiting", chats: "that still wait for their first answer" },
+};
+
+export const QUICK = "minute,five_minutes";
+export const SLOW = "hour,day,longer,never";
+
+export const STEPS: Record<Step, { label: string; reached: string; stopped: string }> = {
+  written: { label: "Chats", reached: "", stopped: "that nobody was texted about" },
+  sent: {
+    label: "Texted",
+    reached: "that were texted about, or came further",
+    stopped: "whose text is not known to have arrived",
+  },
+  delivered: {
+    label: "Delivered",
+    reached: "whose text arrived, or that came further",
+    stopped: "whose text arrived, but that nobody opened",
+  },
+  opened: { label: "Opened", reached: "that somebody opened", stopped: "that were opened, but not answered" },
+  answered: { label: "Answered", reached: "that were answered", stopped: "that were answered" },
+};
+
+export const RATINGS = { good: "where we helped", bad: "where we did not help" } as const;
+
+export const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
+
+export const figure = (count: number) => count.toLocaleString(locale());
+
+/** "15–18", or "3 PM–6". */
+export function hoursFrom(hour: number): string {
+  const { hour12 } = new Intl.DateTimeFormat(locale(), { hour: "numeric" }).resolvedOptions();
+  return hour12 ? `${hour % 12 || 12} ${hour < 12 ? "AM" : "PM"}–${(hour % 12) + 3}` : `${hour}–${hour + 3}`;
+}
+
+/** "Saturdays, 15–18". */
+export const cellName = (weekday: number, hour: number) => `${WEEKDAYS[weekday - 1]}s, ${hoursFrom(hour)}`;
+
+/** As Live Chat calls it. The address is a stranger's text, and may be none. */
+export function nameOfPage(page: string): string {
+  const address = webAddress(page);
+  if (!address) return page || "Not known";
+  return new URL(address).pathname === "/" ? "Home page" : pageName(address);
+}
+
+/** "Chats on Saturdays, 15–18 that waited over 15 minutes". */
+export function headingOf({ weekday, hour, page, waited, reached, stopped_at, rating }: Counted): string {
+  const which = [
+    weekday !== undefined && hour !== undefined && `on ${cellName(weekday, hour)}`,
+    page !== undefined && `from “${nameOfPage(page)}”`,
+    waited && waitedWords(waited),
+    reached && STEPS[reached].reached,
+    stopped_at && STEPS[stopped_at].stopped,
+    rating && (rating === "good" || rating === "bad" ? RATINGS[rating] : "that were rated"),
+  ].filter(Boolean);
+  return which.length > 0 ? `Chats ${which.join(" ")}` : "All chats";
+}
+
+function waitedWords(waited: string): string {
+  if (waited === QUICK) return "answered within 5 minutes";
+  if (waited === SLOW) return "that waited over 15 minutes";
+  const names = waited.split(",") as Waited[];
+  return names.map((name) => WAITS[name].chats).join(" or ");
+}

@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { shareOf, slowestOf } from "../src/features/numbers/sums.ts";
+
+test.each([
+  [58, 84, "7 in 10 were"],
+  [83, 84, "Nearly all were"],
+  [84, 84, "All were"],
+  [1, 84, "Hardly any were"],
+  [0, 84, "None was"],
+  [4, 6, "4 were"],
+  [1, 4, "1 was"],
+])("%i of %i chats: %s", (some, chats, words) => expect(shareOf(some, chats)).toBe(words));
+
+test("the slowest hours have five chats or more, and somebody waited", () => {
+  const cell = (chats: number, over_15_min: number) => ({ weekday: 6, hour: 15, chats, over_15_min });
+  expect(slowestOf([cell(4, 4), cell(9, 0)])).toBeUndefined();
+  expect(slowestOf([cell(4, 4), cell(9, 2), cell(5, 2), cell(5, 1)])).toEqual(cell(5, 2));
+});

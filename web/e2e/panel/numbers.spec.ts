@@ -1,0 +1,129 @@
+/** Numbers, and the chats behind them. */
+import { ago, type Desk, type Kept } from "../fake/admin/desk.ts";
+import { officeOf } from "../fake/admin/office.ts";
+import { chatOf, expect, test } from "./fixtures.ts";
+
+const DAY_MIN = 24 * 60;
+
+/** Six chats of the same minute, ten days ago, and one that does not count. */
+function fill(desk: Desk): void {
+  const created_at = ago(10 * DAY_MIN);
+  const chat = (name: string, waitedMin: number | null, more: Partial<Kept> = {}) => {
+    const { id } = desk.begins(name, "My sink is leaking.", { minutesAgo: 10 * DAY_MIN, created_at });
+    const answered = new Date(Date.parse(created_at) + (waitedMin ?? 0) * 60_000).toISOString();
+    if (waitedMin !== null) desk.agentSays(id, "On my way.", desk.colleague, undefined, answered);
+    desk.change(id, more);
+  };
+  chat("Ada", 1, { rating: { rating: "good", words: null, at: ago(0) } });
+  chat("Ben", 3, { page_url: "https://harbor.example/boilers?ad=1" });
+  chat("Cem", 4);
+  chat("Dora", 10);
+  chat("Eve", 40, { rating: { rating: "bad", words: "Nobody came.", at: ago(0) } });
+  chat("Finn", null);
+  chat("Spam", null, { blocked: true });
+  Object.assign(officeOf(desk).settings, { price_per_segment: "0.05", currency: "USD" });
+}
+
+test("every number opens the chats that it counts, and the way back keeps the period", async ({
+  page,
+  server,
+  desk,
+}) => {
+  fill(desk);
+  await page.goto(`${server.url}/numbers?days=90`);
+  const main = page.getByRole("main");
+  const link = (name: string | RegExp) => main.getByRole("link", { name });
+  await expect(main).toContainText("6 chats. 3 were answered within 5 minutes.");
+  await expect(main).toContainText(/0\.10 a chat/);
+  await expect(main).not.toContainText("Still waiting");
+  const names = main.getByRole("list", { name: "Chats" }).locator("b");
+  const expectChats = (expected: string) =>
+    expect.poll(async () => (await names.allTextContents()).sort().join(" ")).toBe(expected);
+  for (const [number, heading, chats] of [
+    [/^6 chats/, "All chats", "Ada Ben Cem Dora Eve Finn"],
+    ["3 were", "Chats answered within 5 minutes", "Ada Ben Cem"],
+    ["had no answer", "Chats without an answer", "Finn"],
+    [/^1 to 5 min/, "Chats answered after 1 to 5 minutes", "Ben Cem"],
+    ["2 of 6 waited", "that waited over 15 minutes", "Eve Finn"],
+    [/^Answered/, "Chats that were answered", "Ada Ben Cem Dora Eve"],
+    ["1 stopped here", "that nobody opened", "Finn"],
+    ["Boilers", "Chats from “Boilers”", "Ben"],
+    ["said that we helped", "Chats where we helped", "Ada"],
+  ] as const) {
+    await link(number).click();
+    await expect(main.locator("h1")).toContainText(heading);
+    await expectChats(chats);
+    await link("Back to Numbers").click();
+    await expect(page.getByLabel("Period")).toHaveValue("90");
+  }
+
+  await link(": 6 chats, 2 waited over 15 minutes").click();
+  await expectChats("Ada Ben Cem Dora Eve Finn");
+  await link("Show only those that waited").click();
+  await expectChats("Eve Finn");
+  await link("Nobody came.").click();
+  await expect(chatOf(page).locator("h1")).toHaveText("Eve");
+  await page.goBack();
+  await expectChats("Eve Finn");
+
+  await link("Back to Numbers").click();
+  const log = page.waitForRequest(/deliveries\?from=.*until=/);
+  await link("for 12 texts").click();
+  const asked = new URL((await log).url()).searchParams;
+  const askedMs = Date.parse(asked.get("until") ?? "") - Date.parse(asked.get("from") ?? "");
+  expect(Math.round(askedMs / 60_000 / DAY_MIN)).toBe(90);
+});
+
+test("on a phone, the arrow of a chat leads back to the chats of its number", async ({
+  page,
+  server,
+  desk,
+}) => {
+  fill(desk);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${server.url}/numbers`);
+  await page.getByRole("link", { name: "had no answer" }).click();
+  await page.getByRole("link", { name: /Finn.*No answer/ }).click();
+  await page.getByRole("button", { name: "Back to the list" }).click();
+  await expect(page.getByRole("heading", { name: "Chats without an answer" })).toBeVisible();
+});
+
+test("an agent sees counts where chats are few, is told when there are none or no network, and downloads nothing", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  desk.me = { ...desk.me, role: "agent" };
+  desk.begins("Ada", "Hello", { minutesAgo: 40 * DAY_MIN });
+  await page.goto(`${server.url}/numbers`);
+  const main = page.getByRole("main");
+  await expect(main).toContainText("Numbers appear with the first chat.");
+  desk.begins("Ben", "Hello");
+  await context.setOffline(true);
+  await page.getByLabel("Period").selectOption("Last 12 months");
+  await expect(main).toContainText("Needs a network");
+  await context.setOffline(false);
+  await expect(main).toContainText("2 chats. None was answered within 5 minutes.");
+  await expect(page).toHaveURL(/days=365/);
+  await expect(main).toContainText("Too few chats to tell.");
+  await expect(main.getByRole("link", { name: "Still waiting 1" })).toBeVisible();
+  await expect(main.getByRole("link", { name: "Download" })).toHaveCount(0);
+});
+
+test.describe("where 1,5 is one and a half", () => {
+  test.use({ locale: "de-DE" });
+
+  test("the download has the period's chats, with semicolons between the cells", async ({
+    page,
+    server,
+    desk,
+  }) => {
+    fill(desk);
+    await page.goto(`${server.url}/numbers`);
+    await expect(page.getByRole("link", { name: "Download" })).toHaveAttribute(
+      "href",
+      /^\/api\/v1\/export\/chats\?from=[\d-]{10}&to=[\d-]{10}&separator=semicolon$/,
+    );
+  });
+});
