@@ -17,5 +17,5 @@ export default defineConfig({
     reportCompressedSize: false,
     manifest: "assets/manifest.json",
   },
-  server: { proxy: { "/api": { ...proxied, ws: true }, "/r/": proxied } },
+  server: { proxy: { "/api": { ...proxied, ws: true }, "/r/": proxied, "/docs": proxied } },
 });

@@ -68,3 +68,10 @@ test("the name stands once over what one person says in a row", () => {
     false,
   ]);
 });
+
+test("a mailed chat is one line, also once its transcript is forgotten", () => {
+  const entries = [{ ...claim(10), action: "conversation.mail" } as TimelineEntry];
+  const mail = { id: "t", event: "transcript.agent", state: "done", attempts: 1 } as const;
+  expect(kinds({ entries, transcripts: [{ ...mail, created_at: at(10) }] })).toEqual(["day", "transcript"]);
+  expect(kinds({ entries })).toEqual(["day", "change"]);
+});

@@ -1,9 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Delivery } from "../src/api/types.ts";
+import { changeOf } from "../src/features/inbox/chat/change.ts";
 import { outcomeOf } from "../src/features/inbox/chat/outcome.ts";
 import { coming, time, waited, when } from "../src/features/inbox/time.ts";
-import { changeOf, webAddress } from "../src/features/inbox/words.ts";
+import { webAddress } from "../src/features/inbox/words.ts";
 import { parseFrame } from "../src/live/frames.ts";
 
 test("only web addresses become links, whatever a stranger gave", () => {

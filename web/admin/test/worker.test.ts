@@ -20,6 +20,7 @@ test.each([
   ["/r/abc", "navigate", "network"],
   ["/r/chat", "navigate", "network"],
   ["/healthz", "navigate", "network"],
+  ["/docs", "navigate", "network"],
   ["https://elsewhere.example/icon.svg", "no-cors", "network"],
 ])("%s (%s) comes from: %s", (path, mode, answer) => expect(ask(path, { mode })).toBe(answer));
 

@@ -34,8 +34,18 @@ const [SCRIPT, IMAGE, SVG, , ADDRESS] = PAYLOADS;
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
 const recipients = (desk: Desk) =>
   PAYLOADS.map((name, index) => noticesOf(desk).recipient(name, `+1415555010${index}`));
+const ratedChats = (desk: Desk) =>
+  [SCRIPT, IMAGE, ADDRESS].map((text) =>
+    desk.begins(text, text, { page_url: text, rating: { rating: "bad", words: SVG, at: ago(0) } }),
+  );
 
 const PAGES: Row[] = [
+  {
+    path: "/numbers",
+    fill: (_, desk) => ratedChats(desk),
+    shows: { "#pages bdi": [SCRIPT, IMAGE, ADDRESS] },
+    steps: [{ take: (page) => page.getByText("3 did not. Read why.").click(), until: SVG }],
+  },
   {
     path: "/notifications",
     fill: (office, desk) => {
@@ -151,6 +161,7 @@ const PAGES: Row[] = [
     steps: [{ take: (page) => press(page, "Invite"), until: "Cancel" }],
     agent: { reads: ["Luis Ortega"], noButton: /Invite|Change/ },
   },
+  { path: "/connections", fill: () => undefined, shows: { h1: ["Connections"] } },
   {
     path: "/health",
     fill: (office) => {
@@ -255,7 +266,7 @@ for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit
       for (const label of agent.locked ?? []) await expect(main.getByLabel(label).first()).not.toBeEditable();
       await expect(main.getByRole("switch", { disabled: false })).toHaveCount(0);
       if (agent.noButton) await expect(main.getByRole("button", { name: agent.noButton })).toHaveCount(0);
-      await expect(page.getByRole("link", { name: "Changes" })).toHaveCount(0);
+      await expect(page.getByRole("link", { name: /^(Changes|Connections)$/ })).toHaveCount(0);
       await expectAccessibleEverywhere(page);
       expect(refused).toEqual([]);
     });

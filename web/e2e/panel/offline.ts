@@ -14,6 +14,7 @@ export async function write(page: Page, ...texts: string[]): Promise<void> {
   for (const text of texts) {
     await answer(page).fill(text);
     await send(page);
+    await expect(answer(page)).toHaveValue("");
   }
 }
 
@@ -24,6 +25,8 @@ export async function writeEarlier(page: Page, ...texts: string[]): Promise<void
     await write(page, text);
   }
   await page.clock.setSystemTime(Date.now());
+  // An attempt that began while they were fresh must fail before the network is back.
+  await page.evaluate(() => fetch("/api/v1/health").catch(() => {}));
 }
 
 /** Opens a chat, and waits for all that a page without a worker needs when the network is gone. */

@@ -36,6 +36,16 @@ const PAGES: {
   { path: "/setup?step=test", heading: "Does it arrive?" },
   { path: "/setup?step=website", heading: "The last step: your website" },
   { path: "/inbox", heading: "Live Chat" },
+  {
+    path: "/numbers",
+    heading: "Numbers",
+    open: (page) => expect(page.getByRole("table")).toBeVisible(),
+  },
+  {
+    path: "/numbers/chats?from=2020-01-01&to=2099-12-31",
+    heading: "All chats",
+    open: (page) => expect(page.getByRole("list", { name: "Chats" })).toBeVisible(),
+  },
   { path: "/notifications", heading: "Mobile Notifications" },
   {
     path: "/notifications?tab=log",
@@ -51,6 +61,7 @@ const PAGES: {
   { path: "/website", heading: "Chat window" },
   { path: "/quick-replies", heading: "Quick replies" },
   { path: "/team", heading: "Team" },
+  { path: "/connections", heading: "Connections" },
   {
     path: "/health",
     heading: "Health",

@@ -19,7 +19,7 @@ export function IdentityDialog({ question }: { question: Question }) {
       open
       onOpenChange={(open) => !open && question.answer(false)}
       title="Is it still you?"
-      description="This changes who can get in, and you logged in a while ago."
+      description="This changes who can get in or read chats, and you logged in a while ago."
     >
       <Show question={question} />
     </Dialog>

@@ -19,7 +19,12 @@ export interface Group {
 }
 
 const GROUPS: readonly Group[] = [
-  { places: [{ to: "/inbox", label: "Live Chat", tab: "Chats", icon: "chat", key: "c" }] },
+  {
+    places: [
+      { to: "/inbox", label: "Live Chat", tab: "Chats", icon: "chat", key: "c" },
+      { to: "/numbers", label: "Numbers", icon: "bars" },
+    ],
+  },
   {
     title: "How we are reached",
     places: [
@@ -39,6 +44,7 @@ const GROUPS: readonly Group[] = [
     title: "Company",
     places: [
       { to: "/team", label: "Team", icon: "people", key: "t" },
+      { to: "/connections", label: "Connections", icon: "link", adminOnly: true },
       { to: "/health", label: "Health", icon: "health" },
       { to: "/audit", label: "Changes", icon: "list", adminOnly: true },
     ],

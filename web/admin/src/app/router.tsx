@@ -12,14 +12,20 @@ import { auditQuery } from "../features/audit/queries.ts";
 import { healthQuery } from "../features/health/queries.ts";
 import { inboxSearch } from "../features/inbox/search.ts";
 import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/data.ts";
-import { notificationsSearch } from "../features/notifications/search.ts";
+import type { NotificationsSearch } from "../features/notifications/search.ts";
+import type { ChatsSearch, NumbersSearch } from "../features/numbers/search.ts";
 import { enterSetup, setUpFirst, setupSearch } from "../features/setup/entry.ts";
 import { teamQuery } from "../features/team/queries.ts";
 import { siteQuery } from "../features/website/queries.ts";
 import { part } from "../ui/part.tsx";
 import { Failure, NotFound, Pending } from "./failures.tsx";
 import { queries } from "./queries.ts";
-import { needSession, refuseSession } from "./session.ts";
+import { needAdmin, needSession, refuseSession } from "./session.ts";
+
+/** Gives links their type. A check that stood here would be in the first load, with all the words that it needs. */
+function checkedByPage<Search>(search: Record<string, unknown>): Search {
+  return search as Search;
+}
 
 const root = createRootRoute({ component: Outlet, notFoundComponent: NotFound });
 
@@ -105,6 +111,26 @@ const chat = createRoute({
   ),
 });
 
+const numbers = createRoute({
+  getParentRoute: () => shell,
+  path: "/numbers",
+  validateSearch: checkedByPage<NumbersSearch>,
+  component: lazyRouteComponent(
+    part(() => import("../features/numbers/page.tsx")),
+    "NumbersPage",
+  ),
+});
+
+const countedChats = createRoute({
+  getParentRoute: () => shell,
+  path: "/numbers/chats",
+  validateSearch: checkedByPage<ChatsSearch>,
+  component: lazyRouteComponent(
+    part(() => import("../features/numbers/chats-page.tsx")),
+    "ChatsPage",
+  ),
+});
+
 const team = createRoute({
   getParentRoute: () => shell,
   path: "/team",
@@ -112,6 +138,16 @@ const team = createRoute({
   component: lazyRouteComponent(
     part(() => import("../features/team/page.tsx")),
     "TeamPage",
+  ),
+});
+
+const connections = createRoute({
+  getParentRoute: () => shell,
+  path: "/connections",
+  beforeLoad: needAdmin,
+  component: lazyRouteComponent(
+    part(() => import("../features/connections/page.tsx")),
+    "ConnectionsPage",
   ),
 });
 
@@ -176,7 +212,7 @@ const health = createRoute({
 const notifications = createRoute({
   getParentRoute: () => shell,
   path: "/notifications",
-  validateSearch: notificationsSearch,
+  validateSearch: checkedByPage<NotificationsSearch>,
   loader: () =>
     Promise.all([
       queries.ensureQueryData(settingsQuery),
@@ -208,7 +244,7 @@ const quickReplies = createRoute({
   ),
 });
 
-const office = [team, profile, phone, business, website, audit, health] as const;
+const office = [team, connections, profile, phone, business, website, audit, health] as const;
 
 const routes = root.addChildren([
   login,
@@ -216,6 +252,8 @@ const routes = root.addChildren([
   setup,
   shell.addChildren([
     ...office,
+    numbers,
+    countedChats,
     notifications,
     whoIsTold,
     quickReplies,

@@ -31,6 +31,12 @@ export async function needSession({ location }: { location: { href: string } }):
   }
 }
 
+/** For a page inside the shell that is not for agents, though the server would let them read some of it. */
+export function needAdmin(): void {
+  if (queries.getQueryData(meQuery.queryKey)?.role === "admin") return;
+  throw new Problem(403, { code: "forbidden", detail: "ask an administrator to do this for you" });
+}
+
 /** Whoever is logged in has no business on the login page. */
 export async function refuseSession(): Promise<void> {
   const me = await queries.fetchQuery({ ...meQuery, retry: false, staleTime: 0 }).catch((error) => {

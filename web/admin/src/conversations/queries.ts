@@ -1,14 +1,7 @@
 /** What the inbox reads from the server. */
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
 import { api, the } from "../api/client.ts";
-import type {
-  Conversation,
-  ConversationPage,
-  Counts,
-  FollowUp,
-  QuickReplies,
-  TimelineEntry,
-} from "../api/types.ts";
+import type { Conversation, ConversationPage, Counts, FollowUp, QuickReplies } from "../api/types.ts";
 import type { Filter } from "./lists.ts";
 
 const PAGE = 50;
@@ -54,16 +47,6 @@ export const sameCustomerQuery = ({ id, phone, email }: Conversation) =>
       const params = { path: { id } };
       return (await the(api.GET("/api/v1/conversations/{id}/same-customer", { params, signal })))
         .conversations;
-    },
-  });
-
-export const timelineQuery = (id: string) =>
-  queryOptions({
-    queryKey: ["timeline", id],
-    queryFn: async ({ signal }): Promise<readonly TimelineEntry[]> => {
-      const answer = api.GET("/api/v1/conversations/{id}/timeline", { params: { path: { id } }, signal });
-      const { entries } = await the(answer);
-      return entries.filter((entry) => entry.type !== "message");
     },
   });
 

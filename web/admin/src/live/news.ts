@@ -23,9 +23,14 @@ export function spread(news: News, world: World): void {
       outdate(queries, ["follow-ups"]);
       outdate(queries, ["conversation"]);
       return outdate(queries, ["timeline"]);
-    case "changed":
+    case "changed": {
+      const { id } = news.conversation;
+      const known = queries.getQueryData(["conversation", id]);
       learn(queries, news.conversation, world.userId);
+      // A frame that changes nothing is all that is told of a transcript. The cache keeps what is equal.
+      if (known && known === queries.getQueryData(["conversation", id])) outdate(queries, ["timeline", id]);
       return;
+    }
     case "announced":
       return filesOf(world.userId).move(news.fileIds, "announced");
     case "deleted":

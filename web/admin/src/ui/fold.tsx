@@ -7,10 +7,12 @@ interface Props {
   title: string;
   /** Something within has to be seen, such as a field that is wrong. */
   needed?: boolean;
+  /** What is within asks the server, so it is there only while it is seen. */
+  lazy?: boolean;
   children: ReactNode;
 }
 
-export function Fold({ title, needed = false, children }: Props) {
+export function Fold({ title, needed = false, lazy = false, children }: Props) {
   const [open, setOpen] = useState(needed);
   if (needed && !open) setOpen(true);
   return (
@@ -20,7 +22,7 @@ export function Fold({ title, needed = false, children }: Props) {
         {title}
         <Icon name="next" size={16} />
       </summary>
-      <div className={styles.within}>{children}</div>
+      <div className={styles.within}>{(open || !lazy) && children}</div>
     </details>
   );
 }

@@ -3,7 +3,7 @@
 export type Answer = "page" | "file" | "network";
 
 /** Addresses that are never the panel's page, and never kept: the API, and the links in texts. */
-const SERVERS = ["/api", "/r", "/healthz", "/readyz", "/metrics", "/openapi.json"];
+const SERVERS = ["/api", "/r", "/healthz", "/readyz", "/metrics", "/openapi.json", "/docs"];
 
 export function answerFor(
   request: { method: string; mode: string; url: string },

@@ -1,8 +1,10 @@
 /** Conversations, their messages, notes and timeline, and the quick replies. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
+import { connectionsOf } from "./connections.ts";
 import type { Kept } from "./desk.ts";
 import { noticesOf } from "./notices.ts";
+import { isCounted } from "./numbers.ts";
 import { type Call, created, nothing, ok, problem, route } from "./route.ts";
 
 const PAGE = 50;
@@ -92,7 +94,10 @@ export const INBOX = [
     const given = Object.entries(body).map(([field, text]) => [field, text || null]);
     return ok(desk.change(id, Object.fromEntries(given)));
   }),
-  change("close", () => ({
+  change("close", ({ desk, query }, { first_reply_at }) => ({
+    ...(connectionsOf(desk).afterChat.ask_rating &&
+      first_reply_at !== null &&
+      query.get("ask") !== "false" && { was_asked: true }),
     status: "closed",
     waiting_since: null,
     urgent_since: null,
@@ -146,7 +151,10 @@ export const INBOX = [
       .messagesOf(id)
       .map((message) => ({ at: message.created_at, type: "message", message }));
     const entries = [...messages, ...(desk.happenings.get(id) ?? [])].sort((a, b) => (a.at < b.at ? -1 : 1));
-    return ok({ entries, truncated: false });
+    const transcripts = connectionsOf(desk).outgoing.filter(
+      ({ hook_id, conversation_id }) => !hook_id && conversation_id === id,
+    );
+    return ok({ entries, transcripts, truncated: false });
   }),
   route("POST", "/conversations/{id}/notes", ({ desk, params, body }) => {
     const { id, name } = desk.me;
@@ -217,6 +225,7 @@ function matching({ desk, query }: Call): Kept[] {
           (one.status !== "closed" && String(one.waiting_since !== null) === needsAnswer)) &&
         (assignee === null || (one.assignee?.id ?? null) === wanted) &&
         (query.get("urgent") !== "true" || one.urgent_since !== null) &&
+        isCounted(one, query) &&
         (!text || contains(desk, one, text)),
     )
     .map((one) => {

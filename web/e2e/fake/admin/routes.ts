@@ -2,10 +2,12 @@
 import { ALERTS } from "./alerts.ts";
 import { AUTO_ANSWERS } from "./auto-answers.ts";
 import { BUSINESS } from "./business.ts";
+import { connectionRoutes } from "./connections.ts";
 import { DUTY } from "./duty.ts";
 import { FILES } from "./files.ts";
 import { INBOX } from "./inbox.ts";
 import { NOTIFICATIONS } from "./notifications.ts";
+import { NUMBERS } from "./numbers.ts";
 import { OPERATIONS } from "./operations.ts";
 import { PEOPLE } from "./people.ts";
 import type { FakeRoute } from "./route.ts";
@@ -28,4 +30,6 @@ export const ROUTES: readonly FakeRoute[] = [
   ...ROUTING,
   ...DUTY,
   ...SETUP,
+  ...NUMBERS,
+  ...connectionRoutes,
 ];

@@ -1,5 +1,6 @@
 /** What can be found on each page: the anchor of its section, its label, and other words that people have for it. */
 export const SETTINGS: Readonly<Record<string, readonly (readonly [string, string, string])[]>> = {
+  "/numbers": [["numbers", "How long customers waited", "statistics reports analytics ratings"]],
   "/notifications": [
     ["people", "Add a phone number", "who gets a text somebody mobile sms recipient email test"],
     ["sent", "What was sent", "who was texted log sms delivered failed history"],
@@ -41,6 +42,13 @@ export const SETTINGS: Readonly<Record<string, readonly (readonly [string, strin
     ["link", "Address of the chat page", "link QR code van"],
   ],
   "/team": [["people", "Invite a colleague, change a role", "add user agent administrator remove disable"]],
+  "/connections": [
+    ["after-chat", "After a chat", "rating review did we help transcript copy mail"],
+    ["webhooks", "Webhooks", "other programs Zapier Slack"],
+    ["tokens", "Tokens for your own programs", "API key"],
+    ["known-customers", "Known customers", "identity verified"],
+    ["export", "Download everything", "export CSV Excel"],
+  ],
   "/profile": [
     ["logging-in", "Password", "two steps code authenticator passkey log in"],
     ["browser", "Sound and dark mode", "theme light appearance keys"],

@@ -1,6 +1,7 @@
 /** What each action of the server is in words. They go on after the person's name. */
 import { fileIn } from "../inbox/words.ts";
 import { autoAnswers } from "./auto-answers.ts";
+import { CONNECTIONS } from "./connections.ts";
 import { changeIn, parts, type Tellers } from "./differences.ts";
 import type { Line, Names } from "./names.ts";
 import { quickReplies } from "./quick-replies.ts";
@@ -106,6 +107,7 @@ const CHATS: Readonly<Record<string, Action>> = {
   "conversation.close": (facts) => [say`closed ${chat(facts)}`],
   "conversation.block": (facts) => [say`blocked ${chat(facts)}`],
   "conversation.reopen": (facts) => [say`reopened ${chat(facts)}`],
+  "conversation.mail": (facts) => [say`mailed ${chat(facts)} to ${plain(facts.detail.to)}`],
   "conversation.delete": () => [say`deleted a chat`],
   "conversation.remove_file": (facts) => [say`removed ${fileIn(facts.detail)} from ${chat(facts)}`],
   "conversation.revoke_links": (facts) => [say`ended the links to ${chat(facts)}`],
@@ -121,6 +123,7 @@ export const ACTIONS: Readonly<Record<string, Action>> = {
   ...TEXTS,
   ...CHATS,
   ...ROUTING,
+  ...CONNECTIONS,
   "auto_answers.update": autoAnswers,
   "quick_replies.update": quickReplies,
 };

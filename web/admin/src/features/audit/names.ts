@@ -32,6 +32,7 @@ export function namesOf(
 const NO_PERSON = {
   start: "Deskbell",
   "first start": "Deskbell",
+  import: "Whoever runs the server",
   "command line": "Whoever runs the server",
   "the command line": "Whoever runs the server",
 };
@@ -41,5 +42,7 @@ const WAYS = { "SMS link": "By the link in a text", SMS: "By text", call: "By a 
 export function actorOf({ actor, actor_id }: Line, names: Names): { who: string; how?: string | undefined } {
   const [, name, way] = /^(.*) \(by (SMS link|SMS|call)\)$/s.exec(actor) ?? [];
   if (name && !actor_id) return { who: name, how: lookUp(WAYS, way) };
+  const [, token, maker] = /^(.*) \(token of (\S+)\)$/s.exec(actor) ?? [];
+  if (maker) return { who: names.get(`user:${actor_id}`) ?? maker, how: `By the token “${token}”` };
   return { who: names.get(`user:${actor_id}`) ?? names.get(actor) ?? lookUp(NO_PERSON, actor) ?? actor };
 }

@@ -14,6 +14,7 @@ export const PLACES = {
   "/website": "Chat window",
   "/quick-replies": "Quick replies",
   "/team": "Team",
+  "/connections": "Connections",
   "/health": "Health",
 } as const;
 export type Place = keyof typeof PLACES;
@@ -44,6 +45,12 @@ const PLACE_OF: Readonly<Record<string, Place>> = {
   recipients: "/notifications",
   notifications: "/notifications",
   delivery: "/notifications",
+  after_chat: "/connections",
+  export: "/connections",
+  hook: "/connections",
+  outgoing: "/connections",
+  token: "/connections",
+  identity: "/connections",
   dead_letter: "/health",
 };
 

@@ -1,4 +1,6 @@
 /** What was looked at: how it is, in words, and what to do where something is wrong. */
+import { Link } from "@tanstack/react-router";
+import { useMe } from "../../app/session.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { ForTheServer } from "../../ui/fold.tsx";
 import styles from "./page.module.css";
@@ -26,7 +28,8 @@ function Good({ name, title, technical }: Finding) {
   );
 }
 
-function Trouble({ name, standing, title, remedy, technical }: Finding) {
+function Trouble({ name, standing, title, remedy, technical, page }: Finding) {
+  const isAdmin = useMe().role === "admin";
   return (
     <div className={`${styles.words} ${styles.trouble}`}>
       <small>
@@ -35,6 +38,11 @@ function Trouble({ name, standing, title, remedy, technical }: Finding) {
       </small>
       <p className={styles.title}>{title}</p>
       {remedy && <p>{remedy}</p>}
+      {page && isAdmin && (
+        <p>
+          <Link to={page}>Go to {name}</Link>
+        </p>
+      )}
       {technical && <ForTheServer>{technical}</ForTheServer>}
     </div>
   );

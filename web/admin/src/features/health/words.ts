@@ -31,6 +31,7 @@ const PARTS: Readonly<Record<string, string>> = {
   services: "Deskbell itself",
   recipients: "Who gets a text",
   users: "Team",
+  connections: "Connections",
   twilio_callbacks: "Word back from Twilio",
   twilio_sender: "The number that texts come from",
 };
@@ -61,6 +62,8 @@ export interface Finding {
   remedy: string;
   /** For whoever runs the server. */
   technical: string;
+  /** Where an administrator mends it. */
+  page?: "/connections";
 }
 
 /** The name of a setting, a command, a file of the documentation, or a program on the server. */
@@ -95,6 +98,7 @@ export function findingOf(part: string, said: Said): Finding {
     title: title || (standing === "good" ? "It works." : "Something is not right on the server."),
     remedy: remedy || (steps && "Tell whoever runs the server."),
     technical: `${cause} ${steps}`.trim(),
+    ...(part.toLowerCase() === "connections" && { page: "/connections" as const }),
   };
 }
 

@@ -22,7 +22,8 @@ export interface Actions {
   /** The text to the customer does not wait for the morning. */
   sendNow: (conversation: Conversation) => void;
   editContact: (conversation: Conversation, change: EditContact) => Promise<void>;
-  close: (conversation: Conversation) => void;
+  /** `ask: false` spares the customer "Did we help you?" */
+  close: (conversation: Conversation, options?: { ask: boolean }) => void;
   reopen: (conversation: Conversation) => void;
   /** Closed until somebody of the company opens it again, whatever the customer writes. */
   block: (conversation: Conversation) => Promise<void>;
@@ -36,7 +37,7 @@ export interface Actions {
 type Verb =
   | { do: "claim" | "reopen" | "sendNow" }
   /** `seen`: the last message that is on the screen. */
-  | { do: "endWait" | "close"; seen: number }
+  | { do: "endWait" | "close"; seen: number; ask?: boolean }
   | { do: "assign"; to: Assign };
 
 async function perform(id: string, verb: Verb): Promise<Conversation> {
@@ -52,7 +53,9 @@ async function perform(id: string, verb: Verb): Promise<Conversation> {
       );
     case "close":
       return the<Conversation>(
-        api.POST("/api/v1/conversations/{id}/close", { params: { ...params, query: { seen: verb.seen } } }),
+        api.POST("/api/v1/conversations/{id}/close", {
+          params: { ...params, query: { seen: verb.seen, ...(verb.ask === false && { ask: false }) } },
+        }),
       );
     case "sendNow":
       return the<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
@@ -139,7 +142,7 @@ export function useActions(): Actions {
     assign: ({ id }, to) => mutate({ id, verb: { do: "assign", to } }),
     reopen,
     endWait: ({ id, last_seq }) => mutate({ id, verb: { do: "endWait", seen: last_seq } }),
-    close: ({ id, last_seq }) => mutate({ id, verb: { do: "close", seen: last_seq } }),
+    close: ({ id, last_seq }, options) => mutate({ id, verb: { do: "close", seen: last_seq, ...options } }),
     sendNow: ({ id }) => mutate({ id, verb: { do: "sendNow" } }),
     editContact: async ({ id }, body) => {
       show(await the(api.PUT("/api/v1/conversations/{id}/contact", { params: { path: { id } }, body })));

@@ -73,6 +73,7 @@ export const KINDS: { readonly [Name in NoticeKind]: Name extends NoticeType ? C
     title: "A phone stopped getting texts",
     inChat: ": somebody gets no texts any more",
   },
+  hook_off: { title: "Connection switched off", inChat: "" },
   customer_answer: { title: "Answer to a customer", inChat: " to the customer", forCustomer: true },
   customer_receipt: { title: "“We have it”", inChat: " to the customer: “We have it”", forCustomer: true },
   customer_unreached: { title: "Customer not reached", inChat: ": the answer did not reach the customer" },

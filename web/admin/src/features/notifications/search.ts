@@ -7,7 +7,7 @@ export const SEARCH_CHARS_MAX = 100;
 
 export interface NotificationsSearch {
   q?: string;
-  /** "today", "yesterday", "week", or a day such as "2026-11-23". */
+  /** "today", "yesterday", "week", a day such as "2026-11-23", or the first and the last: "2026-11-23..2026-12-22". */
   days?: string;
   /** Only what did not arrive. */
   missed?: true;
@@ -16,7 +16,8 @@ export interface NotificationsSearch {
   recipient_id?: string;
 }
 
-const DAYS = /^(today|yesterday|week|2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))$/;
+const DAY = /2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/.source;
+const DAYS = new RegExp(`^(today|yesterday|week|${DAY}([.][.]${DAY})?)$`);
 
 export function notificationsSearch(search: Record<string, unknown>): NotificationsSearch {
   const step = STEPS.find((one) => one === search.step);

@@ -1,9 +1,12 @@
 /** Asks before a chat is closed whose customer waits. */
+import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { nameOf } from "../../../conversations/name.ts";
+import { Checkbox } from "../../../ui/checkbox.tsx";
 import { Confirm } from "../../../ui/confirm.tsx";
 import type { Actions } from "../actions.ts";
 import { notReached } from "../words.ts";
+import { useAfterChat } from "./use-after-chat.ts";
 
 interface Props {
   conversation: Conversation;
@@ -13,13 +16,15 @@ interface Props {
 
 export function CloseDialog({ conversation, actions, onClose }: Props) {
   const { urgent_since, preview } = conversation;
+  const { wouldAsk } = useAfterChat(conversation);
+  const [ask, setAsk] = useState(true);
   return (
     <Confirm
       open
       onClose={onClose}
       title={`Close ${urgent_since ? "this urgent chat" : "this chat"} without an answer?`}
       action="Close anyway"
-      run={async () => actions.close(conversation)}
+      run={async () => actions.close(conversation, { ask })}
     >
       <p>
         <bdi>{nameOf(conversation)}</bdi>
@@ -33,6 +38,7 @@ export function CloseDialog({ conversation, actions, onClose }: Props) {
         )}
       </p>
       <p>They will read “This chat was ended”, and nobody is reminded of them any more.</p>
+      {wouldAsk && <Checkbox label="Ask “Did we help you?”" checked={ask} onChange={setAsk} />}
     </Confirm>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { useState } from "react";
+import { lazy, useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { firstName, nameOf } from "../../../conversations/name.ts";
@@ -10,6 +10,7 @@ import { sameCustomerQuery } from "../../../conversations/queries.ts";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
+import { Late, part } from "../../../ui/part.tsx";
 import { useWritten } from "../../notifications/number.ts";
 import { day } from "../time.ts";
 import { keeperOf, pageName, webAddress } from "../words.ts";
@@ -17,16 +18,23 @@ import styles from "./customer.module.css";
 import type { ChatProps } from "./dialogs.tsx";
 import { OnlineButton } from "./online-button.tsx";
 
+const KnownCustomer = lazy(part(() => import("./known-customer.tsx")));
+
 const EARLIER_SHOWN = 4;
 
 export function Customer(chat: ChatProps) {
   const { conversation, ask } = chat;
-  const { name, phone, phone_uri, email, email_uri, page_url, locale } = conversation;
+  const { name, phone, phone_uri, email, email_uri, page_url, locale, known_customer } = conversation;
   const written = useWritten();
   const page = webAddress(page_url);
   return (
     <div className={styles.customer}>
       <section>
+        {known_customer && (
+          <Late>
+            <KnownCustomer {...known_customer} />
+          </Late>
+        )}
         <Fact
           icon="phone"
           href={phone_uri}

@@ -8,6 +8,7 @@ import { ContactDialog } from "./contact-dialog.tsx";
 import { Customer } from "./customer.tsx";
 import { DeleteDialog } from "./delete-dialog.tsx";
 import { GiveDialog } from "./give-dialog.tsx";
+import { MailDialog } from "./mail-dialog.tsx";
 
 const DIALOGS = {
   block: BlockDialog,
@@ -15,6 +16,7 @@ const DIALOGS = {
   contact: ContactDialog,
   delete: DeleteDialog,
   give: GiveDialog,
+  mail: MailDialog,
 };
 
 export type Question = keyof typeof DIALOGS | "customer";

@@ -1,21 +1,25 @@
 /** One thing in the stream of a chat. Whatever people wrote is text. */
 import { useQuery } from "@tanstack/react-query";
-import { memo } from "react";
+import { lazy, memo } from "react";
 import type { Conversation, Message, Note } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import type { Thread } from "../../../live/thread.ts";
 import { Icon } from "../../../ui/icon.tsx";
+import { Late, part } from "../../../ui/part.tsx";
 import { useNow } from "../clock.ts";
 import { Files } from "../files/files.tsx";
 import { day, exactTime, time } from "../time.ts";
-import { changeOf, progressOf } from "../words.ts";
+import { progressOf } from "../words.ts";
+import { changeOf } from "./change.ts";
 import styles from "./entry.module.css";
 import { Linked } from "./linked.tsx";
 import { Notices } from "./notices.tsx";
 import type { Item } from "./stream.ts";
 import { Unsent } from "./unsent.tsx";
+
+const Afterwards = lazy(part(() => import("./afterwards.tsx")));
 
 interface Props {
   item: Item | undefined;
@@ -42,6 +46,13 @@ export const Entry = memo(function Entry({ item, isFollowed, conversation, threa
       return <Notices deliveries={item.deliveries} />;
     case "change":
       return <Change item={item} />;
+    case "rating":
+    case "transcript":
+      return (
+        <Late>
+          <Afterwards item={item} conversation={conversation} />
+        </Late>
+      );
     default:
       return null;
   }

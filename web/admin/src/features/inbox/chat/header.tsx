@@ -1,13 +1,13 @@
 /** Who the chat is with, where they are, and what can be done with it. */
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "@tanstack/react-router";
+import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useIsPhone, useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { buttonClass } from "../../../ui/button.tsx";
+import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ago } from "../../../ui/when.ts";
 import { routingQuery } from "../../duty/data.ts";
@@ -33,11 +33,7 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const name = <bdi>{nameOf(conversation)}</bdi>;
   return (
     <header className={styles.header}>
-      {isPhone && (
-        <Link to="/inbox" search={true} className={buttonClass("icon")} aria-label="Back to all chats">
-          <Icon name="back" />
-        </Link>
-      )}
+      {isPhone && <Back />}
       <div className={styles.who}>
         <h1 ref={heading} tabIndex={-1}>
           {useIsWide() ? (
@@ -72,6 +68,22 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   );
 }
 
+declare module "@tanstack/react-router" {
+  interface HistoryState {
+    isFromNumbers?: boolean;
+  }
+}
+
+function Back() {
+  if (useLocation({ select: ({ state }) => state.isFromNumbers }))
+    return <IconButton icon="back" label="Back to the list" onClick={() => history.back()} />;
+  return (
+    <Link to="/inbox" search={true} className={buttonClass("icon")} aria-label="Back to all chats">
+      <Icon name="back" />
+    </Link>
+  );
+}
+
 /** What matters most comes first, since a phone cuts off the rest. */
 function State({ conversation }: { conversation: Conversation }) {
   // Where the customer was when the network went says nothing any more.
@@ -89,6 +101,7 @@ function State({ conversation }: { conversation: Conversation }) {
   const keeper = assignee?.id === me.id ? null : keeperOf(conversation);
   const words = [
     keeper && `With ${keeper}`,
+    conversation.known_customer && "Logged in",
     groups?.find((group) => group.id === group_id)?.name,
     whereabouts({ ...conversation, visitor_online: conversation.visitor_online && !isCopy }, now),
     lookers && `${lookers} ${lookers.includes(" and ") ? "are" : "is"} looking too`,

@@ -2,9 +2,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
-import type { Conversation, Message, TimelineEntry } from "../../../api/types.ts";
+import type { Conversation, Message } from "../../../api/types.ts";
 import { nameOf } from "../../../conversations/name.ts";
-import { timelineQuery } from "../../../conversations/queries.ts";
 import { useEngine, useLive } from "../../../live/provider.tsx";
 import { before, shown, type Thread } from "../../../live/thread.ts";
 import { isWatched, onReturn } from "../../../ui/attention.ts";
@@ -15,9 +14,10 @@ import { spoken } from "../files/words.ts";
 import { Entry } from "./entry.tsx";
 import styles from "./messages.module.css";
 import { type Item, streamOf } from "./stream.ts";
+import { type Timeline, timelineQuery } from "./timeline.ts";
 import { useEndKept } from "./use-end-kept.ts";
 
-const NO_ENTRIES: readonly TimelineEntry[] = [];
+const NOTHING_YET: Timeline = { entries: [], transcripts: [] };
 const NEAR_END_PX = 90;
 /** Style sheets have no say in how a script scrolls. */
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
@@ -44,17 +44,17 @@ export function Messages({ conversation }: { conversation: Conversation }) {
 }
 
 function Stream({ conversation, thread }: { conversation: Conversation; thread: Thread }) {
-  const { id } = conversation;
+  const { id, rating } = conversation;
   const engine = useEngine();
   const outbox = useLive((state) => state.outbox);
-  const { data: entries = NO_ENTRIES } = useQuery(timelineQuery(id));
+  const { data: timeline = NOTHING_YET } = useQuery(timelineQuery(id));
   const messages = useMemo(() => shown(thread), [thread]);
   const hasOlder = before(thread) > 0;
   const isCut = useLive((state) => state.asOf !== null);
   const items = useMemo(() => {
     const pending = outbox.filter((one) => one.conversationId === id);
-    return streamOf({ messages, hasOlder, entries, pending });
-  }, [messages, hasOlder, entries, outbox, id]);
+    return streamOf({ messages, hasOlder, ...timeline, rating, pending });
+  }, [messages, hasOlder, timeline, rating, outbox, id]);
 
   const scroller = useRef<HTMLDivElement>(null);
   const virtual = useVirtualizer({

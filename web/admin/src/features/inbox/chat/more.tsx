@@ -9,6 +9,7 @@ import { useFollowUp } from "../follow-up.ts";
 import { inHours, time, tomorrowMorning } from "../time.ts";
 import { keeperOf } from "../words.ts";
 import type { ChatProps } from "./dialogs.tsx";
+import { useAfterChat } from "./use-after-chat.ts";
 
 export function More({
   conversation: chat,
@@ -20,6 +21,7 @@ export function More({
   const [isPhone, isWide] = [useIsPhone(), useIsWide()];
   const remind = useFollowUp(chat.id).set;
   const online = useOnlineEntry();
+  const { hasMail, wouldAsk } = useAfterChat(chat);
   const isOpen = chat.status !== "closed";
   const again = chat.blocked ? "Unblock" : "Reopen the chat";
   return (
@@ -35,6 +37,14 @@ export function More({
             run: closeOrReopen,
             ...online,
           },
+          // While the customer waits, closing asks first and offers this there.
+          wouldAsk &&
+            !chat.waiting_since && {
+              icon: "check",
+              label: "Close without “Did we help you?”",
+              run: () => actions.close(chat, { ask: false }),
+              ...online,
+            },
           !isWide && { icon: "person", label: "Customer, earlier chats", run: () => ask("customer") },
           isOpen &&
             !keeperOf(chat) && {
@@ -60,6 +70,7 @@ export function More({
           },
         ],
         [
+          hasMail && { icon: "mail", label: "Mail this chat…", run: () => ask("mail"), ...online },
           !chat.blocked && { icon: "stop", label: "Block…", run: () => ask("block"), ...online },
           { icon: "link", label: "Withdraw links in texts", run: () => actions.revokeLinks(chat), ...online },
           isAdmin && {

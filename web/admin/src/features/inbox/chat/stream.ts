@@ -1,9 +1,12 @@
 /** All that is shown of a chat in the order of time: messages, notes, who was told, who did what. Pure. */
-import type { Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
+import type { Conversation, Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
 import type { Pending } from "../../../live/state.ts";
+import type { Outgoing } from "../../connections/outgoing.ts";
 import { kindNamed } from "../../notifications/kinds.ts";
 import { isForCustomer } from "../../notifications/way.ts";
 import { sameDay } from "../time.ts";
+
+type Rating = NonNullable<Conversation["rating"]>;
 
 export type Item =
   | { kind: "day"; key: string; at: string }
@@ -12,6 +15,8 @@ export type Item =
   | { kind: "pending"; key: string; pending: Pending }
   | { kind: "note"; key: string; note: Note }
   | { kind: "notices"; key: string; deliveries: readonly Delivery[] }
+  | { kind: "rating"; key: string; rating: Rating }
+  | { kind: "transcript"; key: string; transcript: Outgoing }
   | { kind: "change"; key: string; at: string; actor: string; action: string; detail: unknown };
 
 interface Parts {
@@ -19,15 +24,22 @@ interface Parts {
   /** Whether there are earlier messages than these. */
   hasOlder: boolean;
   entries: readonly TimelineEntry[];
+  transcripts?: readonly Outgoing[];
+  rating?: Rating | undefined;
   pending: readonly Pending[];
 }
 
 const FOLLOWS_WITHIN_MS = 300_000;
 
-export function streamOf({ messages, hasOlder, entries, pending }: Parts): readonly Item[] {
+export function streamOf(parts: Parts): readonly Item[] {
+  const { messages, hasOlder, entries, transcripts = [], rating, pending } = parts;
   const items: Item[] = [];
   const from = hasOlder ? (messages[0]?.created_at ?? "") : "";
-  const others = grouped(entries.filter(({ at }) => !from || Date.parse(at) >= Date.parse(from)));
+  const isShown = ({ at }: { at: string }) => !from || Date.parse(at) >= Date.parse(from);
+  const others = [
+    ...grouped(entries.filter((entry) => isShown(entry) && !hasTranscript(entry, transcripts))),
+    ...afterwards(transcripts, rating).filter(isShown),
+  ].sort((one, other) => Date.parse(one.at) - Date.parse(other.at));
   let next = 0;
   // What is first now will not be when earlier messages are here: it keeps its place and gets no day of its own.
   let last = from ? { at: from } : null;
@@ -117,5 +129,22 @@ function grouped(entries: readonly TimelineEntry[]): readonly Placed[] {
       placed.push({ at, item: { kind: "notices", key, deliveries } });
     }
   }
-  return placed.sort((one, other) => Date.parse(one.at) - Date.parse(other.at));
+  return placed;
+}
+
+/** A mail's own line says more than the change, but is kept for only 30 days. Both have the same time. */
+function hasTranscript(entry: TimelineEntry, transcripts: readonly Outgoing[]): boolean {
+  if (entry.type !== "change" || entry.action !== "conversation.mail") return false;
+  return transcripts.some(({ created_at }) => Date.parse(created_at) === Date.parse(entry.at));
+}
+
+function afterwards(transcripts: readonly Outgoing[], rating: Rating | undefined): readonly Placed[] {
+  const placed = transcripts.map(
+    (transcript): Placed => ({
+      at: transcript.created_at,
+      item: { kind: "transcript", key: transcript.id, transcript },
+    }),
+  );
+  if (rating) placed.push({ at: rating.at, item: { kind: "rating", key: "rating", rating } });
+  return placed;
 }

@@ -98,7 +98,7 @@ function Since({ conversation, followUp }: { conversation: Conversation; followU
 }
 
 function Marks({ conversation }: { conversation: Conversation }) {
-  const { id, assignee, urgent_since, waiting_since, blocked } = conversation;
+  const { id, assignee, urgent_since, waiting_since, blocked, rating } = conversation;
   const me = useMe();
   const handOver = handedTo(me.id, conversation);
   const keeper = assignee?.id === me.id ? "You" : keeperOf(conversation)?.split(" ")[0];
@@ -117,6 +117,7 @@ function Marks({ conversation }: { conversation: Conversation }) {
         <Badge tone="notice">{waiting > 1 ? `${waiting} answers wait` : "1 answer waits"}</Badge>
       )}
       {(draft || hasFiles) && <Badge>Draft</Badge>}
+      {rating?.rating === "bad" && <Badge tone="notice">Not helped</Badge>}
       {blocked && <Badge>Blocked</Badge>}
       {handOver && <Badge tone="accent">{`From ${handOver.by.name.split(" ")[0]}`}</Badge>}
       {!handOver && waiting_since && keeper && (

@@ -1,0 +1,129 @@
+/** The section "After a chat". It has the page's save bar, so the other sections stand within its form. */
+import { useMutation } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { api, the } from "../../api/client.ts";
+import { Problem } from "../../api/problem.ts";
+import { queries } from "../../app/queries.ts";
+import { TextField } from "../../ui/field.tsx";
+import { ForTheServer } from "../../ui/fold.tsx";
+import { mailAddress, useForm } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { SaveBar } from "../../ui/save-bar.tsx";
+import { Section } from "../../ui/section.tsx";
+import { Switch } from "../../ui/switch.tsx";
+import { toastSaved } from "../../ui/toast.tsx";
+import { type AfterChat, afterChatQuery } from "./after-chat.ts";
+import { FailedMails } from "./failed-mails.tsx";
+import styles from "./page.module.css";
+
+const LABELS = {
+  ask_rating: "Ask “Did we help you?”",
+  review_url: "Link for reviews",
+  customer_transcripts: "Customers may have their chat mailed",
+  copies_to: "Mail every closed chat to",
+};
+
+type Name = keyof typeof LABELS;
+type Changes = Partial<Pick<AfterChat, Name>>;
+
+const NAMES = Object.keys(LABELS) as readonly Name[];
+
+/** Changes what is stored now, so that a colleague's other changes stay. */
+async function store(changes: Changes): Promise<{ after: AfterChat; undo: Changes }> {
+  const before = await the<AfterChat>(api.GET("/api/v1/after-chat"));
+  const after = await the<AfterChat>(api.PUT("/api/v1/after-chat", { body: { ...before, ...changes } }));
+  const undo = NAMES.filter((name) => name in changes).map((name) => [name, before[name] ?? null]);
+  return { after, undo: Object.fromEntries(undo) as Changes };
+}
+
+export function AfterChatForm({ stored, children }: { stored: AfterChat; children: ReactNode }) {
+  const [changes, setChanges] = useState<Changes>({});
+  const save = useMutation({ mutationFn: store });
+  const send = (sent: Changes): void => {
+    setChanges(sent);
+    save.mutate(sent, {
+      onSuccess: ({ after, undo }) => {
+        queries.setQueryData(afterChatQuery.queryKey, after);
+        // What was typed meanwhile stays.
+        setChanges((now) => (now === sent ? {} : now));
+        toastSaved(() => send(undo));
+      },
+    });
+  };
+  const change = (next: Changes) => {
+    if (save.error) save.reset();
+    setChanges(next);
+  };
+  const draft = { ...stored, ...changes };
+  const changed = NAMES.filter((name) => (draft[name] || null) !== (stored[name] || null));
+  const { form, errorOf, trouble } = useForm(
+    { review_url: undefined, copies_to: draft.copies_to?.trim() ? mailAddress(draft.copies_to) : undefined },
+    save.error,
+    () => changed.length > 0 && send(changes),
+  );
+  const isRace = Problem.is(save.error, "settings_changed");
+  const why = isRace ? "Somebody saved at the same moment. Save again." : trouble;
+
+  return (
+    <form className={styles.form} {...form}>
+      <Section title="After a chat" anchor="after-chat">
+        <div className={styles.stack}>
+          <Switch
+            label={LABELS.ask_rating}
+            hint="Once, when you close a chat that was answered. The customer gives a thumb, and may add words."
+            checked={draft.ask_rating}
+            onChange={(ask_rating) => change({ ...changes, ask_rating })}
+          />
+          <TextField
+            label={LABELS.review_url}
+            hint="Your page at Google or the like. It follows either thumb, as Google demands."
+            inputMode="url"
+            autoComplete="off"
+            value={draft.review_url ?? ""}
+            error={errorOf("review_url")}
+            onChange={({ target }) => change({ ...changes, review_url: target.value })}
+          />
+          {!stored.has_mail && <NoMail />}
+          <Switch
+            label={LABELS.customer_transcripts}
+            hint="From the chat window, once you have answered."
+            checked={draft.customer_transcripts}
+            disabled={!stored.has_mail && !stored.customer_transcripts}
+            onChange={(customer_transcripts) => change({ ...changes, customer_transcripts })}
+          />
+          <TextField
+            label={LABELS.copies_to}
+            hint="For your office or your customer list. Notes and files are never in it."
+            inputMode="email"
+            autoComplete="off"
+            disabled={!stored.has_mail && !stored.copies_to}
+            value={draft.copies_to ?? ""}
+            error={errorOf("copies_to")}
+            onChange={({ target }) => change({ ...changes, copies_to: target.value })}
+          />
+          <FailedMails />
+        </div>
+      </Section>
+      {children}
+      <SaveBar
+        changed={changed.map((name) => LABELS[name])}
+        fault={errorOf("review_url") ?? errorOf("copies_to")}
+        saving={save.isPending}
+        onUndo={() => change({})}
+        trouble={why && <Notice kind="bad">{why}</Notice>}
+      />
+    </form>
+  );
+}
+
+function NoMail() {
+  return (
+    <div>
+      <Notice>Chats cannot be mailed yet. Ask whoever runs the server to set up mail.</Notice>
+      <ForTheServer>
+        Set MAIL_URL and MAIL_FROM, with three services also for admin-api, and restart. docs/mail.md has the
+        steps.
+      </ForTheServer>
+    </div>
+  );
+}

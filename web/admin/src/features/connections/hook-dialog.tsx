@@ -1,0 +1,82 @@
+/** Adds a webhook, or changes its address and what it is told. */
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import { api, the } from "../../api/client.ts";
+import { Problem } from "../../api/problem.ts";
+import { Button } from "../../ui/button.tsx";
+import { Checkbox, Checkboxes } from "../../ui/checkbox.tsx";
+import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { needed, useForm } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import styles from "./page.module.css";
+import { type Hook, type HookEvent, readHooksAgain } from "./queries.ts";
+import { EVENT_NAMES, EVENTS } from "./words.ts";
+
+interface Props {
+  /** Absent for a new one. */
+  hook?: Hook;
+  onSaved?: (hook: Hook) => void;
+  onClose: () => void;
+}
+
+export function HookDialog({ hook, onSaved, onClose }: Props) {
+  const [url, setUrl] = useState(hook?.url ?? "");
+  const [events, setEvents] = useState<HookEvent[]>(hook?.events ?? ["chat.started", "chat.closed"]);
+  const save = useMutation({
+    mutationFn: () => {
+      const body = { url: url.trim(), events };
+      if (!hook) return the<Hook>(api.POST("/api/v1/hooks", { body }));
+      return the<Hook>(api.PATCH("/api/v1/hooks/{id}", { params: { path: { id: hook.id } }, body }));
+    },
+    onSuccess: async (saved) => {
+      await readHooksAgain();
+      onSaved?.(saved);
+      onClose();
+    },
+  });
+  const faults = {
+    url: needed(url, "Enter the address that the other program gave you."),
+    events: events.length === 0 ? "Choose at least one." : undefined,
+  };
+  const { form, errorOf, trouble } = useForm(faults, save.error, () => save.mutate());
+  const isGone = Problem.is(save.error, "hook_not_found");
+  const isListed = Problem.is(save.error, "hook_exists");
+  return (
+    <Dialog open onOpenChange={onClose} title={hook ? "Change the webhook" : "Add a webhook"}>
+      <form className={styles.stack} {...form}>
+        <TextField
+          label="Address"
+          hint="It begins with https://. Slack, Discord and Google Chat get one sentence, any other the whole chat."
+          inputMode="url"
+          required
+          autoComplete="off"
+          spellCheck={false}
+          value={url}
+          error={errorOf("url") ?? (isListed ? trouble : undefined)}
+          onChange={({ target }) => setUrl(target.value)}
+        />
+        <Checkboxes label="What to tell of" error={errorOf("events")}>
+          {EVENT_NAMES.map((event) => (
+            <Checkbox
+              key={event}
+              label={EVENTS[event].name}
+              hint={EVENTS[event].hint}
+              checked={events.includes(event)}
+              onChange={(on) => setEvents(on ? [...events, event] : events.filter((one) => one !== event))}
+            />
+          ))}
+        </Checkboxes>
+        {trouble && !isListed && (
+          <Notice kind="bad">{isGone ? "Somebody has removed it meanwhile. Add it anew." : trouble}</Notice>
+        )}
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button look="primary" type="submit" busy={save.isPending}>
+            {hook ? "Save" : "Add"}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,44 @@
+/** The programs that are told of chats. */
+import { useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { Section } from "../../ui/section.tsx";
+import { HookDialog } from "./hook-dialog.tsx";
+import { HookRow } from "./hook-row.tsx";
+import type { Hook } from "./queries.ts";
+
+export function Hooks({ hooks }: { hooks: readonly Hook[] }) {
+  const [isAdding, setAdding] = useState(false);
+  /** The one whose address and secret are shown. */
+  const [shown, setShown] = useState<string | null>(null);
+  return (
+    <Section
+      title="Other programs"
+      anchor="webhooks"
+      text="Tell Slack, Zapier or your own program of chats, by a webhook."
+      actions={
+        <Button look="quiet" onClick={() => setAdding(true)}>
+          Add a webhook
+        </Button>
+      }
+    >
+      {hooks.length > 0 && (
+        <ul className="lines">
+          {hooks.map((hook) => (
+            <HookRow
+              key={hook.id}
+              hook={hook}
+              isShown={shown === hook.id}
+              onShow={(show) => setShown(show ? hook.id : null)}
+            />
+          ))}
+        </ul>
+      )}
+      {isAdding && (
+        <HookDialog
+          onSaved={({ id, sentence_only }) => setShown(sentence_only ? null : id)}
+          onClose={() => setAdding(false)}
+        />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,85 @@
+/** The secret with which the company's website vouches for customers who are logged in there. */
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import { api, the } from "../../api/client.ts";
+import { Problem } from "../../api/problem.ts";
+import { queries } from "../../app/queries.ts";
+import { Button } from "../../ui/button.tsx";
+import { Confirm } from "../../ui/confirm.tsx";
+import { CopyBox } from "../../ui/copy.tsx";
+import { Fold } from "../../ui/fold.tsx";
+import { Section } from "../../ui/section.tsx";
+import { toastError } from "../../ui/toast.tsx";
+import styles from "./page.module.css";
+import { type Identity, identityQuery } from "./queries.ts";
+import { Secret } from "./secret.tsx";
+
+const EXAMPLE = `// On your server
+const claims = { sub: String(user.id), name: user.name, email: user.email };
+const token = jwt.sign(claims, secret, { expiresIn: "12h" });
+
+// In your page
+deskbell.identify({ token });`;
+
+async function change(call: Promise<{ data?: Identity }>): Promise<void> {
+  try {
+    queries.setQueryData(identityQuery.queryKey, await the(call));
+  } catch (error) {
+    if (!Problem.is(error, "settings_changed")) throw error;
+    await queries.invalidateQueries({ queryKey: identityQuery.queryKey });
+    throw new Error("Somebody changed the secret at the same moment. Look at it before you try again.");
+  }
+}
+
+const renew = () => change(api.POST("/api/v1/identity"));
+const remove = () => change(api.DELETE("/api/v1/identity"));
+
+export function KnownCustomers({ identity: { secret, old_secret_until } }: { identity: Identity }) {
+  const [isShown, setShown] = useState(false);
+  const [isAsked, setAsked] = useState(false);
+  const make = useMutation({
+    mutationFn: renew,
+    onSuccess: () => setShown(true),
+    onError: (error) => toastError("No secret was made", error),
+  });
+  const next = isShown ? "Hide the secret" : "Show the secret";
+  return (
+    <Section
+      title="Customers who are logged in"
+      anchor="known-customers"
+      text="If customers log in on your website, it can vouch for them. Their chat then says so."
+    >
+      <div className={styles.buttons}>
+        <Button small busy={make.isPending} onClick={() => (secret ? setShown(!isShown) : make.mutate())}>
+          {secret ? next : "Make a secret"}
+        </Button>
+        {secret && (
+          <Button small look="grey" onClick={() => setAsked(true)}>
+            Remove the secret
+          </Button>
+        )}
+      </div>
+      {secret && isShown && (
+        <Secret
+          secret={secret}
+          oldUntil={old_secret_until}
+          purpose="Keep it on your server, never in a web page."
+          renew={renew}
+        />
+      )}
+      <Fold title="An example">
+        <p>Sign a JWT with HS256. It needs “sub”, your id for the customer, and an “exp” within 24 hours.</p>
+        <CopyBox text={EXAMPLE} what="the example" />
+      </Fold>
+      <Confirm
+        open={isAsked}
+        onClose={() => setAsked(false)}
+        title="Remove the secret?"
+        action="Remove"
+        run={remove}
+      >
+        From now on no new chat says “Logged in on your website”. Customers can chat as before.
+      </Confirm>
+    </Section>
+  );
+}

@@ -1,0 +1,72 @@
+/** What leaves the house and what other programs bring. The owner's things come first, then the programmer's. */
+import { useQuery } from "@tanstack/react-query";
+import { Link, useLocation } from "@tanstack/react-router";
+import { useEffect } from "react";
+import { useMe } from "../../app/session.ts";
+import { Button } from "../../ui/button.tsx";
+import { Empty } from "../../ui/empty.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { PageHeader } from "../../ui/page-header.tsx";
+import { Spinner } from "../../ui/spinner.tsx";
+import { afterChatQuery } from "./after-chat.ts";
+import { AfterChatForm } from "./after-chat-form.tsx";
+import { Downloads } from "./downloads.tsx";
+import { Hooks } from "./hooks.tsx";
+import { KnownCustomers } from "./known-customers.tsx";
+import styles from "./page.module.css";
+import { hooksQuery, identityQuery, tokensQuery } from "./queries.ts";
+import { Tokens } from "./tokens.tsx";
+
+export function ConnectionsPage() {
+  if (useMe().role !== "admin")
+    return (
+      <main className="centred">
+        <Empty title="This needs an administrator" level={1}>
+          <p>Ask one of them to change the connections.</p>
+          <Link to="/team">See who they are</Link>
+        </Empty>
+      </main>
+    );
+  return (
+    <main className="page">
+      <PageHeader title="Connections" text="Ratings, mailed chats, downloads and other programs." />
+      <Sections />
+    </main>
+  );
+}
+
+function Sections() {
+  const afterChat = useQuery({ ...afterChatQuery, staleTime: 0 });
+  const hooks = useQuery(hooksQuery);
+  const tokens = useQuery(tokensQuery);
+  const identity = useQuery(identityQuery);
+  const all = [afterChat, hooks, tokens, identity];
+  useAnchor(all.every(({ data }) => data !== undefined));
+  if (afterChat.data && hooks.data && tokens.data && identity.data)
+    return (
+      <AfterChatForm stored={afterChat.data}>
+        <Downloads />
+        <Hooks hooks={hooks.data} />
+        <Tokens tokens={tokens.data} />
+        <KnownCustomers identity={identity.data} />
+      </AfterChatForm>
+    );
+  const error = all.find((one) => one.error)?.error;
+  if (!error) return <Spinner label="The connections are being read" />;
+  return (
+    <div className={styles.stack}>
+      <Notice kind="bad">{error.message}</Notice>
+      <div className={styles.buttons}>
+        <Button onClick={() => void Promise.all(all.map((one) => one.refetch()))}>Try again</Button>
+      </div>
+    </div>
+  );
+}
+
+/** The router looks for what is behind `#` before the sections are there. */
+function useAnchor(isDrawn: boolean): void {
+  const { hash } = useLocation();
+  useEffect(() => {
+    if (isDrawn && hash) document.getElementById(hash)?.scrollIntoView();
+  }, [isDrawn, hash]);
+}

@@ -1,0 +1,21 @@
+/** Sends a call of a webhook or a mailed chat once more. */
+import { useMutation } from "@tanstack/react-query";
+import { api } from "../../api/client.ts";
+import { Button } from "../../ui/button.tsx";
+import { toast, toastError } from "../../ui/toast.tsx";
+import { readLogsAgain } from "./queries.ts";
+
+export function SendAgain({ id, what }: { id: string; what: string }) {
+  const again = useMutation({
+    // The answer has no body.
+    mutationFn: () => api.POST("/api/v1/outgoing/{id}/again", { params: { path: { id } }, parseAs: "text" }),
+    onSuccess: () => toast({ title: "It is on its way" }),
+    onError: (error) => toastError("It was not sent again", error),
+    onSettled: readLogsAgain,
+  });
+  return (
+    <Button look="quiet" busy={again.isPending} onClick={() => again.mutate()}>
+      Send again <span className="unseen">{what}</span>
+    </Button>
+  );
+}

@@ -1,0 +1,95 @@
+/** Makes a token, and shows it the only time that it can be read. */
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import { api, the } from "../../api/client.ts";
+import { Button } from "../../ui/button.tsx";
+import { Choice } from "../../ui/choice.tsx";
+import { CopyBox } from "../../ui/copy.tsx";
+import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { needed, useForm } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import styles from "./page.module.css";
+import { readTokensAgain, type Token } from "./queries.ts";
+
+const ROLES = [
+  { id: "agent", label: "Agent", hint: "Reads and answers chats, in your name." },
+  {
+    id: "admin",
+    label: "Administrator",
+    hint: "Also changes settings and who is texted, and downloads everything. Not logins, tokens or webhooks.",
+  },
+] as const;
+
+const DAYS = [
+  { id: "30", label: "30 days" },
+  { id: "365", label: "1 year" },
+  { id: "1095", label: "3 years" },
+];
+
+export function TokenDialog({ onClose }: { onClose: () => void }) {
+  const [name, setName] = useState("");
+  const [role, setRole] = useState<Token["role"]>("agent");
+  const [days, setDays] = useState("365");
+  const make = useMutation({
+    mutationFn: () => the(api.POST("/api/v1/tokens", { body: { name, role, days: Number(days) } })),
+    onSuccess: () => void readTokensAgain(),
+    gcTime: 0,
+  });
+  const faults = { name: needed(name, "Say which program it is for.") };
+  const { form, errorOf, trouble } = useForm(faults, make.error, () => make.mutate());
+  const token = make.data?.token;
+  return (
+    <Dialog
+      open
+      sticky={token !== undefined || make.isPending}
+      onOpenChange={onClose}
+      title={token ? "The token" : "Make a token"}
+    >
+      {token ? (
+        <Made token={token} onDone={onClose} />
+      ) : (
+        <form className={styles.stack} {...form}>
+          <TextField
+            label="Name"
+            hint="Which program it is for, such as “Our website”."
+            required
+            maxLength={60}
+            autoComplete="off"
+            value={name}
+            error={errorOf("name")}
+            onChange={({ target }) => setName(target.value)}
+          />
+          <Choice label="Role" look="cards" options={ROLES} value={role} onChange={(id) => setRole(id)} />
+          <Choice label="Ends after" options={DAYS} value={days} onChange={(id) => setDays(id)} />
+          {trouble && <Notice kind="bad">{trouble}</Notice>}
+          <DialogActions>
+            <Button onClick={onClose}>Cancel</Button>
+            <Button look="primary" type="submit" busy={make.isPending}>
+              Make the token
+            </Button>
+          </DialogActions>
+        </form>
+      )}
+    </Dialog>
+  );
+}
+
+function Made({ token, onDone }: { token: string; onDone: () => void }) {
+  const address = `${location.origin}/api/v1/conversations?needs_answer=true`;
+  return (
+    <>
+      <p>
+        <b>It is shown only now.</b> Keep it on your server, never in a web page.
+      </p>
+      <CopyBox text={token} what="the token" />
+      <p>To try it, list the chats that wait:</p>
+      <CopyBox text={`curl -H "Authorization: Bearer ${token}" "${address}"`} what="the command" />
+      <DialogActions>
+        <Button look="primary" onClick={onDone}>
+          Done
+        </Button>
+      </DialogActions>
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+/** Who did what: "Luis Ortega took the chat". */
+import { fileIn } from "../words.ts";
+
+export function changeOf(
+  action: string,
+  actor: string,
+  detail: unknown,
+  names: ReadonlyMap<string, string>,
+): string {
+  const who = names.get(actor) ?? actor;
+  const to = (detail as { to?: unknown } | null)?.to;
+  const whom = typeof to === "string" ? (names.get(to) ?? to) : null;
+  switch (action) {
+    case "link.open":
+      return `${who} opened the chat`;
+    case "link.renew":
+      return `${who} asked for a new link`;
+    case "conversation.claim":
+      return `${who} took the chat`;
+    case "conversation.take_up":
+      return `${who} looks after it`;
+    case "conversation.assign":
+      if (!whom) return `${who} gave the chat back`;
+      return whom === who ? `${who} took the chat` : `${who} gave the chat to ${whom}`;
+    case "conversation.pass_on":
+      return `${who} passed the chat on to ${(detail as { group: string }).group}`;
+    case "conversation.end_wait":
+      return `${who}: no answer needed`;
+    case "conversation.send_now":
+      return `${who} sent the text without waiting for the morning`;
+    case "conversation.edit_contact":
+      return `${who} changed the customer's details`;
+    case "conversation.close":
+      return `${who} closed the chat`;
+    case "conversation.block":
+      return `${who} blocked the chat`;
+    case "number.block":
+      return `${who} blocked the number`;
+    case "number.unblock":
+      return `${who} unblocked the number`;
+    case "conversation.reopen":
+      return `${who} reopened the chat`;
+    case "conversation.remove_file":
+      return `${who} removed ${fileIn(detail)}`;
+    case "conversation.mail":
+      return `${who} mailed the chat to ${whom}`;
+    case "conversation.revoke_links":
+      return `${who} withdrew the links to the chat`;
+    default:
+      return `${who}: ${action.replace(/^conversation\./, "").replaceAll("_", " ")}`;
+  }
+}

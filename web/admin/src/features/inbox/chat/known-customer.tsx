@@ -1,0 +1,19 @@
+/** Whom the company's website has vouched for. Name and id are the website's, whatever the customer typed. */
+import type { Conversation } from "../../../api/types.ts";
+import { Icon } from "../../../ui/icon.tsx";
+import styles from "./customer.module.css";
+
+export default function KnownCustomer({ id, name }: NonNullable<Conversation["known_customer"]>) {
+  return (
+    <p className={styles.fact}>
+      <Icon name="check" />
+      <span>
+        Logged in on your website
+        <small>
+          <bdi>{name}</bdi>
+          {name && " · "}id <bdi>{id}</bdi>
+        </small>
+      </span>
+    </p>
+  );
+}

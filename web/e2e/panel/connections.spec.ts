@@ -1,0 +1,130 @@
+/** The page Connections, and what it brings into a chat. */
+import { connectionsOf } from "../fake/admin/connections.ts";
+import { ago } from "../fake/admin/desk.ts";
+import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
+import { customerOf, more } from "./live-chat.ts";
+
+test("an owner switches the question on, and sends a mail again that failed", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const all = connectionsOf(desk);
+  all.afterChat.has_mail = true;
+  const conversation_id = desk.begins("Ada", "Hello").id;
+  const mail = all.plan({ event: "transcript.setting", conversation_id, address: "office@harbor.example" });
+  all.settle({ last_error: "The mail server has refused it." });
+  await page.goto(`${server.url}/connections`);
+  await page.getByRole("switch", { name: "Did we help you?" }).click();
+  const copies = page.getByLabel("Mail every closed chat to");
+  await copies.fill("office");
+  await copies.press("Enter");
+  await expect(copies).toHaveAccessibleDescription(/Enter an address such as/);
+  await copies.fill("office@harbor.example");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
+  expect(all.afterChat).toMatchObject({ ask_rating: true, copies_to: "office@harbor.example" });
+
+  const failed = page.getByRole("list", { name: "Not mailed" });
+  await expect(failed).toContainText("The mail server has refused it.");
+  await failed.getByRole("button", { name: "Send again" }).click();
+  await expect(failed).toBeHidden();
+  expect(mail.state).toBe("waiting");
+  const json = page.getByRole("link", { name: "Chats as JSON" });
+  await expect(json).toHaveAttribute("href", /\/api\/v1\/export\/chats\?.*format=json/);
+});
+
+test("a webhook is added, tested, switched off and removed", async ({ page, server, desk }) => {
+  const all = connectionsOf(desk);
+  await page.goto(`${server.url}/connections`);
+  await page.getByRole("button", { name: "Add a webhook" }).click();
+  const address = page.getByRole("dialog").getByLabel("Address");
+  await address.fill("http://hooks.slack.com/services/hush");
+  await address.press("Enter");
+  await expect(address).toHaveAccessibleDescription(/must begin with https/);
+  await address.fill("https://hooks.slack.com/services/hush");
+  await address.press("Enter");
+  const hook = page.getByRole("group", { name: "hooks.slack.com" });
+  await expect(hook).not.toContainText("hush");
+  await hook.getByRole("button", { name: "Show the address" }).click();
+  await expect(hook).toContainText("/services/hush");
+  await expect(hook).not.toContainText("whsec_");
+
+  await hook.getByRole("button", { name: "Send a test" }).click();
+  await expect(hook).toContainText("The test is on its way");
+  all.settle({ last_status: 500, last_error: "It answered 500. Its own log says why." });
+  await expect(hook).toContainText("The test failed. It answered 500.");
+  await hook.getByText("Log", { exact: true }).click();
+  await expectAccessible(page);
+  await hook.getByRole("button", { name: "Send again" }).click();
+  await expect(hook).toContainText("Test → on its way");
+  all.settle({ last_status: 200 });
+  await expect(hook).toContainText("Test → 200 in 0.3 s");
+  // Nothing is on its way, and the open log still looks for new calls.
+  await page.waitForRequest(/outgoing\?hook=/);
+
+  await hook.getByRole("button", { name: "Change hooks.slack.com" }).click();
+  await page.getByRole("menuitem", { name: "Switch off" }).click();
+  await expect(hook).toContainText("Somebody switched it off.");
+  await expect(page.getByRole("menu")).toBeHidden();
+  await hook.getByRole("button", { name: "Change hooks.slack.com" }).click();
+  await page.getByRole("menuitem", { name: "Remove…" }).click();
+  await page.getByRole("button", { name: "Remove", exact: true }).click();
+  await expect.poll(() => all.hooks).toEqual([]);
+  await expect(hook).toBeHidden();
+});
+
+test("a programmer gets a token once, and a secret for the website", async ({ page, server, desk }) => {
+  desk.present = false;
+  await page.goto(`${server.url}/connections`);
+  await page.getByRole("button", { name: "Make a token" }).click();
+  await page.getByRole("dialog").getByLabel("Name", { exact: true }).fill("Our website");
+  await page.keyboard.press("Enter");
+  await page.getByLabel("Your password", { exact: true }).fill(desk.password);
+  await page.keyboard.press("Enter");
+  const made = page.getByRole("dialog", { name: "The token" });
+  await expect(made).toContainText('curl -H "Authorization: Bearer deskbell_');
+  await made.getByRole("button", { name: "Done" }).click();
+  const tokens = page.getByRole("region", { name: "Your own programs" });
+  await expect(tokens).toContainText("Agent · made by Dana Whitfield · not used yet");
+  await expect(page.locator("body")).not.toContainText("deskbell_");
+
+  await page.getByRole("button", { name: "Make a secret" }).click();
+  await expect(page.getByRole("button", { name: "Copy the secret" })).toBeVisible();
+  await expect(page.locator("#known-customers")).toContainText(String(connectionsOf(desk).identity.secret));
+});
+
+test("an agent mails a chat, closes it without the question, and sees a rating", async ({
+  page,
+  server,
+  desk,
+}) => {
+  desk.me.role = "agent";
+  const all = connectionsOf(desk);
+  Object.assign(all.afterChat, { has_mail: true, ask_rating: true });
+  const known_customer = { id: "c-17", name: "Ada Example" };
+  const { id } = desk.begins("Ada", "Hello", { email: "ada@example.com", known_customer, minutesAgo: 5 });
+  desk.agentSays(id, "On my way.", desk.me);
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(customerOf(page)).toContainText("Logged in on your websiteAda Example · id c-17");
+
+  await more(page, "Mail this chat…");
+  await page.getByRole("dialog", { name: "Mail this chat" }).getByRole("button", { name: "Send" }).click();
+  const log = page.getByRole("log");
+  await expect(log).toContainText("Mail of this chat to ada@example.com, on its way");
+  all.settle();
+  await expect(log).toContainText("Mail of this chat to ada@example.com, sent");
+  await expect(log).not.toContainText("mailed the chat");
+  all.plan({ event: "transcript.customer", conversation_id: id, address: "home@example.com" });
+  all.settle();
+  desk.change(id, {});
+  await expect(log).toContainText("Mail of this chat to home@example.com at the customer’s wish");
+
+  desk.change(id, { rating: { rating: "bad", words: "Too late", at: ago(0) } });
+  await expect(log).toContainText("Ada says we did not help: Too late");
+  await expect(page.getByRole("link", { name: "Not helped" })).toBeVisible();
+
+  await more(page, "Close without");
+  await expect(chatOf(page).getByRole("button", { name: "Reopen", exact: true })).toBeVisible();
+  expect(desk.find(id).was_asked).toBeUndefined();
+});
