@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-cargo build --release --bin chat-api --bin sms-notifier --bin admin-api --bin deskbell-bench --bin websocket-echo \
-  --package deskbell-chat-api --package deskbell-sms-notifier --package deskbell-admin-api --package deskbell-bench
+cargo build --release --bin chat-api --bin sms-notifier --bin admin-api --bin deskbell-bench --bin websocket-echo --bin deskbell \
+  --package deskbell --package deskbell-chat-api --package deskbell-sms-notifier --package deskbell-admin-api --package deskbell-bench
 
 peer=()
 if [ -n "${SEED_STACK:-}" ]; then

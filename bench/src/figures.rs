@@ -68,3 +68,7 @@ pub static INBOX_DEEP: Figure = figure("inbox, half-way down, large : small", "Ã
 pub static HISTORY_MS: Figure = figure("history, last page, large", "ms", Bar::None);
 pub static INBOX_MS: Figure = figure("inbox, first page, large", "ms", Bar::None);
 pub static WRITES_RATIO: Figure = figure("durable messages, large : small", "Ã—", Bar::None);
+pub static MONTH_POSTGRES: Figure = figure("Numbers of 30 days, PostgreSQL", "ms", Bar::AtMost(200.0));
+pub static YEAR_POSTGRES: Figure = figure("Numbers of a year, PostgreSQL", "ms", Bar::AtMost(1_500.0));
+pub static MONTH_SQLITE: Figure = figure("Numbers of 30 days, SQLite", "ms", Bar::AtMost(200.0));
+pub static YEAR_SQLITE: Figure = figure("Numbers of a year, SQLite", "ms", Bar::AtMost(1_500.0));

@@ -4,6 +4,7 @@ mod broadcast;
 mod drain;
 mod idle;
 mod ingest;
+mod numbers;
 mod pages;
 mod photos;
 mod sms;
@@ -54,11 +55,13 @@ pub enum Scenario {
     Start,
     /// Pages of a small and of a large database.
     Pages,
+    /// The page Numbers, with a year of chats.
+    Numbers,
 }
 
 impl Scenario {
     /// In report order.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Ingest,
         Self::Acknowledge,
         Self::Sms,
@@ -71,19 +74,20 @@ impl Scenario {
         Self::Across,
         Self::Start,
         Self::Pages,
+        Self::Numbers,
     ];
 
     /// Runs per stack.
     pub const fn turns(self, bench: &Bench) -> usize {
         match self {
-            // This scenario alternates between its two databases itself.
-            Self::Pages => 1,
+            // These fill their databases once, and repeat their reads themselves.
+            Self::Pages | Self::Numbers => 1,
             _ => bench.options.runs,
         }
     }
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
-        stack.is_ours() || !matches!(self, Self::Photos | Self::Sockets | Self::Pages)
+        stack.is_ours() || !matches!(self, Self::Photos | Self::Sockets | Self::Pages | Self::Numbers)
     }
 
     pub async fn run(self, bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
@@ -100,6 +104,7 @@ impl Scenario {
             Self::Across => across::run(bench, stack).await,
             Self::Start => start::run(bench, stack).await,
             Self::Pages => pages::run(bench, stack).await,
+            Self::Numbers => numbers::run(bench, stack).await,
         }
     }
 }

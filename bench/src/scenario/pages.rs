@@ -1,7 +1,7 @@
 //! Reads the same pages from a small and a large database: reads must not slow down as chats accumulate.
 
 mod fill;
-mod reader;
+pub(super) mod reader;
 
 use anyhow::{Context as _, Result};
 

@@ -69,6 +69,20 @@ impl Deskbell {
         launch
     }
 
+    /// All three in one process.
+    pub fn on_sqlite(&self, site: &Site, url: &str) -> Launch {
+        let mut launch = self.launch(site, "deskbell", "ADMIN_API_BIND");
+        let others = ["CHAT_API_BIND", "SMS_NOTIFIER_BIND"].map(|bind| (bind, free_address().to_string()));
+        launch
+            .command
+            .env("DATABASE_URL", url)
+            .env("AMQP_URL", "memory:")
+            .env("DESKBELL__BACKUP__DAYS", "0")
+            .envs(others);
+        launch.command.env("ADMIN_EMAIL", ADMIN_EMAIL).env("ADMIN_PASSWORD", ADMIN_PASSWORD);
+        launch
+    }
+
     fn launch(&self, site: &Site, name: &'static str, bind: &str) -> Launch {
         let address = free_address();
         let mut command = Command::new(self.folder.join(name));

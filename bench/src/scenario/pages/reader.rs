@@ -117,7 +117,7 @@ impl Reader {
 }
 
 /// Returns the session cookie.
-async fn log_in(admin: &mut (Service, Connection)) -> Result<String> {
+pub(in crate::scenario) async fn log_in(admin: &mut (Service, Connection)) -> Result<String> {
     let json = format!(r#"{{"email":"{ADMIN_EMAIL}","password":"{ADMIN_PASSWORD}"}}"#);
     let request = post_json("/api/v1/session", admin.0.address, &json);
     let answer = admin.1.exchange(request.as_bytes()).await?;
