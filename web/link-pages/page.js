@@ -91,7 +91,8 @@ function show(page) {
     const fresh = page.getElementById(id);
     if (!fresh || fresh.outerHTML === before) continue;
     served.set(id, fresh.outerHTML);
-    document.getElementById(id)?.replaceWith(fresh);
+    // Chromium fails to load audio in an inert document and doesn't retry when it is moved, so insert a copy.
+    document.getElementById(id)?.replaceWith(document.importNode(fresh, true));
   }
   for (const { id } of unfolded) document.getElementById(id)?.setAttribute("open", "");
   // What is being played goes on.
