@@ -1,6 +1,8 @@
 /** Web Push without a push service: a stand-in for subscribing, and the panel's real worker driven by hand. */
+
 import { createECDH, randomBytes } from "node:crypto";
 import type { BrowserContext, Page, Worker } from "@playwright/test";
+import { NOTIFICATION_LOCK } from "../admin/src/worker/notification-lock.ts";
 
 export interface StandIn {
   /** Each new subscription is at this address with `/1`, `/2`… behind it. */
@@ -81,8 +83,9 @@ export async function workerOf(page: Page): Promise<Worker> {
 }
 
 export function shownAlerts(page: Page) {
-  return page.evaluate(async () => {
-    const all = await (await navigator.serviceWorker.ready).getNotifications();
+  return page.evaluate(async (lock) => {
+    const registration = await navigator.serviceWorker.ready;
+    const all = await navigator.locks.request(lock, () => registration.getNotifications());
     return all.map((one) => {
       const { title, body, tag, renotify, actions } = one as Notification & {
         renotify: boolean;
@@ -90,7 +93,7 @@ export function shownAlerts(page: Page) {
       };
       return { title, body, tag, renotify, buttons: actions.map((action) => action.title) };
     });
-  });
+  }, NOTIFICATION_LOCK);
 }
 
 /** Taps the alert with this tag, or its button `take` or `answer`, and waits until the worker is done. */

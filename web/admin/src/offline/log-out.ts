@@ -1,10 +1,12 @@
 /** Logging out leaves nothing of any chat in the browser, also not of colleagues whose sessions ran out here. */
+
 import { api } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
 import { Kept } from "../app/kept.ts";
 import { queries } from "../app/queries.ts";
 import { draftStores } from "../features/inbox/drafts.ts";
 import { fileDatabase, fileStores } from "../live/kept-files.ts";
+import { withNotificationLock } from "../worker/notification-lock.ts";
 import { forgetCopy } from "./copy.ts";
 import { clear } from "./database.ts";
 
@@ -39,7 +41,8 @@ async function forgetEverything(): Promise<void> {
 
 async function closeAlerts(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
-  for (const alert of (await registration?.getNotifications()) ?? []) alert.close();
+  if (!registration) return;
+  for (const alert of await withNotificationLock(() => registration.getNotifications())) alert.close();
 }
 
 function deleteBytes(userId: string): Promise<unknown> {

@@ -1,9 +1,11 @@
 /** Sends the answers that wait while no page does, when the browser says that there is a network. */
+
 import { Problem } from "../api/problem.ts";
 import { SEND_LOCK } from "../live/state.ts";
 import { clear, rowsOf, transact, type Unsent } from "../offline/database.ts";
 import { sendChecked } from "../offline/send.ts";
 import { toldOf } from "../offline/words.ts";
+import { withNotificationLock } from "./notification-lock.ts";
 import { ICON, type Target } from "./push.ts";
 
 const worker = globalThis as unknown as ServiceWorkerGlobalScope;
@@ -48,5 +50,7 @@ async function askToLogIn(answer: Unsent): Promise<void> {
 async function alert({ conversationId: id }: Unsent, body: string): Promise<void> {
   const data: Target = { path: `/inbox/${id}`, chat: id };
   const options = { body, tag: `answer-${id}`, icon: ICON, data };
-  await worker.registration.showNotification("Your answer is not sent", options).catch(() => undefined);
+  await withNotificationLock(() =>
+    worker.registration.showNotification("Your answer is not sent", options),
+  ).catch(() => undefined);
 }

@@ -1,4 +1,5 @@
 /** What a tap on an alert, or on one of its buttons, does. */
+import { withNotificationLock } from "./notification-lock.ts";
 import type { Target } from "./push.ts";
 import { ask } from "./server.ts";
 import { afterTake, type Claimed } from "./taken.ts";
@@ -10,7 +11,7 @@ export async function clicked({ notification, action }: NotificationEvent): Prom
   const { path = "/inbox", chat, takeAgain } = (notification.data ?? {}) as Partial<Target>;
   if (chat && (action === "take" || takeAgain)) {
     const { title, options } = afterTake(notification.title, chat, await claim(chat));
-    return worker.registration.showNotification(title, options);
+    return withNotificationLock(() => worker.registration.showNotification(title, options));
   }
   notification.close();
   await open(action === "answer" ? `${path}#answer` : path);

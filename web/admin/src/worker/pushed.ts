@@ -1,4 +1,5 @@
 /** What the worker does when the push service calls. */
+import { withNotificationLock } from "./notification-lock.ts";
 import { readPush, receiptOf } from "./push.ts";
 import { ask } from "./server.ts";
 import { subscribe } from "./subscription.ts";
@@ -13,7 +14,7 @@ export async function pushed(event: PushEvent & { notification?: Notification | 
 
 async function show({ data }: PushEvent) {
   const { title, options, badge, receipt } = readPush(data?.text(), Date.now());
-  await worker.registration.showNotification(title, options);
+  await withNotificationLock(() => worker.registration.showNotification(title, options));
   if (badge !== null) await worker.navigator.setAppBadge?.(badge).catch(() => undefined);
   return receipt;
 }
