@@ -54,9 +54,11 @@ pub struct KindRules {
     reserve: Reserve,
     /// The limit that it counts against in a flood; `None` is exempt.
     pub lane: Option<FloodLane>,
-    /// Whether it is still worth sending late. If not, it is sent at once: also at night, with texts
-    /// switched off, and to an unverified number.
+    /// Whether it is still worth sending late. If not, it is sent at once: also at night, and with texts
+    /// switched off.
     pub can_wait: bool,
+    /// Whether an unverified number gets it too. No such text may lead into a chat.
+    pub(super) reaches_unverified: bool,
     /// Why it is dropped once what it asks for has been done; `None` is sent all the same.
     pub(super) when_settled: Option<DeliveryReason>,
     /// Whether it gives its conversation a number of its own on the recipient's phone.
@@ -85,6 +87,7 @@ const fn plain(words: &'static str, before_name: &'static str) -> KindRules {
         reserve: Reserve::Nothing,
         lane: None,
         can_wait: false,
+        reaches_unverified: false,
         when_settled: None,
         opens_thread: false,
         panel_page: None,
@@ -156,7 +159,11 @@ kinds! {
     }
     without {
         /// An admin pressed "send a test".
-        Test = "test_notification" => KindRules { reserve: Reserve::Whole, ..plain("Test notification", ": ") },
+        Test = "test_notification" => KindRules {
+            reserve: Reserve::Whole,
+            reaches_unverified: true,
+            ..plain("Test notification", ": ")
+        },
         /// A recipient asked for a new link because theirs is used or expired.
         NewLink = "new_link" => plain("Your new link to the chat", " with "),
         /// Someone has taken an urgent conversation that recipients were notified of.
@@ -164,6 +171,7 @@ kinds! {
         /// The daily limit of texts is nearly or fully used up.
         DailyLimit = "daily_limit" => KindRules {
             reserve: Reserve::Whole,
+            reaches_unverified: true,
             panel_page: Some(("notifications?", "#limits")),
             ..plain("Daily limit of texts", ": ")
         },

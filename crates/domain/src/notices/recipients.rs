@@ -193,14 +193,15 @@ fn decide(
     if recipient.disabled_reason.is_some() {
         return Disposition::Suppress(DeliveryReason::RecipientDisabled);
     }
-    if !notice.kind.rules().can_wait {
-        return Disposition::Send { kind: notice.kind, not_before: now };
-    }
-    if !settings.enabled {
+    let rules = notice.kind.rules();
+    if rules.can_wait && !settings.enabled {
         return Disposition::Suppress(DeliveryReason::SwitchedOff);
     }
-    if recipient.verified_at.is_none() {
+    if recipient.verified_at.is_none() && !rules.reaches_unverified {
         return Disposition::Suppress(DeliveryReason::Unverified);
+    }
+    if !rules.can_wait {
+        return Disposition::Send { kind: notice.kind, not_before: now };
     }
     let kind = match notice.kind {
         NoticeKind::Chat(kind) => {

@@ -150,6 +150,17 @@ fn who_does_not_want_urgency_still_hears_of_what_it_is_besides() {
 }
 
 #[test]
+fn an_unverified_number_gets_nothing_about_a_chat() {
+    let gone = [Recipient { verified_at: None, ..recipient("+14155552671", RecipientRole::Manager) }];
+    let is_sent = |kind: &NoticeKind| {
+        dispositions(&Notice::of(*kind), &NotificationSettings::default(), &gone)
+            != [Disposition::Suppress(DeliveryReason::Unverified)]
+    };
+    let sent: Vec<_> = NoticeKind::ALL.into_iter().filter(is_sent).collect();
+    assert_eq!(sent, [NoticeKind::Test, NoticeKind::DailyLimit]);
+}
+
+#[test]
 fn a_test_reaches_one_unverified_recipient_even_when_notices_are_off() {
     let settings = NotificationSettings { enabled: false, ..NotificationSettings::default() };
     let mut owner = recipient("+14155552671", RecipientRole::Owner);
