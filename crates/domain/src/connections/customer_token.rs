@@ -126,6 +126,7 @@ mod tests {
             ("a.b".to_owned(), TokenProblem::Malformed),
             (signed(json!({ "sub": "1" })), TokenProblem::Lifetime),
             (signed(json!({ "sub": "1", "exp": SECONDS * 1_000 })), TokenProblem::Lifetime),
+            (signed(json!({ "sub": "1", "exp": SECONDS + 25 * 3_600 })), TokenProblem::Lifetime),
             (signed(json!({ "sub": "1", "exp": SECONDS - 1 })), TokenProblem::Expired),
             (
                 signed(json!({ "sub": "1", "exp": SECONDS + 900, "nbf": SECONDS + 600 })),
