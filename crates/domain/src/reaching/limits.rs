@@ -81,8 +81,9 @@ pub fn check_mail_limits(
     earlier: &[SentText],
     settings: &NotificationSettings,
 ) -> Result<(), DeliveryReason> {
-    let today = || earlier.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(mail.at));
-    let to_address = today().filter(|sent| sent.phone == mail.phone).count();
-    let has_room = to_address < CONFIRMED_PER_DAY && today().count() < MAILS_PER_DAY as usize;
+    let day = settings.day_at(mail.at);
+    let today: Vec<_> = earlier.iter().filter(|sent| settings.day_at(sent.at) == day).collect();
+    let to_address = today.iter().filter(|sent| sent.phone == mail.phone).count();
+    let has_room = to_address < CONFIRMED_PER_DAY && today.len() < MAILS_PER_DAY as usize;
     if has_room { Ok(()) } else { Err(DeliveryReason::MailLimit) }
 }
