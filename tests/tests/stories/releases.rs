@@ -10,6 +10,8 @@ use deskbell_e2e::{Admin, Database, Deployment, Mode, Opening, Service, Setup};
 use deskbell_testkit::shared;
 use serde_json::Value;
 
+use crate::files::download;
+
 /// For each kind of thing that people keep: its table, the columns that the API shows as they are, and the lists that show them.
 const KEPT: [(&str, &[&str], &str); 7] = [
     ("conversations", &["id", "status"], "conversations/{id}"),
@@ -35,6 +37,35 @@ fn read_json(file: &Path) -> Value {
 fn forgetting_nothing() -> Setup {
     let keep = |setup: Setup, what| setup.with(&format!("DESKBELL__RETENTION__{what}_DAYS"), "0");
     ["CONVERSATIONS", "DELIVERIES", "AUDIT"].into_iter().fold(Setup::ordinary(), keep)
+}
+
+/// The release's file store, shared by both of its databases. The first release has none.
+fn files_of(release: &Path) -> Vec<PathBuf> {
+    fs::read_dir(release.join("files")).into_iter().flatten().flatten().map(|file| file.path()).collect()
+}
+
+fn install_files(release: &Path, deskbell: &Deployment) {
+    let store = deskbell.folder().join("files");
+    fs::create_dir_all(&store).expect("the folder is writable");
+    for file in files_of(release) {
+        fs::copy(&file, store.join(file.file_name().expect("it has a name"))).expect("the file is readable");
+    }
+}
+
+/// Every attachment downloads as one of the release's files. Removes the signed URLs, which change over time.
+async fn assert_files_download(release: &Path, pages: &mut [Value]) {
+    let mut unclaimed: Vec<_> = files_of(release).iter().flat_map(fs::read).collect();
+    let stored = unclaimed.len();
+    let messages = pages.iter_mut().filter_map(|page| page["messages"].as_array_mut()).flatten();
+    for file in messages.filter_map(|message| message.get_mut("files")?.as_array_mut()).flatten() {
+        for url in [file["url"].take(), file["small_url"].take()].iter().filter(|url| url.is_string()) {
+            let bytes = download(url).await.bytes().await.expect("the download completes");
+            let found = unclaimed.iter().position(|stored| *stored == bytes);
+            unclaimed
+                .swap_remove(found.unwrap_or_else(|| panic!("{file} doesn't download as it was stored")));
+        }
+    }
+    assert_eq!(unclaimed.len(), stored / 2, "only the other database's files are left");
 }
 
 /// The rows of each table, read before today's code has seen them.
@@ -85,6 +116,9 @@ async fn assert_shown(
             let path = path.replace("{id}", chat["id"].as_str().unwrap_or_default());
             answers.push(admin.get(&format!("/api/v1/{path}")).await);
         }
+        if table == "messages" {
+            assert_files_download(release, &mut answers).await;
+        }
         let answers = Value::Array(answers);
         let missing: Vec<&Value> = stored[table].iter().filter(|row| !shows(&answers, row)).collect();
         assert!(missing.is_empty(), "{} of {table} are not shown: {missing:#?}", release.display());
@@ -108,6 +142,7 @@ async fn what_a_release_stored_in_sqlite_opens_and_moves() {
     for release in releases() {
         let mut deskbell = Deployment::prepare(Mode::Embedded, forgetting_nothing()).await;
         fs::copy(release.join("deskbell.sqlite"), deskbell.folder().join("deskbell.sqlite")).unwrap();
+        install_files(&release, &deskbell);
         let stored = stored_in(&deskbell.database()).await;
         deskbell.run(&["backup", "before-the-upgrade"]).unwrap();
         deskbell.run(&["restore", "before-the-upgrade"]).unwrap();
@@ -135,11 +170,39 @@ async fn what_a_release_stored_in_postgresql_opens() {
         database.execute_file(&release.join("postgres.sql")).unwrap();
         let stored = stored_in(&Database::at(database.url())).await;
         let mut deskbell =
-            Deployment::start(Mode::Services, forgetting_nothing().on(database.url(), &vhost.url())).await;
+            Deployment::prepare(Mode::Services, forgetting_nothing().on(database.url(), &vhost.url())).await;
+        install_files(&release, &deskbell);
+        deskbell.start_all().await;
         assert_shown(&deskbell, &release, &stored).await;
         assert_rings(&deskbell).await;
         deskbell.stop();
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_released_export_imports() {
+    let mut chats = 0;
+    for export in
+        releases().iter().map(|release| release.join("everything.jsonl")).filter(|file| file.exists())
+    {
+        let mut deskbell = Deployment::start(Mode::Embedded, forgetting_nothing()).await;
+        deskbell.run(&["import", "--settings", export.to_str().unwrap()]).unwrap();
+        let admin = deskbell.admin().await;
+        for line in fs::read_to_string(export).unwrap().lines() {
+            let record: Value = serde_json::from_str(line).unwrap();
+            let (Some(id), Some(exported)) = (record["id"].as_str(), record["messages"].as_array()) else {
+                continue;
+            };
+            let page = admin.get(&format!("/api/v1/conversations/{id}/messages")).await;
+            for (index, message) in exported.iter().enumerate() {
+                let body = page["messages"][index]["body"].as_str().unwrap();
+                assert!(body.contains(message["text"].as_str().unwrap()), "{message} became {body}");
+            }
+            chats += 1;
+        }
+        deskbell.stop();
+    }
+    assert!(chats > 0);
 }
 
 #[test]
