@@ -23,7 +23,7 @@ use crate::roles::{apply_roles, url_as};
 use crate::{TestDatabase, shared};
 
 /// 2026-05-28T20:26:40Z, a Thursday.
-const START_MICROS: i64 = 1_780_000_000_000_000;
+const START: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
 const DAY: Duration = Duration::from_secs(86_400);
 
 pub struct TestService {
@@ -43,7 +43,7 @@ pub struct TestService {
 /// Dropped with the last service that uses it.
 pub enum Database {
     Sqlite(TempDir),
-    /// A database on the server that all tests share.
+    /// A migrated database with its roles, on the server that all tests share.
     Postgres(TestDatabase),
     /// The URL of a database that the test starts and kills itself.
     At(String),
@@ -78,15 +78,12 @@ impl TestService {
     ) -> Self {
         deskbell_runtime::tls::install_provider();
         let store = Store::open(&StoreOptions::new(database.url())).expect("the URL is a database's");
-        store.migrate().await.expect("the database can be migrated");
-        if let Database::Postgres(_) = *database {
-            apply_roles(&database.url());
+        if !matches!(*database, Database::Postgres(_)) {
+            store.migrate().await.expect("the database can be migrated");
         }
-        // Start a second early, so that start-up rows sort before the test's: ids sort by millisecond.
-        let start = Timestamp::from_micros(START_MICROS);
-        let clock = Arc::new(ManualClock::new(start.minus(Duration::from_secs(1))));
+        let clock = Arc::new(startup_clock());
         let service = Self::run(service, database, store, bus, clock, settings, false).await;
-        service.clock.set(start);
+        service.clock.set(START);
         service
     }
 
@@ -187,7 +184,19 @@ impl Database {
     }
 
     pub async fn postgres() -> Arc<Self> {
-        Arc::new(Self::Postgres(spawn_blocking(shared::database).await.expect("PostgreSQL makes a database")))
+        Self::seeded_postgres("with_roles", async |_, _| ()).await
+    }
+
+    /// Copies the template of this name, which `seed` fills on first use.
+    pub async fn seeded_postgres(template: &str, seed: impl AsyncFnOnce(&Store, &ManualClock)) -> Arc<Self> {
+        let prepare = async |url: &str| {
+            deskbell_runtime::tls::install_provider();
+            let store = Store::open(&StoreOptions::new(url)).expect("the URL is valid");
+            store.migrate().await.expect("the database can be migrated");
+            apply_roles(url);
+            seed(&store, &startup_clock()).await;
+        };
+        Arc::new(Self::Postgres(shared::database_from(template, prepare).await))
     }
 
     pub fn at(url: impl Into<String>) -> Arc<Self> {
@@ -201,6 +210,11 @@ impl Database {
             Self::At(url) => url.clone(),
         }
     }
+}
+
+/// A second early, so that startup rows sort before the test's: IDs sort by millisecond.
+fn startup_clock() -> ManualClock {
+    ManualClock::new(START.minus(Duration::from_secs(1)))
 }
 
 pub fn memory_bus() -> Bus {

@@ -34,6 +34,11 @@ pub fn database() -> TestDatabase {
     postgres().create_test_database().expect("the run's PostgreSQL makes a database")
 }
 
+/// A new copy of the run's template of this name, which `prepare` fills on first use.
+pub async fn database_from(template: &str, prepare: impl AsyncFnOnce(&str)) -> TestDatabase {
+    postgres().create_from_template(template, prepare).await.expect("PostgreSQL copies the template")
+}
+
 /// A new, empty virtual host.
 pub fn vhost() -> TestVhost {
     rabbit().create_test_vhost().expect("the run's RabbitMQ makes a virtual host")

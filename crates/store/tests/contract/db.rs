@@ -65,7 +65,10 @@ impl Db {
     }
 
     pub async fn postgres() -> Self {
-        Self::empty_postgres().migrated().await
+        let migrate = async |url: &str| {
+            Store::open(&StoreOptions::new(url)).unwrap().migrate().await.unwrap();
+        };
+        Self::at(Home::Server(shared::database_from("migrated", migrate).await))
     }
 
     pub fn empty_sqlite() -> Self {

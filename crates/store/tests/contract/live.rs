@@ -130,6 +130,8 @@ async fn the_epoch_is_this_databases_own(db: Db) {
     let epoch = db.store.epoch().await.unwrap();
     assert!(epoch.len() >= 32, "{epoch}");
     assert_eq!(db.opened_again().epoch().await.unwrap(), epoch);
-    let other = if db.is_postgres() { Db::postgres().await } else { Db::sqlite().await };
+    // Not from the template: a copy has the same epoch.
+    let other = if db.is_postgres() { Db::empty_postgres() } else { Db::empty_sqlite() };
+    other.store.migrate().await.unwrap();
     assert_ne!(other.store.epoch().await.unwrap(), epoch);
 }

@@ -34,13 +34,36 @@ impl Postgres {
 
     /// Creates a database with a unique name.
     pub fn create_test_database(&self) -> Result<TestDatabase> {
-        static COUNT: AtomicU32 = AtomicU32::new(0);
-        let count = COUNT.fetch_add(1, Ordering::Relaxed);
-        self.create_database(&format!("test_{}_{count}", std::process::id()))
+        self.create_database(&unique_name())
     }
 
     pub fn create_database(&self, name: &str) -> Result<TestDatabase> {
-        self.execute(&format!("CREATE DATABASE \"{name}\""))?;
+        self.copy("template1", name)
+    }
+
+    /// Creates a copy of `template`. If that doesn't exist yet, `prepare` first fills it, given its URL.
+    pub async fn create_from_template(
+        &self,
+        template: &str,
+        prepare: impl AsyncFnOnce(&str),
+    ) -> Result<TestDatabase> {
+        if let Ok(copy) = self.copy(template, &unique_name()) {
+            return Ok(copy);
+        }
+        // It gets its name last, so that parallel tests never copy a half-prepared template.
+        let draft = self.create_test_database()?;
+        prepare(draft.url()).await;
+        let name = draft.name();
+        self.execute(&format!(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'"
+        ))?;
+        // Losing this race to another test is fine.
+        let renamed = self.execute(&format!("ALTER DATABASE \"{name}\" RENAME TO \"{template}\""));
+        self.copy(template, &unique_name()).with_context(|| format!("after renaming {name}: {renamed:?}"))
+    }
+
+    fn copy(&self, template: &str, name: &str) -> Result<TestDatabase> {
+        self.execute(&format!("CREATE DATABASE \"{name}\" TEMPLATE \"{template}\""))?;
         let mut url = Url::parse(&self.url)?;
         url.set_path(name);
         Ok(TestDatabase { server: self.clone(), name: name.to_owned(), url: url.into() })
@@ -81,6 +104,11 @@ impl Drop for TestDatabase {
         // Fails if the server is down; the database is then removed with the server's folder.
         let _ = self.server.execute(&format!("DROP DATABASE IF EXISTS \"{}\" WITH (FORCE)", self.name));
     }
+}
+
+fn unique_name() -> String {
+    static COUNT: AtomicU32 = AtomicU32::new(0);
+    format!("test_{}_{}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed))
 }
 
 fn execute(url: &str, sql: &str) -> Result<()> {

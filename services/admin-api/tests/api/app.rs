@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_admin_api::Application;
+use deskbell_admin_api::{Application, create_admin};
 use deskbell_domain::conversations::auto_answer::AutoAnswers;
 use deskbell_domain::people::token::{SessionToken, VisitorToken};
 use deskbell_domain::people::user::UserRole;
@@ -60,7 +60,10 @@ impl TestApp {
     }
 
     pub(crate) async fn on_postgres() -> Self {
-        Self::with(Database::postgres().await, &[]).await
+        let database = Database::seeded_postgres("with_admin", async |store, clock| {
+            create_admin(store, clock, ADMIN_EMAIL, ADMIN_PASSWORD.into()).await.unwrap();
+        });
+        Self::with(database.await, &[]).await
     }
 
     /// `settings` override the defaults.
@@ -70,7 +73,8 @@ impl TestApp {
         // They would race with tests that count messages.
         service.store.seed_auto_answers(&AutoAnswers::all(false), service.clock.now()).await.unwrap();
         let redirect = reqwest::redirect::Policy::none();
-        let http = reqwest::Client::builder().no_proxy().redirect(redirect).build().unwrap();
+        let http =
+            reqwest::Client::builder().tls_certs_only([]).no_proxy().redirect(redirect).build().unwrap();
         Self { service, http }
     }
 
