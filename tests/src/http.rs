@@ -16,6 +16,8 @@ pub(crate) fn client() -> Client {
     });
     Client::builder()
         .timeout(TIMEOUT)
+        // Plain HTTP only, and loading the root certificates costs more than a request.
+        .tls_certs_only([])
         .no_proxy()
         .redirect(reqwest::redirect::Policy::none())
         .retry(reqwest::retry::never())

@@ -3,6 +3,7 @@ use std::time::Duration;
 use tokio::time::{Instant, interval};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
+const POLL_INTERVAL_MAX: Duration = Duration::from_millis(200);
 
 /// Polls `look` until it returns a value. Panics on timeout, naming `what`.
 pub async fn eventually<T>(what: &str, within: Duration, mut look: impl AsyncFnMut() -> Option<T>) -> T {
@@ -10,9 +11,12 @@ pub async fn eventually<T>(what: &str, within: Duration, mut look: impl AsyncFnM
     let mut polls = interval(POLL_INTERVAL);
     loop {
         polls.tick().await;
+        let began = Instant::now();
         if let Some(seen) = look().await {
             return seen;
         }
         assert!(Instant::now() < deadline, "waited {within:?} in vain: {what}");
+        // An expensive check, such as one that opens a database, must leave the CPU to the work it waits for.
+        polls.reset_after((began.elapsed() * 3).clamp(POLL_INTERVAL, POLL_INTERVAL_MAX));
     }
 }

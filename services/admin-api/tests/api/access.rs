@@ -52,12 +52,16 @@ fn expected(access: Access, caller: Caller) -> Option<u16> {
 async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: TestApp) {
     add_recipient(&app).await;
     let programs = [tokens::program(&app, "agent").await, tokens::program(&app, "admin").await];
+    let link = become_caller(&app, Caller::Link).await;
+    let link_as_panel = become_caller(&app, Caller::LinkAsPanel).await;
     for endpoint in endpoints() {
         for caller in CALLERS {
-            // A route may end the session that it is called with, so each call has its own.
+            // A route may end the session that it accepts, so each such call has its own.
             let (client, chat) = match caller {
                 Caller::AgentsToken => (programs[0].clone(), ID.to_owned()),
                 Caller::AdminsToken => (programs[1].clone(), ID.to_owned()),
+                Caller::Link if expected(endpoint.access, caller).is_some() => link.clone(),
+                Caller::LinkAsPanel if expected(endpoint.access, caller).is_some() => link_as_panel.clone(),
                 _ => become_caller(&app, caller).await,
             };
             let id = if endpoint.access == Access::Link { &chat } else { ID };
@@ -79,6 +83,11 @@ async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: Te
             }
         }
     }
+    assert_eq!(
+        link.0.get(&format!("/r/chat/{}", link.1)).await.status,
+        200,
+        "the rejected link was valid throughout"
+    );
 }
 
 /// API routes refuse with JSON problems, pages with HTML.

@@ -69,7 +69,7 @@ impl TestApp {
 
     async fn start_with(database: Arc<Database>, bus: Bus, settings: &[(&str, &str)]) -> Self {
         let service = TestService::start(SERVICE, database, bus, &[&DEFAULTS, settings].concat()).await;
-        Self { service, http: reqwest::Client::builder().no_proxy().build().unwrap() }
+        Self { service, http: reqwest::Client::builder().tls_certs_only([]).no_proxy().build().unwrap() }
     }
 
     /// Another instance on the same database, bus and clock.
