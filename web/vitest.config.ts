@@ -1,9 +1,26 @@
 import { defineConfig } from "vitest/config";
 
+process.env.TZ = "UTC";
+
 export default defineConfig({
-  oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   test: {
-    include: ["{widget,react,admin}/test/**/*.test.{ts,tsx}"],
-    restoreMocks: true,
+    silent: "passed-only",
+    projects: [
+      {
+        oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
+        test: { name: "units", include: ["{widget,react,admin}/test/*.test.{ts,tsx}"], restoreMocks: true },
+      },
+      {
+        test: {
+          name: "pages",
+          include: ["admin/test/pages/*.test.ts"],
+          environment: "happy-dom",
+          // Importing the admin panel takes longer than most files' tests, so each worker does it once.
+          isolate: false,
+          testTimeout: 60_000,
+          expect: { poll: { timeout: 15_000 } },
+        },
+      },
+    ],
   },
 });

@@ -1,7 +1,9 @@
 /** A fake chat server, a website on another origin, and the visitor's hands. */
-import { test as base, expect, type Locator, type Page } from "@playwright/test";
+
+import { expect, type Locator, type Page } from "@playwright/test";
 import type { FakeChat } from "./fake/chat.ts";
 import { FakeServer } from "./fake/server.ts";
+import { test as base } from "./fixed-date.ts";
 
 const soon = expect.configure({ timeout: 500 });
 

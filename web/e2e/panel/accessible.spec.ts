@@ -36,7 +36,7 @@ test("lists, nothing found, nothing there", async ({ page, server, desk }) => {
   await expectAccessibleEverywhere(page);
 });
 
-test("chats that wait, are answered, are written in", async ({ page, server, desk }) => {
+test("chats that wait, are answered, are written in", { tag: "@quick" }, async ({ page, server, desk }) => {
   const { maria, tom, jonas } = fill(desk);
   for (const id of [maria, tom, jonas]) {
     await page.goto(`${server.url}/inbox/${id}`);

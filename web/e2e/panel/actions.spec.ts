@@ -4,7 +4,11 @@ import { giveTo, keeperOf, more } from "./live-chat.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 import { fill } from "./scene.ts";
 
-test("taking a chat is exclusive: the second one is told who has it", async ({ page, server, desk }) => {
+test("taking a chat is exclusive: the second one is told who has it", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const take = page.getByRole("button", { name: "Take it" });
@@ -38,7 +42,11 @@ test("whoever took a chat from the road is shown, and it can be taken over", asy
   await expect(keeperOf(page)).toContainText("You");
 });
 
-test("a chat is taken, handed over, closed, taken back and reopened", async ({ page, server, desk }) => {
+test("a chat is taken, handed over, closed, taken back and reopened", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await page.getByRole("button", { name: "Take it" }).click();

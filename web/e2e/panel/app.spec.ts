@@ -35,7 +35,10 @@ test("it can be installed: manifest, icons, service worker", async ({ page, serv
   );
 });
 
-test("it opens without a network, says so, and goes on when the server is back", async ({ page, server }) => {
+test("it opens without a network, says so, and goes on when the server is back", { tag: "@quick" }, async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.url}/team`);
   await untilKept(page);
   server.die();

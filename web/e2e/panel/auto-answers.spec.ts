@@ -12,7 +12,11 @@ test("one stands in the chat as what it is", async ({ page, server, desk }) => {
   await expect(page.getByRole("log")).not.toContainText("By SMS");
 });
 
-test("are switched off, reworded, and made standard again", async ({ page, server, desk }) => {
+test("are switched off, reworded, and made standard again", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   await page.goto(`${server.url}/hours`);
   const card = page.getByRole("region", { name: "Automatic answers" });
   await card.getByRole("switch", { name: "When nobody has answered" }).click();

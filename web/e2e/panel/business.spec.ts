@@ -1,6 +1,5 @@
 import type { Page } from "@playwright/test";
 import { officeOf } from "../fake/admin/office.ts";
-import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 
 const barOf = (page: Page) => page.getByRole("group", { name: "Unsaved changes" });
@@ -17,7 +16,7 @@ async function addHoliday(page: Page, first: string, last = ""): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("hours are changed: a break, a night, a holiday", async ({ page, server, desk }) => {
+test("hours are changed: a break, a night, a holiday", { tag: "@quick" }, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/hours`);
   await expect(page.getByLabel("Monday from")).toHaveCount(2);
   await expect(page.getByText("Until the next morning")).toBeVisible();
@@ -61,54 +60,6 @@ test("hours are changed: a break, a night, a holiday", async ({ page, server, de
   });
 });
 
-test("a day is copied to others, opened round the clock and closed", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/hours`);
-  await more(page, "Tuesday", "Copy to all weekdays");
-  await more(page, "Sunday", "All day");
-  await page.getByRole("switch", { name: "Open on Wednesday" }).click();
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
-  const usual = [{ from: "08:00", to: "18:00" }];
-  expect(officeOf(desk).settings.opening_hours?.weekly).toEqual({
-    monday: usual,
-    tuesday: usual,
-    thursday: usual,
-    friday: usual,
-    sunday: [{ from: "00:00", to: "24:00" }],
-  });
-});
-
-test("all weekdays become like Monday, and Undo saves what was before", async ({ page, server, desk }) => {
-  const office = officeOf(desk);
-  const before = structuredClone(office.settings.opening_hours);
-  await page.goto(`${server.url}/hours`);
-  await page.getByRole("button", { name: "Like Monday on all weekdays" }).click();
-  await expect(barOf(page)).toContainText("Not saved yet: Tuesday, Wednesday, Thursday, Friday");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(barOf(page)).toBeHidden();
-  expect(office.settings.opening_hours?.weekly.friday).toEqual(before?.weekly.monday);
-  await page.getByRole("button", { name: "Undo" }).click();
-  await expect(page.getByLabel("Friday from").first()).toHaveValue("18:00");
-  expect(office.settings.opening_hours).toEqual(before);
-  await expect(barOf(page)).toBeHidden();
-});
-
-test("trying a switch loses nothing", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/hours`);
-  const always = page.getByRole("switch", { name: "Always open" });
-  for (const tried of [page.getByRole("switch", { name: "Open on Monday" }), always]) {
-    await tried.click();
-    await expect(page.getByLabel("Monday from")).toHaveCount(0);
-    await tried.click();
-    await expect(page.getByLabel("Monday from")).toHaveCount(2);
-    await expect(barOf(page)).toBeHidden();
-  }
-  await always.click();
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Open now, round the clock.")).toBeVisible();
-  await expect.poll(() => officeOf(desk).settings.opening_hours ?? null).toBeNull();
-});
-
 test("the head says whether the saved hours are open, by the fields’ clock", async ({
   page,
   server,
@@ -148,50 +99,6 @@ test("mistakes stand where they are and in the bar, and nothing is sent", async 
   await expect(page.getByText("This overlaps")).toHaveCount(0);
 });
 
-test("a holiday that cannot be is refused at its field", async ({ page, server }) => {
-  await page.goto(`${server.url}/hours`);
-  for (const [first, last, field, words] of [
-    ["", "", "First day", /Choose a date/],
-    ["2030-12-25", "", "First day", /in the list already/],
-    ["2020-12-25", "", "First day", /has passed/],
-    ["2030-06-02", "2030-06-01", "Last day", /after the first/],
-    ["2030-06-01", "2300-06-02", "Last day", /room for 366 days/],
-  ] as const) {
-    await addHoliday(page, first, last);
-    await expect(page.getByLabel(field)).toHaveAccessibleDescription(words);
-    await expect(page.getByLabel(field)).toBeFocused();
-    await page.getByRole("button", { name: "Cancel" }).click();
-    await expect(page.getByRole("dialog")).toBeHidden();
-  }
-  await expect(barOf(page)).toBeHidden();
-});
-
-test.describe("where no time zone is stored", () => {
-  test.use({ timezoneId: "UTC" });
-  const rename = (page: Page) => page.getByLabel("Name", { exact: true }).fill("Harbor & Sons");
-  const move = (page: Page) => page.getByLabel("Country").selectOption("GB");
-  const openAlways = (page: Page) => page.getByRole("switch", { name: "Always open" }).click();
-  for (const [stored, edit, named, zone] of [
-    [{ country: "US", opening_hours: null }, rename, "Name, Time zone", "UTC"],
-    [{ country: "DE", opening_hours: null }, rename, "Name", "Europe/Berlin"],
-    [{ country: "DE", opening_hours: null }, move, "Country, Time zone", "Europe/Berlin"],
-    [{ country: "DE" }, openAlways, "Always open, Time zone", "America/New_York"],
-  ] as const)
-    test(`the one that is shown holds after saving “${named}”`, async ({ page, server, desk }) => {
-      const office = officeOf(desk);
-      Object.assign(office.settings, { time_zone: undefined }, stored);
-      await page.goto(`${server.url}/hours`);
-      await expect(page.getByLabel("Time zone")).toHaveValue(zone);
-      await expect(barOf(page)).toBeHidden();
-      await edit(page);
-      await expect(barOf(page).getByRole("status")).toHaveText(`Not saved yet: ${named}`);
-      await page.getByRole("button", { name: "Save" }).click();
-      await expect(barOf(page)).toBeHidden();
-      await expect(page.getByLabel("Time zone")).toHaveValue(zone);
-      expect(office.settings.time_zone).toBe(named.includes("Time zone") ? zone : undefined);
-    });
-});
-
 test.describe("in Denver", () => {
   test.use({ timezoneId: "America/Denver" });
   test("texts show the company's time though nobody has set it", async ({ page, server, desk }) => {
@@ -212,30 +119,4 @@ test("a holiday lasts until midnight where the business is", async ({ page, serv
   await expect(page.getByRole("button", { name: "Remove December 25, 2030" })).toBeVisible();
   await page.getByLabel("Time zone").selectOption({ label: "Berlin" });
   await expect(page.getByText("One day has passed.")).toBeVisible();
-});
-
-test("the name is refused at its field", async ({ page, server }) => {
-  await page.goto(`${server.url}/hours`);
-  const name = page.getByLabel("Name", { exact: true });
-  await name.fill(" ");
-  await page.keyboard.press("Enter");
-  await expect(name).toHaveAccessibleDescription(/Write the name of your business\./);
-  await name.fill("Harbor");
-  server.refusals.push(problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name"));
-  await page.keyboard.press("Enter");
-  await expect(name).toHaveAccessibleDescription(/Must be 1 to 60 characters\./);
-});
-
-test("what somebody else saves meanwhile is kept; only the same thing is asked about", async ({
-  page,
-  server,
-  desk,
-}) => {
-  const office = officeOf(desk);
-  await page.goto(`${server.url}/hours`);
-  await page.getByLabel("Name", { exact: true }).fill("Harbor & Sons");
-  office.settings = { ...office.settings, version: 8, enabled: false };
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("both are kept")).toBeVisible();
-  expect(office.settings).toMatchObject({ version: 9, enabled: false, business_name: "Harbor & Sons" });
 });

@@ -12,11 +12,9 @@ const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
 const note = (page: Page) => page.getByRole("textbox", { name: "Internal note" });
 const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
 
-test("an answer goes out, is stored and seen; the visitor's words come in and are announced once", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("an answer goes out, is stored and seen; the visitor's words come in and are announced once", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveText(["Hello?"]);
@@ -44,7 +42,11 @@ test("an answer goes out, is stored and seen; the visitor's words come in and ar
   await expect(page.locator("[aria-live=polite] p", { hasText: "The tap drips." })).toHaveCount(1);
 });
 
-test("nothing is lost, doubled or mixed up when the server is killed", async ({ page, server, desk }) => {
+test("nothing is lost, doubled or mixed up when the server is killed", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
@@ -179,7 +181,7 @@ test("the field grows with the text, also where the browser does not see to it",
   expect(await height()).toBeLessThan(before ?? 0);
 });
 
-test("a note is for colleagues alone", async ({ page, server, desk }) => {
+test("a note is for colleagues alone", { tag: "@quick" }, async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
@@ -281,7 +283,7 @@ test("10,000 messages: the end shows at once, the beginning is read while scroll
   await expect(log.getByText("message 10001", { exact: true })).toBeInViewport();
 });
 
-test("whatever anybody writes is only ever text", async ({ page, server, desk }) => {
+test("whatever anybody writes is only ever text", { tag: "@quick" }, async ({ page, server, desk }) => {
   desk.quickReplies.replies = PAYLOADS.map((text) => ({ id: randomUUID(), title: text, body: text }));
   for (const [index, text] of PAYLOADS.entries()) {
     const minutesAgo = 60 - index;

@@ -34,7 +34,11 @@ test("an owner switches the question on, and sends a mail again that failed", as
   await expect(json).toHaveAttribute("href", /\/api\/v1\/export\/chats\?.*format=json/);
 });
 
-test("a webhook is added, tested, switched off and removed", async ({ page, server, desk }) => {
+test("a webhook is added, tested, switched off and removed", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const all = connectionsOf(desk);
   await page.goto(`${server.url}/connections`);
   await page.getByRole("button", { name: "Add a webhook" }).click();

@@ -35,11 +35,9 @@ async function takeTurns(page: Page, desk: Desk) {
   return { ben, dana, ana, line: page.getByRole("list", { name: "On duty" }) };
 }
 
-test("one takes over until the turn ends, and the line follows turns and colleagues", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("one takes over until the turn ends, and the line follows turns and colleagues", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   const { ben, dana, ana, line } = await takeTurns(page, desk);
   await page.goto(`${server.url}/inbox`);
   await expect(line).toContainText("Ben is on duty until Monday 8:00 AM");

@@ -27,7 +27,11 @@ const keptBytes = (page: Page) =>
     return count;
   });
 
-test("files are chosen, dropped and pasted, and go without words", async ({ page, server, desk }) => {
+test("files are chosen, dropped and pasted, and go without words", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const sink = await photo(page);
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);

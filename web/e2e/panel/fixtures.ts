@@ -1,7 +1,9 @@
 /** A fake admin-api and a person in front of the panel; a complaint of the browser fails the test. */
-import { test as base, expect, type Locator, type Page } from "@playwright/test";
+
+import { expect, type Locator, type Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
 import { FakeAdmin } from "../fake/admin/server.ts";
+import { test as base } from "../fixed-date.ts";
 
 interface Fixtures {
   server: FakeAdmin;

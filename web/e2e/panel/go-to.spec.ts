@@ -3,11 +3,9 @@ import { SETTINGS } from "../../admin/src/app/go-to/settings.ts";
 import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
 import { fill } from "./scene.ts";
 
-test("two letters and Enter open a chat, and none of them goes to the customer before", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("two letters and Enter open a chat, and none of them goes to the customer before", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const answer = page.getByRole("textbox", { name: "Answer" });

@@ -7,7 +7,7 @@ import { fill } from "./scene.ts";
 
 const rows = "nav[aria-label$=chats] a";
 
-test("emergencies stand first, then who waits longest, with counters that run", async ({
+test("emergencies stand first, then who waits longest, with counters that run", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -261,7 +261,7 @@ test("10,000 chats scroll without weighing on the page", async ({ page, server, 
   expect(await page.locator(rows).count()).toBeLessThan(60);
 });
 
-test("on a phone one pane is shown, within thumb's reach, with nothing cut off", async ({
+test("on a phone one pane is shown, within thumb's reach, with nothing cut off", { tag: "@quick" }, async ({
   page,
   server,
   desk,

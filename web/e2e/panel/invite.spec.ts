@@ -8,7 +8,11 @@ test.beforeEach(({ desk }) => {
   desk.loggedIn = false;
 });
 
-test("an invited person joins with a name and a password", async ({ page, server, desk }) => {
+test("an invited person joins with a name and a password", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const { token } = officeOf(desk).invite(SAM);
   await page.goto(`${server.url}/invite#${token}`);
   await expect(page.getByRole("heading", { name: "Join Harbor Plumbing" })).toBeVisible();
@@ -30,32 +34,6 @@ test("an invited person joins with a name and a password", async ({ page, server
   ).toEqual([]);
 });
 
-test("the same page sets a new password, and asks for no name", async ({ page, server, desk }) => {
-  const { token } = officeOf(desk).invite(SAM, "reset");
-  await page.goto(`${server.url}/invite#${token}`);
-  await expect(page.getByRole("heading", { name: "Set a new password" })).toBeVisible();
-  await expect(page.getByLabel("Your name")).toHaveCount(0);
-  await page.getByLabel("Password", { exact: true }).fill("another long one");
-  await page.getByRole("button", { name: "Set the password and log in" }).click();
-  await expect(page).toHaveURL(/\/inbox/);
-  expect(desk.me.name).toBe(SAM.name);
-});
-
-test("what the server refuses stands at its field", async ({ page, server, desk }) => {
-  const { token } = officeOf(desk).invite(SAM);
-  await page.goto(`${server.url}/invite#${token}`);
-  const password = page.getByLabel("Password", { exact: true });
-  await password.fill("short");
-  await page.getByRole("button", { name: "Join" }).click();
-  await expect(password).toHaveAccessibleDescription(/Use 8 characters or more/);
-  await password.fill("long enough");
-  const errors = [{ pointer: "/password", message: "is too easy to guess" }];
-  server.refusals.push({ status: 422, body: { code: "invalid_body", errors } });
-  await page.getByRole("button", { name: "Join" }).click();
-  await expect(page.getByText("Is too easy to guess.")).toBeVisible();
-  await expect(password).toHaveAttribute("aria-invalid", "true");
-});
-
 for (const [what, fragment] of [
   ["a used or withdrawn link", "#gone"],
   ["a link that was cut off", ""],
@@ -68,23 +46,3 @@ for (const [what, fragment] of [
     await page.getByRole("link", { name: "Go to the login page" }).click();
     await expect(page).toHaveURL(/\/login/);
   });
-
-for (const [code, title] of [
-  ["invitation_used", "This link was used already"],
-  ["invitation_expired", "This link has expired"],
-] as const)
-  test(`the page knows more when the server does: ${title}`, async ({ page, server }) => {
-    server.answers.set("POST /api/v1/invitations/show", { status: 410, body: { code } });
-    await page.goto(`${server.url}/invite#old`);
-    await expect(page.getByRole("heading", { name: title })).toBeVisible();
-    await expect(page.getByText("Whoever sent it can make a new one.")).toBeVisible();
-  });
-
-test("a link that is used up meanwhile says so too", async ({ page, server, desk }) => {
-  const { token } = officeOf(desk).invite(SAM);
-  await page.goto(`${server.url}/invite#${token}`);
-  await page.getByLabel("Password", { exact: true }).fill("long enough");
-  officeOf(desk).invitations = [];
-  await page.getByRole("button", { name: "Join" }).click();
-  await expect(page.getByRole("heading", { name: "This link does not work" })).toBeVisible();
-});

@@ -5,7 +5,7 @@ test.beforeEach(({ desk }) => {
   desk.loggedIn = false;
 });
 
-test("whoever is not logged in is asked to, and goes on where they were headed", async ({
+test("whoever is not logged in is asked to, and goes on where they were headed", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -22,14 +22,6 @@ test("whoever is not logged in is asked to, and goes on where they were headed",
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/\/inbox\?view=mine$/);
   await expect(page.getByRole("navigation", { name: "Main" })).toBeVisible();
-});
-
-test("what is missing is said under its field", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/login`);
-  await page.getByLabel("Email").fill(desk.me.email);
-  await page.keyboard.press("Enter");
-  await expect(page.getByLabel("Password")).toBeFocused();
-  await expect(page.getByLabel("Password")).toHaveAccessibleDescription("Enter your password.");
 });
 
 test("an account with a second factor asks for the code", async ({ page, server, desk }) => {

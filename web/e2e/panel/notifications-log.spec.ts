@@ -1,6 +1,5 @@
 /** What was sent: one row for each event. */
 import type { Page } from "@playwright/test";
-import { ago } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
@@ -15,7 +14,11 @@ async function choose(page: Page, name: string): Promise<void> {
   await expect(page.getByRole("menu")).toBeHidden();
 }
 
-test("an event is one row, and unfolds to each person and each attempt", async ({ page, server, desk }) => {
+test("an event is one row, and unfolds to each person and each attempt", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   await expect(rowsOf(page)).toContainText([
@@ -48,36 +51,6 @@ test("an event is one row, and unfolds to each person and each attempt", async (
     await expect(log.getByText(words)).toBeVisible();
   await expect(log.getByText("Water is coming through the ceiling").first()).toBeVisible();
   await expectAccessibleEverywhere(page);
-});
-
-test("a text that waits for its time says when that is", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
-  const dana = notices.recipient("Dana Whitfield", "+14155552671");
-  const waits = { state: "ready" as const, step: "queued" as const, attempts: [] };
-  notices.text("new_chat", dana, 1, { ...waits, due_at: ago(-120) });
-  notices.text("urgent_chat", dana, 0, waits);
-  await page.goto(`${server.url}/notifications`);
-  await expect(rowsOf(page)).toContainText([
-    /Urgent chat.*Waiting to go out/,
-    /New chat.*Goes out .*\d:\d\d/,
-  ]);
-  await press(page, "New chat");
-  await expect(logOf(page).getByRole("definition")).toContainText("Goes out");
-});
-
-test("a text that may have got lost is settled by whoever has asked", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
-  const dana = notices.recipient("Dana Whitfield", "+14155552671");
-  const lost = notices.text("new_chat", dana, 5, {
-    state: "unknown",
-    step: "unknown",
-    reason: "never_found",
-  });
-  await page.goto(`${server.url}/notifications`);
-  await press(page, "May not have reached Dana");
-  await press(page, "Mark as settled");
-  await expect(logOf(page)).toContainText("Settled: ");
-  expect(lost.acknowledged_at).not.toBeNull();
 });
 
 test("a row leads to the chat that it was about", async ({ page, server, desk }) => {
@@ -161,24 +134,6 @@ test("what did not arrive is found, however far back", async ({ page, server, de
   await expect(page.getByRole("button", { name: "Show more" })).toBeHidden();
 });
 
-test("a few rows are shown, then more; an event on two pages is one row", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
-  const people = ["Dana", "Luis", "Sam"].map((name, index) => notices.recipient(name, `+1415555010${index}`));
-  for (let chat = 0; chat < 30; chat += 1) {
-    const event = { event_id: crypto.randomUUID(), customer: `Customer ${chat}` };
-    for (const one of people) notices.text("new_chat", one, chat * 10, event);
-  }
-  await page.goto(`${server.url}/notifications`);
-  await expect(rowsOf(page)).toHaveCount(6);
-  expect(server.requests.filter((line) => line.includes("/deliveries")).length).toBeLessThanOrEqual(2);
-  await press(page, "Show more");
-  await expect(rowsOf(page)).toHaveCount(26);
-  await press(page, "Customer 16");
-  await expect(logOf(page).getByRole("term")).toHaveText(["Dana", "Luis", "Sam"]);
-  await press(page, "Show more");
-  await expect(rowsOf(page)).toHaveCount(30);
-});
-
 test("it is empty at first, and moves while it is looked at", async ({ page, server, desk }) => {
   const dana = noticesOf(desk).recipient("Dana", "+14155552671");
   await page.goto(`${server.url}/notifications`);
@@ -187,16 +142,6 @@ test("it is empty at first, and moves while it is looked at", async ({ page, ser
   const text = noticesOf(desk).text("urgent_chat", dana, 0, { step: "sent", state: "sent" });
   noticesOf(desk).tell(text.event_id);
   await expect(rowsOf(page)).toHaveText([/Urgent chat/]);
-});
-
-test("an agent sees no number in full and no text", async ({ page, server, desk }) => {
-  noticesOf(desk).fill();
-  desk.me = { ...desk.me, role: "agent" };
-  await page.goto(`${server.url}/notifications`);
-  await press(page, "Maria Keller");
-  await logOf(page).getByText("Details").click();
-  await expect(logOf(page).getByText("+1••••••••34")).toBeVisible();
-  await expect(logOf(page)).not.toContainText(/https:|Harbor Plumbing/);
 });
 
 test("it says when it cannot be read, and is read again", async ({ page, server, desk }) => {

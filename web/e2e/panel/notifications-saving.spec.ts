@@ -4,7 +4,7 @@ import { officeOf } from "../fake/admin/office.ts";
 import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("texts go off at once; all else waits for one bar, and can be undone", async ({
+test("texts go off at once; all else waits for one bar, and can be undone", { tag: "@quick" }, async ({
   page,
   server,
   desk,

@@ -39,7 +39,7 @@ test("the page begins with whether texts arrive", async ({ page, server, desk })
 });
 
 test.describe("a test", () => {
-  test("is followed from the queue to the phone, each recipient on their own", async ({
+  test("is followed from the queue to the phone, each recipient on their own", { tag: "@quick" }, async ({
     page,
     server,
     desk,

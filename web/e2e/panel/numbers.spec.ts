@@ -24,11 +24,9 @@ function fill(desk: Desk): void {
   Object.assign(officeOf(desk).settings, { price_per_segment: "0.05", currency: "USD" });
 }
 
-test("every number opens the chats that it counts, and the way back keeps the period", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("every number opens the chats that it counts, and the way back keeps the period", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   fill(desk);
   await page.goto(`${server.url}/numbers?days=90`);
   const main = page.getByRole("main");
@@ -41,7 +39,7 @@ test("every number opens the chats that it counts, and the way back keeps the pe
     expect.poll(async () => (await names.allTextContents()).sort().join(" ")).toBe(expected);
   for (const [number, heading, chats] of [
     [/^6 chats/, "All chats", "Ada Ben Cem Dora Eve Finn"],
-    ["3 were", "Chats answered within 5 minutes", "Ada Ben Cem"],
+    [/^3 were/, "Chats answered within 5 minutes", "Ada Ben Cem"],
     ["had no answer", "Chats without an answer", "Finn"],
     [/^1 to 5 min/, "Chats answered after 1 to 5 minutes", "Ben Cem"],
     ["2 of 6 waited", "that waited over 15 minutes", "Eve Finn"],

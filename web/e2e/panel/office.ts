@@ -1,5 +1,6 @@
 /** What several tests of the pages around the chats do. */
 import type { Locator, Page } from "@playwright/test";
+import { isQuickSuite } from "../suite.ts";
 import { expect, expectAccessible } from "./fixtures.ts";
 
 export async function expectUnharmed(page: Page): Promise<void> {
@@ -19,26 +20,31 @@ export async function copiedFrom(within: Locator): Promise<string> {
   return within.page().evaluate(() => navigator.clipboard.readText());
 }
 
-/** No violation in light and dark, on a desk and on a phone; and nothing is wider than the phone. */
+const DESKTOP = { width: 1280, height: 860 };
+const PHONE = { width: 360, height: 740 };
+const SCREENS = [
+  ["light", DESKTOP],
+  ["light", PHONE],
+  ["dark", DESKTOP],
+  ["dark", PHONE],
+] as const;
+
+/** No axe violation and no horizontal overflow on any of the screens. The quick suite checks only the last. */
 export async function expectAccessibleEverywhere(page: Page): Promise<void> {
-  for (const colorScheme of ["light", "dark"] as const)
-    for (const viewport of [
-      { width: 1280, height: 860 },
-      { width: 360, height: 740 },
-    ]) {
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-      await page.setViewportSize(viewport);
-      // At its end the bar that saves covers nothing.
-      await page.locator("#content").evaluateAll((panes) => {
-        for (const pane of panes) pane.scrollTop = pane.scrollHeight;
-      });
-      await expectAccessible(page);
-      const overhang = await page.locator("main").evaluate((main) => {
-        const panes: Element[] = [main];
-        for (let pane = main.parentElement; pane; pane = pane.parentElement) panes.push(pane);
-        return Math.max(...panes.map((pane) => pane.scrollWidth - pane.clientWidth));
-      });
-      expect(overhang, `at ${viewport.width} px`).toBeLessThanOrEqual(0);
-    }
-  await page.setViewportSize({ width: 1280, height: 860 });
+  for (const [colorScheme, viewport] of isQuickSuite ? SCREENS.slice(-1) : SCREENS) {
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await page.setViewportSize(viewport);
+    // At its end the bar that saves covers nothing.
+    await page.locator("#content").evaluateAll((panes) => {
+      for (const pane of panes) pane.scrollTop = pane.scrollHeight;
+    });
+    await expectAccessible(page);
+    const overhang = await page.locator("main").evaluate((main) => {
+      const panes: Element[] = [main];
+      for (let pane = main.parentElement; pane; pane = pane.parentElement) panes.push(pane);
+      return Math.max(...panes.map((pane) => pane.scrollWidth - pane.clientWidth));
+    });
+    expect(overhang, `at ${viewport.width} px`).toBeLessThanOrEqual(0);
+  }
+  await page.setViewportSize(DESKTOP);
 }

@@ -16,12 +16,9 @@ import {
 const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
 const ASKED = "Sam answered meanwhile: We come at 3.";
 
-test("in flight mode they wait and can be taken back; then they go in order and once, and take the chat", async ({
-  page,
-  server,
-  desk,
-  context,
-}) => {
+test("in flight mode they wait and can be taken back; then they go in order and once, and take the chat", {
+  tag: "@quick",
+}, async ({ page, server, desk, context }) => {
   const { id } = desk.begins("Ada", "Hello?");
   await openChat(page, server, id);
   await context.setOffline(true);

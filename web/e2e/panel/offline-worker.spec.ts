@@ -1,11 +1,14 @@
 /** The worker sends what waits while the app is closed. */
+
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
+import { NOTIFICATION_LOCK } from "../../admin/src/worker/notification-lock.ts";
+import { FULL_BROWSER } from "../browser.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import { expect, test } from "./fixtures.ts";
 import { openChat, said, storage, untilWorkerRuns, writeEarlier } from "./offline.ts";
 
-test.use({ serviceWorkers: "allow", permissions: ["notifications"] });
+test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", permissions: ["notifications"] });
 
 /** Leaves two answers to Ada behind, and closes the app. `sync` is the browser saying that there is a network. */
 async function leaveAnswers(page: Page, server: FakeAdmin) {
@@ -46,10 +49,11 @@ async function leaveAnswers(page: Page, server: FakeAdmin) {
         lastChance: false,
       }),
     alerts: () =>
-      worker.evaluate(async () => {
+      worker.evaluate(async (lock) => {
         const { registration } = self as unknown as { registration: ServiceWorkerRegistration };
-        return (await registration.getNotifications()).map(({ body, data }) => [body, data.path]);
-      }),
+        const shown = await navigator.locks.request(lock, () => registration.getNotifications());
+        return shown.map(({ body, data }) => [body, data.path]);
+      }, NOTIFICATION_LOCK),
   };
 }
 

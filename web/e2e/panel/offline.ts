@@ -1,5 +1,6 @@
 /** The ways in and out of a cellar. */
 import type { BrowserContext, Page } from "@playwright/test";
+import { SEND_LOCK } from "../../admin/src/live/state.ts";
 import type { Desk } from "../fake/admin/desk.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import { answer, send } from "./files.ts";
@@ -25,8 +26,8 @@ export async function writeEarlier(page: Page, ...texts: string[]): Promise<void
     await write(page, text);
   }
   await page.clock.setSystemTime(Date.now());
-  // An attempt that began while they were fresh must fail before the network is back.
-  await page.evaluate(() => fetch("/api/v1/health").catch(() => {}));
+  // An attempt from before the clock jump skips the check for newer messages, so wait until it has failed.
+  await page.evaluate((lock) => navigator.locks.request(lock, () => undefined), SEND_LOCK);
 }
 
 /** Opens a chat, and waits for all that a page without a worker needs when the network is gone. */

@@ -3,7 +3,11 @@ import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectUnharmed } from "./office.ts";
 
-test("the log tells who changed what, from what to what, page by page", async ({ page, server, desk }) => {
+test("the log tells who changed what, from what to what, page by page", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const office = officeOf(desk);
   office.noted("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 1 });
   for (let at = 0; at < 130; at += 1)
@@ -34,36 +38,9 @@ test("the log tells who changed what, from what to what, page by page", async ({
   await expect(page.locator("main time")).toHaveCount(132);
 });
 
-test("a change of a chat names the customer and leads to the chat", async ({ page, server, desk }) => {
-  const { id } = desk.begins("Ada Whitcombe", "The tap drips.");
-  officeOf(desk).noted(
-    "conversation.close",
-    {},
-    { actor: "luis@harbor.example", target: `conversation:${id}` },
-  );
-  officeOf(desk).noted("conversation.reopen", {}, { target: "conversation:gone" });
-  await page.goto(`${server.url}/audit`);
-  await expect(page.getByText("Dana Whitfield reopened a chat")).toBeVisible();
-  await expect(page.getByRole("link", { name: "reopened" })).toHaveCount(0);
-  await page.getByRole("link", { name: "Luis Ortega closed the chat with Ada Whitcombe" }).click();
-  await expect(page).toHaveURL(new RegExp(`/inbox/${id}`));
-});
-
-test("an agent who opens the log is told whose it is", async ({ page, server, desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  server.answers.set("GET /api/v1/audit", {
-    status: 403,
-    body: { code: "forbidden", title: "This is not allowed" },
-  });
-  await page.goto(`${server.url}/audit`);
-  await expect(page.getByRole("heading", { name: "This needs an administrator" })).toBeVisible();
-});
-
-test("health says in plain words what is wrong and what mends it, and heals by itself", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("health says in plain words what is wrong and what mends it, and heals by itself", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   await page.clock.install();
   const office = officeOf(desk);
   await page.goto(`${server.url}/health`);
@@ -113,23 +90,4 @@ test("a message that was set aside is sent again", async ({ page, server, desk }
   await expect(page.getByText("Somebody has sent it through already")).toBeVisible();
   await expect(page.getByRole("region", { name: "Messages set aside" })).toBeHidden();
   await expectUnharmed(page);
-});
-
-test("a message that is past helping is dismissed", async ({ page, server, desk }) => {
-  officeOf(desk).setAside("party_time", "it is no event of ours");
-  await page.goto(`${server.url}/health`);
-  await page.getByRole("button", { name: "Dismiss A message" }).click();
-  await expect(page.getByRole("region", { name: "Messages set aside" })).toBeHidden();
-  expect(officeOf(desk).deadLetters).toEqual([]);
-});
-
-test("the check-up runs on demand", async ({ page, server }) => {
-  await page.goto(`${server.url}/health`);
-  server.answers.set("GET /api/v1/doctor", { status: 500, body: { code: "internal" } });
-  await page.getByRole("button", { name: "Run the check-up" }).click();
-  await expect(page.getByRole("alert")).toContainText("The server has a problem");
-  server.answers.clear();
-  await page.getByRole("button", { name: "Run the check-up" }).click();
-  await expect(page.getByText("1 of 3 need a look.")).toBeVisible();
-  await expect(page.getByText("Upgrade the account")).toBeVisible();
 });

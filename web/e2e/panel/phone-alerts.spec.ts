@@ -1,13 +1,15 @@
 /** Switching alerts on, the test alarm, and how a device stays one of the server's. */
+
 import { randomUUID } from "node:crypto";
 import { devices, type Page } from "@playwright/test";
+import { FULL_BROWSER } from "../browser.ts";
 import { alertsOf, newKey } from "../fake/admin/alerts.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { deliverPush, loseSubscription } from "../push.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 import { ANDROID, asInstalled, button, linkNumber, pushOf, switchOn } from "./phones.ts";
 
-test.use({ serviceWorkers: "allow", ...ANDROID });
+test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });
 test.beforeEach(async ({ context, desk }) => {
   await asInstalled(context);
   linkNumber(desk);
@@ -22,7 +24,7 @@ async function compared(page: Page): Promise<void> {
   await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
 }
 
-test("texts wait only once the test alarm was heard", async ({ page, server, desk }) => {
+test("texts wait only once the test alarm was heard", { tag: "@quick" }, async ({ page, server, desk }) => {
   await switchOn(page, server);
   await button(page, "Ring this phone in 5 seconds").click();
   await expect(page.getByText("Lock the phone now")).toBeVisible();

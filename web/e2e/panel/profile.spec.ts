@@ -4,7 +4,7 @@ import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { copiedFrom, expectUnharmed } from "./office.ts";
 
-test("the name is changed, and everything shows it", async ({ page, server, desk }) => {
+test("the name is changed, and everything shows it", { tag: "@quick" }, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();
   await page.getByRole("menuitem", { name: "Your profile" }).click();

@@ -1,12 +1,15 @@
 /** Alerts in the real service worker: what a push shows, and where a tap leads. */
+
 import type { Page } from "@playwright/test";
+import { NOTIFICATION_LOCK } from "../../admin/src/worker/notification-lock.ts";
+import { FULL_BROWSER } from "../browser.ts";
 import { alertsOf } from "../fake/admin/alerts.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import { deliverPush, shownAlerts, standInForPush, tapAlert, workerOf } from "../push.ts";
 import { chatOf, expect, test } from "./fixtures.ts";
 import { ANDROID, button, pushOf } from "./phones.ts";
 
-test.use({ serviceWorkers: "allow", ...ANDROID });
+test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });
 test.beforeEach(({ context }) => standInForPush(context));
 
 const bodies = async (page: Page) => (await shownAlerts(page)).map(({ body }) => body);
@@ -26,11 +29,9 @@ async function bePatient(page: Page): Promise<void> {
   });
 }
 
-test("every push shows something, the next about a chat replaces it, and the server hears of it", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("every push shows something, the next about a chat replaces it, and the server hears of it", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "My sink leaks");
   await page.goto(server.url);
   await ring(page, server, id);
@@ -46,6 +47,35 @@ test("every push shows something, the next about a chat replaces it, and the ser
   expect(server.requests, "the policy lets its icon through").toContain("GET /icon-192.png");
   await deliverPush(page, "{broken");
   await expect.poll(() => bodies(page)).toContain("Tap to open Deskbell.");
+});
+
+test("pushes that arrive while a page lists notifications stay tappable", async ({ page, server, desk }) => {
+  await page.goto(server.url);
+  await page.evaluate(async (lock) => {
+    const registration = await navigator.serviceWorker.ready;
+    const list = (): unknown =>
+      navigator.locks.request(lock, () => registration.getNotifications()).then(list);
+    list();
+  }, NOTIFICATION_LOCK);
+  for (let count = 1; count <= 8; count += 1) {
+    await deliverPush(page, pushOf(server, crypto.randomUUID()));
+    await expect.poll(() => alertsOf(desk).shown).toHaveLength(count);
+  }
+  expect(await shownAlerts(page)).toHaveLength(8);
+});
+
+test("a push is shown even if a page never releases the notification lock", async ({
+  page,
+  server,
+  desk,
+}) => {
+  await page.goto(server.url);
+  await page.evaluate(
+    (lock) => void navigator.locks.request(lock, () => new Promise(() => {})),
+    NOTIFICATION_LOCK,
+  );
+  await deliverPush(page, pushOf(server, crypto.randomUUID()));
+  await expect.poll(() => alertsOf(desk).shown).toHaveLength(1);
 });
 
 test("a tap opens that chat in the open panel, Answer with the field ready; a draft stays", async ({

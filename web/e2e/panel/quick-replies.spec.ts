@@ -1,9 +1,11 @@
-/** Quick replies, as the owner words them. */
-import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("are added, edited, put into order, removed and brought back", async ({ page, server, desk }) => {
+test("are added, edited, put into order, removed and brought back", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const titles = () => desk.quickReplies.replies.map(({ title }) => title);
   await page.goto(`${server.url}/quick-replies`);
   await page.getByRole("button", { name: "Add a reply" }).click();
@@ -52,50 +54,11 @@ test("the customer's name is put in where the cursor is", async ({ page, server,
   await expect.poll(() => desk.quickReplies.replies[0]?.body).toBe("Hello {name}, we are coming!");
 });
 
-test("a change of somebody else at the same time is kept", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/quick-replies`);
-  await expect(page.getByRole("list", { name: "Quick replies" })).toContainText("On my way");
-  const theirs = { id: crypto.randomUUID(), title: "Theirs", body: "Theirs" };
-  desk.quickReplies = { version: 9, replies: [theirs, ...desk.quickReplies.replies] };
-  await page.getByRole("button", { name: "More for On my way" }).click();
-  await page.getByRole("menuitem", { name: "Remove" }).click();
-  await expect
-    .poll(() => desk.quickReplies.replies.map(({ title }) => title))
-    .toEqual(["Theirs", "Please send a photo", "What is your address?", "We will call you shortly"]);
-  await expect(page.getByRole("list", { name: "Quick replies" })).toContainText("Theirs");
-});
-
-test("what the server refuses is said at its field", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/quick-replies`);
-  await page.getByRole("button", { name: "Edit Please send a photo" }).click();
-  const dialog = page.getByRole("dialog");
-  server.refusals.push(problem(422, "invalid_body", "must have 1 to 1000 characters", "/replies/1/body"));
-  await dialog.getByLabel("Text").fill("Zero\u0000");
-  await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(dialog.getByText("Must have 1 to 1000 characters.")).toBeVisible();
-  await expect(dialog.getByLabel("Text")).toHaveAttribute("aria-invalid", "true");
-  expect(desk.quickReplies.version).toBe(1);
-  server.refusals.push(problem(503, "unavailable"));
-  await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(dialog.getByRole("alert")).toContainText("The server has a problem");
-});
-
 test("none: the page teaches what they are for", async ({ page, server, desk }) => {
   desk.quickReplies.replies = [];
   await page.goto(`${server.url}/quick-replies`);
   await expect(page.getByRole("heading", { name: "No quick replies" })).toBeVisible();
   await expectAccessibleEverywhere(page);
-});
-
-test("there is room for fifty", async ({ page, server, desk }) => {
-  desk.quickReplies.replies = Array.from({ length: 50 }, (_, index) => ({
-    id: crypto.randomUUID(),
-    title: `Reply ${index}`,
-    body: "Yes",
-  }));
-  await page.goto(`${server.url}/quick-replies`);
-  await expect(page.getByText("There is room for 50.")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Add a reply" })).toBeDisabled();
 });
 
 test("on a phone, a new one comes into view", async ({ page, server }) => {

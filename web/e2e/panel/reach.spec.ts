@@ -25,7 +25,7 @@ function answered(desk: Desk, change: Partial<Kept> = {}): string {
   return id;
 }
 
-test("the text is followed under the answer until the customer has seen it", async ({
+test("the text is followed under the answer until the customer has seen it", { tag: "@quick" }, async ({
   page,
   server,
   desk,

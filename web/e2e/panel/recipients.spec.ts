@@ -5,11 +5,9 @@ import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("nobody is texted yet: the page says what to do, and a number is looked at while it is typed", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("nobody is texted yet: the page says what to do, and a number is looked at while it is typed", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("Nobody is texted yet. Add your mobile number.")).toBeVisible();
   await page.getByRole("button", { name: "Add your number" }).click();

@@ -1,12 +1,11 @@
 /** Voice messages, spoken into Chromium's fake microphone. */
+
 import type { Page } from "@playwright/test";
-import config from "../playwright.config.ts";
+import { FULL_BROWSER } from "../browser.ts";
 import { answer, chosen, filesIn, send } from "./files.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
-const launch = config.use?.launchOptions;
-const FAKE = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
-test.use({ launchOptions: { ...launch, args: [...(launch?.args ?? []), ...FAKE] } });
+test.use({ launchOptions: FULL_BROWSER, permissions: ["microphone"] });
 
 async function speak(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Voice message", exact: true }).click();

@@ -18,7 +18,7 @@ async function fillAccount(page: Page, password = "four words in a row"): Promis
 
 test.use({ timezoneId: "America/Denver" });
 
-test("an account, a phone, a test and the website", async ({ page, server, desk }) => {
+test("an account, a phone, a test and the website", { tag: "@quick" }, async ({ page, server, desk }) => {
   test.slow();
   nobodyYet(desk, CODE);
   officeOf(desk).chatUrl = "http://localhost:8080";

@@ -140,7 +140,7 @@ test("what customers will read is never cut off where it is pasted", async ({ pa
   await expect.poll(() => officeOf(desk).site.emergency_phone).toBe(phone);
 });
 
-test("the look is changed and shown at once", async ({ page, server, desk }) => {
+test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/website`);
   const preview = page.getByTestId("preview");
   await page.getByRole("radio", { name: "Berry" }).check({ force: true });

@@ -19,7 +19,11 @@ function team(desk: Desk) {
   };
 }
 
-test("turns, calls and groups are rehearsed before they are saved", async ({ page, server, desk }) => {
+test("turns, calls and groups are rehearsed before they are saved", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const { sam, ana, ben } = team(desk);
   await page.goto(`${server.url}${PATH}`);
   const rehearsal = page.getByRole("region", { name: "The rehearsal" });

@@ -1,9 +1,12 @@
 /** The app on the real servers. What the stand-in for the push service has decrypted is handed to the real worker. */
+import { FULL_BROWSER } from "../browser.ts";
 import { install, untilWorkerRuns } from "../panel/offline.ts";
 import { button } from "../panel/phones.ts";
 import { deliverPush, type StandIn, shownAlerts, standInForPush, tapAlert } from "../push.ts";
 import { answer, complaintsOf, logIn, PHONE, person, SMS_TIMEOUT_MS, sign, writes } from "./people.ts";
 import { expect, test } from "./stage.ts";
+
+test.use({ launchOptions: FULL_BROWSER });
 
 test("an alert opens its chat and takes the text back; an answer from a cellar asks if a colleague was faster", async ({
   page,

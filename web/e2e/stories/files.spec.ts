@@ -1,5 +1,7 @@
 /** A photo and a voice message from a phone on a bad line to the owner and the office, and back. */
+
 import type { Locator, Page } from "@playwright/test";
+import { FULL_BROWSER } from "../browser.ts";
 import { Visitor } from "../fixtures.ts";
 import { choose, photo, press, withExif } from "../window-files.ts";
 import { complaintsOf, expectFitForAPhone, linkIn, logIn, PHONE, person, sign } from "./people.ts";
@@ -7,11 +9,7 @@ import { expect, test } from "./stage.ts";
 
 test.use({
   line: "slow",
-  launchOptions: [
-    ({ launchOptions }, use) =>
-      use({ ...launchOptions, args: [...(launchOptions.args ?? []), "--use-fake-device-for-media-stream"] }),
-    { scope: "worker" },
-  ],
+  launchOptions: FULL_BROWSER,
 });
 
 const WITH_MICROPHONE = { ...PHONE, permissions: ["microphone"] };
@@ -40,11 +38,9 @@ const expectSize = (picture: Locator, size: number[]) =>
     )
     .toEqual(size);
 
-test("a photo outlasts a broken line and a reload, and the owner answers with a photo and their voice", async ({
-  page,
-  browser,
-  stage,
-}) => {
+test("a photo outlasts a broken line and a reload, and the owner answers with a photo and their voice", {
+  tag: "@quick",
+}, async ({ page, browser, stage }) => {
   const [[, window], [, phone]] = [
     await person(browser, WITH_MICROPHONE),
     await person(browser, WITH_MICROPHONE),

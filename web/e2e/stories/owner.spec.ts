@@ -20,11 +20,9 @@ import {
 } from "./people.ts";
 import { expect, test } from "./stage.ts";
 
-test("numbers are configured, a test arrives, and a chat is answered from the link in its SMS", async ({
-  page,
-  browser,
-  stage,
-}) => {
+test("numbers are configured, a test arrives, and a chat is answered from the link in its SMS", {
+  tag: ["@quick", "@services"],
+}, async ({ page, browser, stage }) => {
   test.setTimeout(180_000);
   const complaints = complaintsOf(page);
   await logIn(page, stage);
@@ -291,11 +289,9 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
   await secondContext.close();
 });
 
-test("the answer follows a customer who has left, who answers by text and on another phone", async ({
-  page,
-  browser,
-  stage,
-}) => {
+test("the answer follows a customer who has left, who answers by text and on another phone", {
+  tag: "@quick",
+}, async ({ page, browser, stage }) => {
   test.setTimeout(120_000);
   await logIn(page, stage);
   await page.getByRole("link", { name: "Notifications" }).first().click();

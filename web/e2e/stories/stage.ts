@@ -72,6 +72,8 @@ export class Stage {
 }
 
 export const test = base.extend<object, { line: Line; stage: Stage }>({
+  // Real servers use the real date.
+  fixedDate: ({ context: _ }, use) => use(undefined),
   line: ["fast", { scope: "worker", option: true }],
   stage: [
     async ({ line }, use, worker) => {

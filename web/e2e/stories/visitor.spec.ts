@@ -19,7 +19,7 @@ test.beforeEach(async ({ page, stage }) => {
   await page.goto(`${stage.scene.chat}/demo`);
 });
 
-test("the first message becomes an SMS, and the answer appears in the window", async ({
+test("the first message becomes an SMS, and the answer appears in the window", { tag: "@quick" }, async ({
   page,
   stage,
   visitor,

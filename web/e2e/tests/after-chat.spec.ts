@@ -5,11 +5,9 @@ import { withChat } from "../website.ts";
 
 const REVIEWS = "https://reviews.example/harbor";
 
-test("a customer comes back to a closed chat, slips, corrects it, adds words and writes on", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("a customer comes back to a closed chat, slips, corrects it, adds words and writes on", {
+  tag: "@quick",
+}, async ({ page, server, visitor }) => {
   Object.assign(server.after, { asks: true, reviewUrl: REVIEWS });
   const question = page.getByRole("group", { name: "Did we help you?" });
   const yes = question.getByRole("button", { name: "Yes" });

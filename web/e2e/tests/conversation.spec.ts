@@ -2,7 +2,7 @@ import { expect, test } from "../fixtures.ts";
 
 test.beforeEach(({ page, server }) => page.goto(`${server.url}/demo`));
 
-test("the first message tells who the visitor is, and the answer appears", async ({
+test("the first message tells who the visitor is, and the answer appears", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -27,7 +27,7 @@ test("the first message tells who the visitor is, and the answer appears", async
   await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 2 });
 });
 
-test("what the visitor writes goes through the socket, and typing is told", async ({
+test("what the visitor writes goes through the socket, and typing is told", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -40,7 +40,7 @@ test("what the visitor writes goes through the socket, and typing is told", asyn
   await expect(page.locator(".meta").last()).toContainText("Sent");
 });
 
-test("what is urgent is said to be, in the form and later, and only once", async ({
+test("what is urgent is said to be, in the form and later, and only once", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -225,7 +225,11 @@ test("answers that were missed for want of a connection are heard when it is bac
   expect(await page.evaluate("tones")).toEqual(["tone", "tone"]);
 });
 
-test("unsent text and the conversation survive a reload", async ({ server, visitor, page }) => {
+test("unsent text and the conversation survive a reload", { tag: "@quick" }, async ({
+  server,
+  visitor,
+  page,
+}) => {
   await visitor.begin();
   server.chat.agentSays("Which street?");
   await expect(visitor.log).toContainText("Which street?");

@@ -17,7 +17,7 @@ test.beforeEach(async ({ page, server, site }) => {
   await page.goto(site.url);
 });
 
-test("each thing is told once, also past a listener that throws and over reloads", async ({
+test("each thing is told once, also past a listener that throws and over reloads", { tag: "@quick" }, async ({
   page,
   server,
   visitor,

@@ -2,12 +2,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "../fixtures.ts";
 import { PAYLOADS } from "../payloads.ts";
 
-test("works under a strict policy with trusted types, and the console stays silent", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("works under a strict policy with trusted types, and the console stays silent", {
+  tag: "@quick",
+}, async ({ page, server, site, visitor }) => {
   const complaints: string[] = [];
   page.on("console", (message) => message.type() === "error" && complaints.push(message.text()));
   page.on("pageerror", (error) => complaints.push(error.message));

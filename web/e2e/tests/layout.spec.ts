@@ -33,7 +33,11 @@ async function expectTargets(targets: Locator): Promise<void> {
 test.describe("on a phone", () => {
   test.use(PHONE);
 
-  test("the window fills the screen and stays above the keyboard", async ({ page, server, visitor }) => {
+  test("the window fills the screen and stays above the keyboard", { tag: "@quick" }, async ({
+    page,
+    server,
+    visitor,
+  }) => {
     await page.goto(`${server.url}/demo`);
     await visitor.open();
     expect(await visitor.panel.boundingBox()).toEqual({ x: 0, y: 0, width: 360, height: 740 });

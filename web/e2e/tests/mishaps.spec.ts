@@ -7,7 +7,7 @@ test.beforeEach(async ({ page, server, visitor }) => {
   await expect(page.locator(".who")).toContainText("Dana");
 });
 
-test("a server that is killed and comes back loses and doubles nothing", async ({
+test("a server that is killed and comes back loses and doubles nothing", { tag: "@quick" }, async ({
   server,
   visitor,
   page,

@@ -1,6 +1,11 @@
 import { expect, test } from "../fixtures.ts";
 
-test("costs one request and stores nothing before it is wanted", async ({ page, server, site, visitor }) => {
+test("costs one request and stores nothing before it is wanted", { tag: "@quick" }, async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
   site.page(
     "/",
     `<!doctype html><title>Shop</title><body><main><h1>Shop</h1></main><script src="${server.url}/widget.js" async></script>`,
@@ -64,7 +69,11 @@ test("the first field has the focus as soon as it is there, not later when anoth
   await expect(page.locator("#body")).toBeFocused();
 });
 
-test("does what the page asks, also before it is loaded", async ({ page, server, visitor }) => {
+test("does what the page asks, also before it is loaded", { tag: "@quick" }, async ({
+  page,
+  server,
+  visitor,
+}) => {
   server.page(
     "/",
     `<!doctype html><title>Shop</title><script>

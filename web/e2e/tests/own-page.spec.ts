@@ -22,7 +22,7 @@ test.beforeEach(({ server }) => {
   Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
 });
 
-test("the page is the window, open for good, and tells where one came from", async ({
+test("the page is the window, open for good, and tells where one came from", { tag: "@quick" }, async ({
   page,
   server,
   visitor,

@@ -4,11 +4,9 @@ import { arrive, choose, expectDrawn, kept, PDF, photo, press, withExif } from "
 
 test.beforeEach(({ server, site, visitor }) => arrive({ server, site, visitor }));
 
-test("a photo alone begins a chat, shows at once, and is not called sent before it is", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("a photo alone begins a chat, shows at once, and is not called sent before it is", {
+  tag: "@quick",
+}, async ({ page, server, visitor }) => {
   let pass = () => {};
   server.files.gate = new Promise((resolve) => {
     pass = resolve;

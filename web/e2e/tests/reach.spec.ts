@@ -14,7 +14,7 @@ test.beforeEach(async ({ page, server }) => {
   await page.goto(`${server.url}/demo`);
 });
 
-test("one writes at once, and is asked for a number without being held up", async ({
+test("one writes at once, and is asked for a number without being held up", { tag: "@quick" }, async ({
   page,
   server,
   visitor,

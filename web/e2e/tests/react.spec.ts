@@ -24,12 +24,9 @@ async function serve(site: FakeServer, server: FakeServer, headers = {}): Promis
   }
 }
 
-test("the chat in a layout is nothing on the server and stays while pages come and go", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("the chat in a layout is nothing on the server and stays while pages come and go", {
+  tag: "@quick",
+}, async ({ page, server, site, visitor }) => {
   await serve(site, server);
   await chatStaysThroughNavigation({ page, server, visitor }, site.url);
   await expect(page.locator(".avatar")).toHaveCSS("background-color", "rgb(11, 92, 138)");

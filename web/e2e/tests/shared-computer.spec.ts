@@ -7,7 +7,7 @@ const call = (page: Page, code: string) => page.evaluate(`deskbell.${code}`);
 const kept = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith("deskbell:")));
 
-test("whoever ends the chat leaves nothing behind", async ({ page, server, visitor }) => {
+test("whoever ends the chat leaves nothing behind", { tag: "@quick" }, async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My code is 4711");
   await visitor.composer.fill("and the key is");

@@ -1,15 +1,12 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../accessible.ts";
+import { FULL_BROWSER } from "../browser.ts";
 import { expect, test } from "../fixtures.ts";
 import { arrive, kept, press } from "../window-files.ts";
 
 test.use({
   permissions: ["microphone"],
-  launchOptions: [
-    ({ launchOptions }, use) =>
-      use({ ...launchOptions, args: [...(launchOptions.args ?? []), "--use-fake-device-for-media-stream"] }),
-    { scope: "worker" },
-  ],
+  launchOptions: FULL_BROWSER,
 });
 
 test.beforeEach(({ page }) =>
@@ -31,7 +28,7 @@ async function speak(page: Page): Promise<void> {
   await expect(page.getByRole("timer")).toHaveText(/^0:0[1-9] of 2:00$/);
 }
 
-test("a recording is heard, then sent without words, on the chat's own page", async ({
+test("a recording is heard, then sent without words, on the chat's own page", { tag: "@quick" }, async ({
   page,
   server,
   visitor,

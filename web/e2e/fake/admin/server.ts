@@ -3,14 +3,15 @@ import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
-import { extname } from "node:path";
+import { extname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
+import { clockScript } from "../clock.ts";
 import { Desk } from "./desk.ts";
 import { type Answer, problem } from "./route.ts";
 import { ROUTES } from "./routes.ts";
 
-const DIST = new URL("../../../admin/dist/", import.meta.url);
+const DIST = join(import.meta.dirname, "../../../admin/dist/");
 const TYPES: Record<string, string> = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
@@ -43,7 +44,7 @@ const WORKER_POLICY = "default-src 'none'; connect-src 'self'; img-src 'self'; f
 const FOR_ADMINS = readAdminOnly();
 
 function readAdminOnly(): { method: string; path: RegExp }[] {
-  const file = new URL("../../../api-client/openapi/admin-api.json", import.meta.url);
+  const file = join(import.meta.dirname, "../../../api-client/openapi/admin-api.json");
   const { paths } = JSON.parse(readFileSync(file, "utf8")) as {
     paths: Record<string, Record<string, { description?: string }>>;
   };
@@ -102,6 +103,19 @@ export class FakeAdmin {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
+  /** Discards all data and faults, and keeps the port. */
+  reset(): void {
+    const { origin } = this.desk.files;
+    this.desk = new Desk();
+    this.desk.files.origin = origin;
+    this.down = false;
+    this.gate = Promise.resolve();
+    this.refusals = [];
+    this.requests = [];
+    this.answers.clear();
+    this.files.clear();
+  }
+
   /** Lets answers to the API wait until what comes back is called. */
   hold(): () => void {
     let open: () => void = () => undefined;
@@ -158,13 +172,15 @@ export class FakeAdmin {
   /** What is no file is a page of the panel. */
   async #file(response: ServerResponse, path: string): Promise<void> {
     const name = extname(path) === "" ? "/index.html" : path;
-    const file = (suffix: string) => readFile(new URL(`.${name}${suffix}`, DIST));
+    const file = (suffix: string) => readFile(join(DIST, name + suffix));
     const type = TYPES[extname(name)] ?? "text/plain";
     const rules = name === "/sw.js" ? WORKER_POLICY : policy(this.desk.files.origin);
     const headers = { "Content-Type": type, "Content-Security-Policy": rules };
     try {
       const replaced = this.files.get(name);
       if (replaced !== undefined) return void response.writeHead(200, headers).end(replaced);
+      if (name === "/sw.js")
+        return void response.writeHead(200, headers).end(clockScript() + (await file("")));
       const packed = await file(".br").catch(() => undefined);
       const coding = packed ? { "Content-Encoding": "br" } : {};
       response.writeHead(200, { ...headers, ...coding }).end(packed ?? (await file("")));

@@ -1,0 +1,76 @@
+import { within } from "@testing-library/react";
+import { expect } from "vitest";
+import { ago } from "../../../e2e/fake/admin/desk.ts";
+import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
+import { open, test } from "./panel.tsx";
+import { expectNoText, expectText, find, press, unfold } from "./user.ts";
+
+async function openLog() {
+  await open("/notifications");
+  const log = await find("region", "What was sent");
+  return { log, rows: () => [...log.querySelectorAll("li > button")].map((row) => row.textContent) };
+}
+
+test("a scheduled text shows when it will be sent", async ({ desk }) => {
+  const notices = noticesOf(desk);
+  const dana = notices.recipient("Dana Whitfield", "+14155552671");
+  const queued = { state: "ready" as const, step: "queued" as const, attempts: [] };
+  notices.text("new_chat", dana, 1, { ...queued, due_at: ago(-120) });
+  notices.text("urgent_chat", dana, 0, queued);
+  const { log, rows } = await openLog();
+  await expect
+    .poll(rows)
+    .toEqual([
+      expect.stringMatching(/Urgent chat.*Waiting to go out/),
+      expect.stringMatching(/New chat.*Goes out .*\d:\d\d/),
+    ]);
+  await press(/New chat/, log);
+  await expectText("Goes out", within(log).getByRole("definition"));
+});
+
+test("a text with an unknown status can be acknowledged", async ({ desk }) => {
+  const dana = noticesOf(desk).recipient("Dana Whitfield", "+14155552671");
+  const text = noticesOf(desk).text("new_chat", dana, 5, {
+    state: "unknown",
+    step: "unknown",
+    reason: "never_found",
+  });
+  const { log } = await openLog();
+  await press(/may not have reached Dana/i, log);
+  await press("Mark as settled", log);
+  await expectText("Settled: ", log);
+  expect(text.acknowledged_at).toEqual(expect.any(String));
+});
+
+test("rows load in pages, and an event that spans two pages is one row", async ({ server, desk }) => {
+  const notices = noticesOf(desk);
+  const names = ["Dana", "Luis", "Sam"];
+  const people = names.map((name, index) => notices.recipient(name, `+1415555010${index}`));
+  for (let chat = 0; chat < 30; chat += 1) {
+    const event = { event_id: crypto.randomUUID(), customer: `Customer ${chat}` };
+    for (const person of people) notices.text("new_chat", person, chat * 10, event);
+  }
+  const { log, rows } = await openLog();
+  await expect.poll(rows).toHaveLength(6);
+  expect(server.requests.filter((line) => line.includes("/deliveries")).length).toBeLessThanOrEqual(2);
+  await press("Show more", log);
+  await expect.poll(rows).toHaveLength(26);
+  await press(/Customer 16/, log);
+  expect(
+    within(log)
+      .getAllByRole("term")
+      .map((term) => term.textContent),
+  ).toEqual(names);
+  await press("Show more", log);
+  await expect.poll(rows).toHaveLength(30);
+});
+
+test("an agent sees masked numbers and no message text", async ({ desk }) => {
+  noticesOf(desk).fill();
+  desk.me = { ...desk.me, role: "agent" };
+  const { log } = await openLog();
+  await press(/Maria Keller/, log);
+  await unfold("Details");
+  await expectText("+1••••••••34", log);
+  await expectNoText(/https:|Harbor Plumbing/, log);
+});

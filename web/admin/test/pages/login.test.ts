@@ -1,0 +1,58 @@
+import { expect } from "vitest";
+import { officeOf } from "../../../e2e/fake/admin/office.ts";
+import { problem } from "../../../e2e/fake/admin/route.ts";
+import { open, test } from "./panel.tsx";
+import { expectFieldError, expectNoText, expectText, field, fill, find, press, pressEnter } from "./user.ts";
+
+const SAM = { name: "Sam Rivers", email: "sam@harbor.example", role: "agent" } as const;
+
+test.beforeEach(({ desk }) => {
+  desk.loggedIn = false;
+});
+
+test("logging in requires a password", async ({ desk }) => {
+  await open("/login");
+  await fill("Email", desk.me.email);
+  await pressEnter();
+  await expectFieldError("Password", "Enter your password.");
+  expect(await field("Password")).toHaveFocus();
+});
+
+test("a reset link asks only for a password, then logs in", async ({ desk }) => {
+  const path = await open(`/invite#${officeOf(desk).invite(SAM, "reset").token}`);
+  await find("heading", "Set a new password");
+  await expectNoText("Your name");
+  await fill("Password", "another long one");
+  await press("Set the password and log in");
+  await expect.poll(path).toBe("/inbox");
+  expect(desk.me.name).toBe(SAM.name);
+});
+
+test("a short or weak password is rejected at its field", async ({ server, desk }) => {
+  await open(`/invite#${officeOf(desk).invite(SAM).token}`);
+  await fill("Password", "short");
+  await press(/^Join/);
+  await expectFieldError("Password", /Use 8 characters or more/);
+  await fill("Password", "long enough");
+  server.refusals.push(problem(422, "invalid_body", "is too easy to guess", "/password"));
+  await press(/^Join/);
+  await expectFieldError("Password", /Is too easy to guess\./);
+});
+
+test.for([
+  ["invitation_used", "This link was used already"],
+  ["invitation_expired", "This link has expired"],
+])("%s has its own explanation", async ([code, title], { server }) => {
+  server.answers.set("POST /api/v1/invitations/show", { status: 410, body: { code } });
+  await open("/invite#old");
+  await find("heading", title);
+  await expectText("Whoever sent it can make a new one.");
+});
+
+test("an invitation that is revoked while its form is open says so", async ({ desk }) => {
+  await open(`/invite#${officeOf(desk).invite(SAM).token}`);
+  await fill("Password", "long enough");
+  officeOf(desk).invitations = [];
+  await press(/^Join/);
+  expect(await find("heading", "This link does not work")).toBeVisible();
+});

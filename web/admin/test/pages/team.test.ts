@@ -1,0 +1,94 @@
+import { screen } from "@testing-library/react";
+import { expect } from "vitest";
+import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
+import { officeOf } from "../../../e2e/fake/admin/office.ts";
+import { open, test } from "./panel.tsx";
+import {
+  chooseFromMenu,
+  click,
+  expectFieldError,
+  expectGone,
+  expectText,
+  field,
+  fill,
+  find,
+  press,
+} from "./user.ts";
+
+const memberRow = (name: string) =>
+  screen
+    .getAllByRole("listitem")
+    .map((row) => row.textContent)
+    .find((text) => text.includes(name));
+
+test("a team of one sees an empty state", async ({ desk }) => {
+  officeOf(desk).others = [];
+  await open("/team");
+  await expectText("You are alone here");
+  await expect.poll(() => document.title).toBe("Team · Deskbell");
+});
+
+test("#invite opens the invitation form, which validates and resets its fields", async () => {
+  await open("/team#invite");
+  await fill("Email", "kim");
+  await press("Make the link");
+  await expectFieldError("Name", /Enter their name/);
+  await expectFieldError("Email", /Enter an address such as/);
+  expect(await field("Name")).toHaveFocus();
+  await press("Cancel");
+  await expectGone("dialog");
+  await press(/^Invite/);
+  expect(await field("Name")).not.toHaveAttribute("aria-invalid");
+});
+
+test("roles can change, except the last administrator's", async ({ desk }) => {
+  await open("/team");
+  await chooseFromMenu("Change Dana Whitfield", /^Name and role/);
+  await click("radio", /^Agent/);
+  await press("Save");
+  await expectText("is the only administrator", await find("alert"));
+  await press("Cancel");
+
+  await chooseFromMenu("Change Luis Ortega", /^Name and role/);
+  await fill("Name", "Luis Ortega-Ruiz");
+  await click("radio", /^Administrator/);
+  await press("Save");
+  await expect.poll(() => memberRow("Luis Ortega-Ruiz")).toContain("Administrator");
+  expect(officeOf(desk).others[0]).toMatchObject({ name: "Luis Ortega-Ruiz", role: "admin" });
+});
+
+test("disabling a teammate needs confirmation and can be undone", async ({ desk }) => {
+  await open("/team");
+  await chooseFromMenu("Change Luis Ortega", /^Disable/);
+  await press("Disable", await find("dialog", "Disable Luis Ortega?"));
+  await expect.poll(() => memberRow("Luis Ortega")).toContain("Disabled");
+  expect(officeOf(desk).others[0]?.active).toBe(false);
+  await chooseFromMenu("Change Luis Ortega", "Enable again");
+  await expect.poll(() => memberRow("Luis Ortega")).not.toContain("Disabled");
+});
+
+test("disabling a teammate stops their texts by default", async ({ desk }) => {
+  const phone = noticesOf(desk).recipient("Luis", "+14155550177", {
+    user_id: officeOf(desk).others[0]?.id ?? null,
+  });
+  await open("/team");
+  await chooseFromMenu("Change Luis Ortega", /^Disable/);
+  expect(await field(/^Also stop texts to/)).toBeChecked();
+  await press("Disable");
+  await expectGone("dialog", "Disable Luis Ortega?");
+  expect(phone.verified).toBe(false);
+});
+
+test("a rate limit is shown in the dialog, which can retry", async ({ server }) => {
+  await open("/team");
+  await chooseFromMenu("Change Luis Ortega", /^Link for a new password/);
+  server.refusals.push({
+    status: 429,
+    body: { code: "too_many_requests" },
+    headers: { "Retry-After": "90" },
+  });
+  await press("Make the link");
+  await expectText("Try again in 2 minutes", await find("alert", undefined, await find("dialog")));
+  await press("Make the link");
+  await expectText("/invite#");
+});

@@ -1,0 +1,42 @@
+import { within } from "@testing-library/react";
+import { expect } from "vitest";
+import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
+import { officeOf } from "../../../e2e/fake/admin/office.ts";
+import { open, test } from "./panel.tsx";
+import { expectNoText, expectText, find } from "./user.ts";
+
+async function openUsage(): Promise<HTMLElement> {
+  await open("/notifications");
+  return find("region", "Limits and cost");
+}
+
+test("usage is shown against the daily limit, with its estimated cost", async ({ desk }) => {
+  noticesOf(desk).fill();
+  noticesOf(desk).spent = { today: 170, month: 900 };
+  const card = await openUsage();
+  expect(await find("meter", "To you today", card)).toHaveAttribute("aria-valuetext", "170 of 200 texts");
+  await expectText("nearly reached", card);
+  await expectText("$7.47", card);
+  await expectText("An estimate from the price under “What a text costs”, $0.0083", card);
+});
+
+test("a reached limit is flagged, and no cost is shown without a price", async ({ desk }) => {
+  noticesOf(desk).spent = { today: 200, month: 930 };
+  officeOf(desk).settings.price_per_segment = null;
+  const card = await openUsage();
+  await expectText("Today’s limit is reached.", card);
+  await expectText("930 texts", card);
+  await expectNoText("$", card);
+});
+
+test("texts to customers count against their own limit", async ({ desk }) => {
+  noticesOf(desk).spent = { today: 210, month: 900 };
+  noticesOf(desk).spentOnCustomers = { today: 100, month: 300 };
+  const card = await openUsage();
+  const [staff, customers] = await within(card).findAllByRole("meter");
+  expect(staff).toHaveTextContent("110 of 200 texts");
+  expect(customers).toHaveTextContent("100 of 100 texts");
+  await expectText("No more texts go to customers today", card);
+  await expectText("600 texts went to you and 300 texts to customers", card);
+  await expectNoText("Today’s limit", card);
+});

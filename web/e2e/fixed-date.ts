@@ -1,0 +1,15 @@
+/** The base of all tests on a fake server: results don't depend on when they run. */
+import { test as base } from "@playwright/test";
+import { clockScript, startAtFixedDate } from "./fake/clock.ts";
+
+export const test = base.extend<{ fixedDate: undefined }>({
+  fixedDate: [
+    async ({ context }, use) => {
+      const restore = startAtFixedDate();
+      await context.addInitScript(clockScript());
+      await use(undefined);
+      restore();
+    },
+    { auto: true },
+  ],
+});
