@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-.PHONY: help run demo check test test-web lint rules advisories bench chaos simulate fuzz web setup package package-test
+.PHONY: help run demo check test test-all test-web lint rules advisories bench chaos simulate fuzz web setup package package-test
 
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -18,8 +18,11 @@ demo: web ## The same with a stand-in for Twilio on port 8090 and a company that
 check: ## After every change: format, clippy, house rules, unit tests, the web's lint and units
 	@scripts/check.sh
 
-test: ## Everything that must pass: checks, then all tests on all databases and brokers
-	@scripts/test-all.sh
+test: ## Before each push: linters, unit and API tests, and the main flows on real servers and in a browser
+	@scripts/test-suite.sh quick
+
+test-all: ## Before a release: every test on every database, all kill tests and seeds, and API fuzzing
+	@scripts/test-suite.sh all
 
 test-web: ## Only what runs in browsers, on the servers that `make test` has built (ARGS for Playwright)
 	@scripts/test-web.sh $(ARGS)
@@ -45,8 +48,8 @@ bench: setup ## Measure it (SEED_STACK=folder compares with that stack in the sa
 chaos: setup ## Kill every process at every step, many times over (ARGS for the test's own options)
 	DESKBELL_TEST_CHAOS=long scripts/test.sh --test chaos $(ARGS)
 
-simulate: ## New seeds of the notifier's simulation (FIRST; SEEDS for each of the four shards)
-	DESKBELL_SIM_FIRST="$${FIRST:-$$(date +%s)000000}" DESKBELL_SIM_SEEDS="$${SEEDS:-5000}" \
+simulate: ## New seeds of the notifier's simulation (FIRST; SEEDS for each of the ten shards)
+	DESKBELL_SIM_FIRST="$${FIRST:-$$(date +%s)000000}" DESKBELL_SIM_SEEDS="$${SEEDS:-2000}" \
 	  cargo test --package deskbell-sms-notifier --test simulation
 
 fuzz: setup ## Send both APIs what their OpenAPI documents allow and do not (FUZZ_SEED, FUZZ_EXAMPLES)

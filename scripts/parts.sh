@@ -37,7 +37,7 @@ web_part() { # web_part NAME COMMAND…
 # The lines with which cargo-nextest and Playwright name what failed or was flaky.
 named() {
   awk '
-    /^ *(FAIL|FLAKY|TIMEOUT|ABORT|SIG[A-Z]+)( [0-9]+\/[0-9]+)? +\[/ { sub(/ \([ 0-9]+\/[0-9]+\)/, ""); if (!seen[$0]++) print }
+    /^ *(TRY 2 )?(FAIL|TMT|FLAKY|TIMEOUT|ABORT|SIG[A-Z]+)( [0-9]+\/[0-9]+)? +\[/ { sub(/ \([ 0-9]+\/[0-9]+\)/, ""); if (!seen[$0]++) print }
     /^  [0-9]+ / { listed = /(failed|flaky|interrupted)$/ }
     listed
   ' "$1"

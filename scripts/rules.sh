@@ -32,4 +32,8 @@ report '400 lines without tests is the limit: split the file.' "$(sources '!in_t
 report "A query's error is not an empty answer: handle it or pass it on." \
   "$(grep -rlPz '\.await\??\s*\.unwrap_or_default\(\)' crates/store/src services/*/src)"
 report 'Both databases have the same migrations.' "$(cd crates/store/migrations && diff <(ls postgres) <(ls sqlite))"
+report '.config/nextest.toml names a test or module that is gone: rename it there too.' "$(
+  grep -oP '\btest\(\K[^ ]+' .config/nextest.toml | grep -oP '\b[a-z]\w*[a-z]\b' |
+    while read -r name; do git grep --untracked -qP "(fn|mod|\\\$story,) $name\b" -- '*.rs' || echo "$name"; done
+)"
 exit $status

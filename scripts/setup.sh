@@ -44,6 +44,10 @@ need rabbitmq-server target/servers /usr/lib/rabbitmq/bin/rabbitmq-server
 if command -v npm >/dev/null; then need chromium /usr/bin/chromium; fi
 python3 -c 'import ensurepip, venv' 2>/dev/null || missing+=(python3-venv curl)
 command -v cc >/dev/null || missing+=(gcc libc6-dev)
+# Optional: it makes browser tests cheaper, but only Debian packages it.
+if [ "$(id -u)" -eq 0 ] && command -v npm >/dev/null && grep -qsx ID=debian /etc/os-release; then
+  need chromium-headless-shell /usr/bin/chromium-headless-shell
+fi
 
 if [ ${#missing[@]} -eq 0 ]; then exit 0; fi
 
@@ -62,17 +66,12 @@ if [ ! -e "$policy" ]; then
 fi
 
 log=$(mktemp)
-install_missing() {
-  DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${missing[@]}" >"$log" 2>&1
-}
 echo "installing ${missing[*]}"
-if ! install_missing; then
-  # The package lists may be missing or old.
-  apt-get update >>"$log" 2>&1 || true
-  if ! install_missing; then
-    cat "$log" >&2
-    echo "installing ${missing[*]} failed" >&2
-    exit 1
-  fi
+# Stale package lists would install an outdated browser.
+apt-get update >"$log" 2>&1 || true
+if ! DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${missing[@]}" >>"$log" 2>&1; then
+  cat "$log" >&2
+  echo "installing ${missing[*]} failed" >&2
+  exit 1
 fi
 rm -f "$log"

@@ -2,8 +2,8 @@
 # Runs chosen tests with a PostgreSQL and a RabbitMQ of their own. Arguments go to the test runner.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/test-build.sh
 
 if cargo nextest --version >/dev/null 2>&1; then runner=(cargo nextest run --no-fail-fast); else runner=(cargo test --no-fail-fast); fi
-# Tests start these programs.
-cargo build --quiet --workspace --bins --examples
-"${CARGO_TARGET_DIR:-target}/debug/with-servers" "${runner[@]}" --workspace "$@"
+build_tests
+"$with_servers" "${runner[@]}" --workspace "$@"

@@ -3,6 +3,8 @@ name: CI
 on:
   push:
   pull_request:
+  schedule:
+    - cron: "17 7 * * *"
 
 permissions:
   contents: read
@@ -35,8 +37,10 @@ jobs:
           path: ${{ runner.temp }}/deskbell
           key: check-${{ env.RUST }}-${{ hashFiles('Cargo.lock', 'scripts/setup.sh') }}
           restore-keys: check-${{ env.RUST }}-
-      - run: .ci/run
+      - run: .ci/run "$SUITE"
         env:
+          # The full suite runs nightly and before a release.
+          SUITE: ${{ (github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v')) && 'test-all' || 'test' }}
           CI_CACHE: ${{ runner.temp }}/deskbell
 
   package:

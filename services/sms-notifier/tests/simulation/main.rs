@@ -11,6 +11,19 @@
     reason = "a test may stop at what must not happen"
 )]
 
+/// Makes ten tests that call `$run` with their number. The quick suite runs only `shard_0`.
+macro_rules! shards {
+    ($run:ident) => {
+        shards!($run: shard_0 0 shard_1 1 shard_2 2 shard_3 3 shard_4 4 shard_5 5 shard_6 6 shard_7 7 shard_8 8 shard_9 9);
+    };
+    ($run:ident: $($name:ident $number:literal)+) => {$(
+        #[test]
+        fn $name() {
+            $run($number);
+        }
+    )+};
+}
+
 mod broker;
 mod check;
 mod provider;
@@ -22,8 +35,8 @@ mod world;
 use totals::Totals;
 use world::World;
 
-/// Seeds in each of the four parallel shards; `DESKBELL_SIM_SEEDS` overrides it.
-const SEEDS_PER_SHARD: u64 = 125;
+/// Seeds in each of the ten parallel shards; `DESKBELL_SIM_SEEDS` overrides it.
+const SEEDS_PER_SHARD: u64 = 50;
 /// Regression seeds outside the default range.
 const ONCE_RED: [u64; 1] = [1577];
 /// A simulation waits for its database thread half the time, so two share a shard.
@@ -75,18 +88,7 @@ async fn run(seeds: &[u64]) -> Totals {
     totals
 }
 
-macro_rules! shards {
-    ($($name:ident $number:literal)+) => {$(
-        #[test]
-        fn $name() {
-            run_shard($number);
-        }
-    )+};
-}
-
-shards! {
-    shard_0 0 shard_1 1 shard_2 2 shard_3 3
-}
+shards!(run_shard);
 
 #[test]
 fn seeds_that_once_found_a_defect() {

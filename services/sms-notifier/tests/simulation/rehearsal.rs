@@ -32,7 +32,7 @@ use rand::{RngExt as _, SeedableRng as _};
 
 use crate::world::setup::options;
 
-const COMPANIES_PER_SHARD: u64 = 500;
+const COMPANIES_PER_SHARD: u64 = 100;
 const COMPANIES_PER_DATABASE: u64 = 50;
 /// A night and the morning after it.
 const COMPARED_FOR: Duration = Duration::from_secs(20 * 3_600);
@@ -82,6 +82,7 @@ impl Provider for Phones {
     }
 }
 
+#[tokio::main(flavor = "current_thread")]
 async fn compare(shard: u64) {
     let (mut calls, mut texts) = (0, 0);
     for first in (0..COMPANIES_PER_SHARD).step_by(COMPANIES_PER_DATABASE.try_into().unwrap()) {
@@ -113,7 +114,7 @@ async fn compare(shard: u64) {
             texts += happened.len();
         }
     }
-    assert!(calls > 200 && texts > 2_000, "too little was compared: {calls} calls among {texts} notices");
+    assert!(calls > 40 && texts > 400, "too little was compared: {calls} calls among {texts} notices");
 }
 
 async fn foretold(store: &Store, settings: &NotificationSettings, question: Question<'_>) -> Heard {
@@ -248,12 +249,4 @@ fn first_message(
     }
 }
 
-#[tokio::test]
-async fn it_foretells_what_happens_in_500_companies() {
-    compare(0).await;
-}
-
-#[tokio::test]
-async fn it_foretells_what_happens_in_500_more() {
-    compare(1).await;
-}
+shards!(compare);

@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# Runs a test suite on servers of its own: `quick` (make test) or `all` (make test-all).
+# The quick suite is the profile of that name in .config/nextest.toml, plus the browser tests tagged @quick.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+case ${1:-} in
+  quick) profile=quick ;;
+  all) profile=default ;;
+  *) echo "usage: $0 quick|all" >&2; exit 2 ;;
+esac
+export DESKBELL_TEST_SUITE=$1
+. scripts/parts.sh
+. scripts/test-build.sh
+
+if ! command -v npm >/dev/null; then
+  if [ -n "${CI:-}" ]; then echo "The web tests need Node.js and npm." >&2; exit 1; fi
+  echo "Node.js isn't installed, so the web tests are skipped."
+fi
+if cargo nextest --version >/dev/null 2>&1; then
+  # Tests spend much of their time waiting for servers.
+  runner=(cargo nextest run --profile "$profile" --no-fail-fast --test-threads $((3 * $(nproc))))
+else
+  echo "Without cargo-nextest, every Rust test runs, which is much slower. To install it: cargo install --locked cargo-nextest"
+  runner=(cargo test --no-fail-fast)
+fi
+
+part packages scripts/setup.sh || finish
+part web scripts/web.sh || finish
+part rules make --no-print-directory rules || true
+part build build_tests || finish
+# Tests create and delete about a thousand databases, which is cheaper in memory. Containers often have too little of it.
+if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$(df --output=avail --block-size=1G /dev/shm | tail -n 1)" -ge 6 ]; then
+  export TMPDIR=/dev/shm
+fi
+part rust "$with_servers" "${runner[@]}" --workspace || true
+if [ "$DESKBELL_TEST_SUITE" = all ]; then DESKBELL_IS_BUILT=1 part fuzz "$with_servers" scripts/fuzz.sh || true; fi
+if command -v npm >/dev/null; then
+  part web-units npm run units --prefix web || true
+  part browsers scripts/test-web.sh || true
+fi
+finish
