@@ -34,7 +34,8 @@ test("what the visitor writes goes through the socket, and typing is told", { ta
 }) => {
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
-  await visitor.say("One more thing");
+  await visitor.composer.fill("One more thing");
+  await page.getByRole("button", { name: "Send" }).click();
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toContain("One more thing");
   expect(server.chat.received.map(({ type }) => type)).toEqual(["hello", "typing", "send"]);
   await expect(page.locator(".meta").last()).toContainText("Sent");
