@@ -10,9 +10,10 @@ declare global {
 
 /** WCAG 2.2 AA and best practice. */
 const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
+export const COLOR_RULES = ["color-contrast", "link-in-text-block"];
 
 /** A document gets axe once, however often it is looked at: that takes longer than the look. */
-export async function expectAccessible(page: Page): Promise<void> {
+export async function expectAccessible(page: Page, rules = tags): Promise<void> {
   if (await page.evaluate(() => !window.axe)) await page.evaluate(axe.source);
   const found = await page.evaluate(async (runOnly) => {
     // What fades in has too little contrast until it is there.
@@ -22,6 +23,6 @@ export async function expectAccessible(page: Page): Promise<void> {
     return results?.violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`,
     );
-  }, tags);
+  }, rules);
   expect(found).toEqual([]);
 }

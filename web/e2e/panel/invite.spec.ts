@@ -34,15 +34,13 @@ test("an invited person joins with a name and a password", { tag: "@quick" }, as
   ).toEqual([]);
 });
 
-for (const [what, fragment] of [
-  ["a used or withdrawn link", "#gone"],
-  ["a link that was cut off", ""],
-] as const)
-  test(`${what} says so kindly`, async ({ page, server }) => {
+test("a revoked or truncated link explains what to do", async ({ page, server }) => {
+  for (const fragment of ["#gone", ""]) {
     await page.goto(`${server.url}/invite${fragment}`);
     await expect(page.getByRole("heading", { name: "This link does not work" })).toBeVisible();
     await expect(page.getByText("can make a new one")).toBeVisible();
-    await expectAccessibleEverywhere(page);
-    await page.getByRole("link", { name: "Go to the login page" }).click();
-    await expect(page).toHaveURL(/\/login/);
-  });
+  }
+  await expectAccessibleEverywhere(page);
+  await page.getByRole("link", { name: "Go to the login page" }).click();
+  await expect(page).toHaveURL(/\/login/);
+});

@@ -1,5 +1,6 @@
 /** What several tests of the pages around the chats do. */
 import type { Locator, Page } from "@playwright/test";
+import { COLOR_RULES } from "../accessible.ts";
 import { isQuickSuite } from "../suite.ts";
 import { expect, expectAccessible } from "./fixtures.ts";
 
@@ -38,7 +39,8 @@ export async function expectAccessibleEverywhere(page: Page): Promise<void> {
     await page.locator("#content").evaluateAll((panes) => {
       for (const pane of panes) pane.scrollTop = pane.scrollHeight;
     });
-    await expectAccessible(page);
+    // After the light screens, only the colors are new.
+    await expectAccessible(page, colorScheme === "dark" && !isQuickSuite ? COLOR_RULES : undefined);
     const overhang = await page.locator("main").evaluate((main) => {
       const panes: Element[] = [main];
       for (let pane = main.parentElement; pane; pane = pane.parentElement) panes.push(pane);
