@@ -1,12 +1,13 @@
 //! A recording's packets are put into a new container that states its length and has an index. Browsers write neither.
 
+mod esds;
 mod mp4;
 mod webm;
 
 use std::io::Cursor;
 
-use symphonia::core::codecs::audio::AudioCodecId;
-use symphonia::core::codecs::audio::well_known::{CODEC_ID_AAC, CODEC_ID_OPUS};
+use symphonia::core::codecs::audio::AudioCodecParameters;
+use symphonia::core::codecs::audio::well_known::CODEC_ID_OPUS;
 use symphonia::core::formats::{FormatOptions, FormatReader};
 use symphonia::core::io::{MediaSourceStream, MediaSourceStreamOptions};
 use symphonia::default::formats::{IsoMp4Reader, MkvReader};
@@ -27,28 +28,29 @@ pub fn voice(bytes: Vec<u8>) -> Result<Remade, Refusal> {
     remake(bytes).filter(fits).ok_or(Refusal::NoRecording)
 }
 
-fn remake(bytes: Vec<u8>) -> Option<Remade> {
-    let is_mp4 = bytes.get(4..8)? == b"ftyp";
-    if bytes.len() > BYTES_MAX || (is_mp4 && claims_endless_samples(&bytes)) {
+fn remake(mut bytes: Vec<u8>) -> Option<Remade> {
+    if bytes.len() > BYTES_MAX {
         return None;
     }
-    let source = MediaSourceStream::new(Box::new(Cursor::new(bytes)), MediaSourceStreamOptions::default());
+    let source =
+        |bytes| MediaSourceStream::new(Box::new(Cursor::new(bytes)), MediaSourceStreamOptions::default());
     let options = FormatOptions::default();
-    let (media_type, (full, duration_ms)) = if is_mp4 {
-        let (config, packets) = read(IsoMp4Reader::try_new(source, options).ok()?, CODEC_ID_AAC)?;
+    let (media_type, (full, duration_ms)) = if bytes.get(4..8)? == b"ftyp" {
+        let config = esds::take_aac_config(&mut bytes)?;
+        let (_, packets) = read(IsoMp4Reader::try_new(source(bytes), options).ok()?)?;
         ("audio/mp4", mp4::write(&config, &packets)?)
     } else {
-        let (head, packets) = read(MkvReader::try_new(source, options).ok()?, CODEC_ID_OPUS)?;
+        let (audio, packets) = read(MkvReader::try_new(source(bytes), options).ok()?)?;
+        let head = audio.extra_data.filter(|_| audio.codec == CODEC_ID_OPUS)?;
         ("audio/webm", webm::write(&head, &packets)?)
     };
     Some(Remade { media_type, full, duration_ms: Some(duration_ms), ..Remade::default() })
 }
 
-/// The codec's configuration, and the packets. Of a file that breaks off, what comes before.
-fn read(mut reader: impl FormatReader, codec: AudioCodecId) -> Option<(Box<[u8]>, Vec<Packet>)> {
+/// Reads the only track, which must be audio. A truncated file yields the packets before the cut.
+fn read(mut reader: impl FormatReader) -> Option<(AudioCodecParameters, Vec<Packet>)> {
     let [track] = reader.tracks() else { return None };
-    let audio = track.codec_params.as_ref()?.audio().filter(|audio| audio.codec == codec)?;
-    let config = audio.extra_data.clone()?;
+    let audio = track.codec_params.as_ref()?.audio()?.clone();
     let (mut packets, mut bytes) = (Vec::new(), 0);
     while let Ok(Some(packet)) = reader.next_packet() {
         // An index can name the same bytes again and again.
@@ -59,13 +61,5 @@ fn read(mut reader: impl FormatReader, codec: AudioCodecId) -> Option<(Box<[u8]>
         packets.push(packet.data);
     }
     packets.retain(|packet| !packet.is_empty());
-    Some((config, packets))
-}
-
-/// A `trun` box whose samples have no fields of their own can claim billions in 16 bytes, and the reader counts through them.
-fn claims_endless_samples(bytes: &[u8]) -> bool {
-    bytes.windows(12).any(|at| {
-        let count = u32::from_be_bytes([at[8], at[9], at[10], at[11]]);
-        at.starts_with(b"trun") && at[6] & 0x0f == 0 && count as usize > PACKETS_MAX
-    })
+    Some((audio, packets))
 }

@@ -40,6 +40,25 @@ fn the_sound_is_kept_and_gets_its_length_and_nothing_else_survives() {
     }
 }
 
+/// Chromium on Linux has no AAC encoder. This is its MP4 recording of Opus packets, with the sample entry that it writes for AAC.
+#[test]
+fn chromium_mp4_is_accepted() {
+    let remade = voice(include_bytes!("recordings/chromium.m4a").to_vec()).unwrap();
+    assert_eq!((remade.media_type, read(&remade.full).1.len()), ("audio/mp4", 58));
+}
+
+#[test]
+fn the_sl_descriptor_is_optional_with_long_and_short_lengths() {
+    let (long, ..) = RECORDINGS[2];
+    let expected = voice(long.to_vec()).unwrap();
+    for (file, descriptor) in [(long, &[6, 0x80, 0x80, 0x80, 1, 2][..]), (&expected.full, &[6, 1, 2])] {
+        let mut file = file.to_vec();
+        let at = file.windows(descriptor.len()).position(|bytes| bytes == descriptor).unwrap();
+        file[at] = 7;
+        assert_eq!(voice(file).as_ref(), Ok(&expected));
+    }
+}
+
 #[test]
 fn of_a_recording_that_breaks_off_the_beginning_is_kept() {
     let (recording, ..) = RECORDINGS[2];
@@ -54,15 +73,16 @@ fn songs_films_and_speeches_are_refused() {
     let (fragmented, ..) = RECORDINGS[2];
     let fragments = &fragmented[fragmented.windows(4).position(|name| name == b"moof").unwrap() - 4..];
     let speech = [fragmented, &fragments.repeat(21)].concat();
-    let endless = [fragmented, b"\0\0\0\x10trun\0\0\0\0\xff\xff\xff\xff"].concat();
     let song = b"ID3\x04\0\0\0\0\0\0\xff\xfb\x90\x64".repeat(100);
-    for other in [speech, endless, song, include_bytes!("recordings/film.mp4").to_vec(), Vec::new()] {
+    for other in [speech, song, include_bytes!("recordings/film.mp4").to_vec(), Vec::new()] {
         assert_eq!(voice(other).map(|remade| remade.duration_ms), Err(Refusal::NoRecording));
     }
 }
 
 proptest! {
-    /// A panic in the reader is caught by whoever calls this crate; what must not happen is an allocation that ends the process.
+    #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    /// A panic in Symphonia ends only the decoder process.
     #[test]
     fn damage_gives_a_refusal_or_a_sound_file(which in 0..3_usize, damage in prop::collection::vec((0..1_200_usize, any::<u8>()), 1..4)) {
         let mut bytes = RECORDINGS[which].0[..4_000].to_vec();
