@@ -38,7 +38,8 @@ pub static PHOTO_P50_RATIO: Figure =
 pub static PHOTO_P99_RATIO: Figure = figure("the same, p99", "×", Bar::None);
 pub static FLOOD_P99: Figure = figure("POST to SMS in a flood of files, p99", "ms", Bar::AtMost(1_000.0));
 pub static FLOOD_RATE: Figure = figure("files answered in that flood", "1/min", Bar::None);
-pub static FLOOD_MEMORY: Figure = figure("peak memory of chat-api in it", "MB", Bar::AtMost(256.0));
+pub static FLOOD_MEMORY: Figure =
+    figure("peak memory of chat-api in it, without its decoder", "MB", Bar::AtMost(256.0 - 140.0));
 pub static DRAIN_RATE: Figure = figure("SMS drained, 10 in flight", "1/s", Bar::TimesAtLeast(5.0));
 pub static IDLE_MEMORY: Figure = figure("idle memory, chat-api + sms-notifier", "MB", Bar::AtMost(35.0));
 pub static IDLE_SHARE: Figure = figure("the same, shared pages counted once", "MB", Bar::None);

@@ -33,7 +33,8 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let mut chat = stack.chat(&site);
     chat.command
         .env("DESKBELL__FILES__STORE", folder.path())
-        .env("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "0");
+        .env("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "0")
+        .env("DESKBELL__CHAT_API__FILE_MB_PER_IP_PER_DAY", "0");
     let (server, notifier) = (chat.start().await?, stack.notifier(&site, sink.address).start().await?);
     let (address, rate, mut last) = (server.address, bench.options.rate, 0);
     let request = stack.request(address);

@@ -27,6 +27,10 @@ pub enum FileError {
     ChatFull,
     #[error("Too many files are coming in. Send it again in a moment.")]
     Busy,
+    #[error("You've reached today's upload limit. Describe it in a message instead.")]
+    OverQuota,
+    #[error("We can't process this file right now. Try again in a moment.")]
+    Decoder(#[source] io::Error),
     #[error("It cannot be saved right now. Send it again in a moment.")]
     Storage(#[from] io::Error),
     #[error("It cannot be saved right now. Send it again in a moment.")]
@@ -36,8 +40,10 @@ pub enum FileError {
 impl FileError {
     /// Whether a client gives up on it.
     pub(crate) fn lasts(&self) -> bool {
-        matches!(self, Self::Refused(_) | Self::TooLarge | Self::Off | Self::Full | Self::ChatFull)
-            || matches!(self, Self::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull)
+        matches!(
+            self,
+            Self::Refused(_) | Self::TooLarge | Self::Off | Self::Full | Self::ChatFull | Self::OverQuota
+        ) || matches!(self, Self::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull)
     }
 }
 
@@ -51,9 +57,9 @@ impl From<FileError> for Problem {
             FileError::Broken => (StatusCode::BAD_REQUEST, "broken_body"),
             FileError::NotAnnounced => (StatusCode::NOT_FOUND, "file_not_found"),
             FileError::Off => (StatusCode::FORBIDDEN, "files_off"),
-            FileError::ChatFull => (StatusCode::CONFLICT, "chat_files_full"),
+            FileError::ChatFull | FileError::OverQuota => (StatusCode::CONFLICT, "chat_files_full"),
             FileError::Full => (StatusCode::SERVICE_UNAVAILABLE, "files_full"),
-            FileError::Busy => (StatusCode::SERVICE_UNAVAILABLE, "overloaded"),
+            FileError::Busy | FileError::Decoder(_) => (StatusCode::SERVICE_UNAVAILABLE, "overloaded"),
             // Trying again every few seconds would not free the disk.
             FileError::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull => {
                 (StatusCode::SERVICE_UNAVAILABLE, "files_full")
@@ -69,6 +75,9 @@ impl From<FileError> for Problem {
         match error {
             FileError::Storage(cause) => problem.with_cause(cause),
             FileError::Database(cause) => problem.with_cause(cause),
+            FileError::Decoder(cause) => {
+                problem.with_cause(io::Error::other(format!("couldn't run the upload decoder: {cause}")))
+            }
             _ => problem,
         }
     }

@@ -1,6 +1,8 @@
 //! Takes in, keeps and deletes the bytes of photos, PDFs and voice messages. Who may send or see them is up to the services.
 
+pub mod decoder;
 mod error;
+mod networks;
 mod remake;
 mod storage;
 mod upload;
@@ -17,6 +19,7 @@ use deskbell_store::model::file::PlacedFile;
 
 pub use deskbell_media::{READS_HEIC, Refusal};
 pub use error::FileError;
+pub use networks::{NetworkLimits, NetworkUpload};
 pub use remake::Ready;
 pub use storage::Storage;
 pub use upload::{FileBytes, Received, Upload};
@@ -27,6 +30,7 @@ const SWEPT_AT_ONCE: i64 = 200;
 #[derive(Clone)]
 pub struct Files {
     storage: Option<Storage>,
+    decoder: decoder::Decoder,
     store: Store,
     bus: Bus,
     pub addresses: FileAddresses,
@@ -42,7 +46,15 @@ impl Files {
         }
         let addresses =
             FileAddresses { chat_url: settings.public.chat_url.as_str().trim_end_matches('/').into(), clock };
-        Ok(Self { storage, store, bus, addresses, max_total_bytes: settings.files.max_total_bytes() })
+        let decoder = decoder::Decoder::new(settings.files.decoder.clone())?;
+        Ok(Self {
+            storage,
+            decoder,
+            store,
+            bus,
+            addresses,
+            max_total_bytes: settings.files.max_total_bytes(),
+        })
     }
 
     pub const fn has_place(&self) -> bool {
@@ -82,7 +94,8 @@ impl Files {
     /// Stores a file of an MMS, whose row is there already.
     pub async fn keep_fetched(&self, key: FileId, kind: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
         self.check_room(None).await?;
-        let file = remake::remake(Some(kind), move || Ok(bytes)).await?;
+        let received = self.spool(bytes).await?;
+        let file = self.remake(&received, Some(kind)).await?;
         let facts = file.facts();
         file.write(self.storage()?, key).await?;
         match self.store.note_fetched(key, &facts).await? {

@@ -1,72 +1,70 @@
-//! Bounds what files take of memory and time, for the whole process: one is decoded at a time, and one more may be in memory.
+//! Prepares a received file for storage. A process holds at most two files in memory.
 
-use std::io;
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{LazyLock, mpsc};
+use std::fs::File;
+use std::io::{self, Read as _, Seek as _};
 use std::time::Duration;
 
 use deskbell_domain::FileId;
-use deskbell_domain::conversations::files::{FileKind, Size};
-use deskbell_media::{Refusal, Remade};
+use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileKind, Size};
+use deskbell_media::{PDF_HEAD_BYTES, Remade, is_pdf};
 use deskbell_store::model::file::FileFacts;
-use tokio::sync::{Semaphore, SemaphorePermit, oneshot};
+use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::timeout;
 
-use crate::{FileError, Storage};
+use crate::storage::blocking;
+use crate::{FileError, Files, Received, Storage};
 
-const WAIT_MAX: Duration = Duration::from_secs(20);
+pub(crate) const WAIT_MAX: Duration = Duration::from_secs(20);
+/// glibc returns a buffer this large to the system when it's freed. It would keep a smaller one for each thread, leaving
+/// no room for the decoder. Unused capacity takes no memory.
+const MAPPED_BYTES: usize = 33 << 20;
 
 static IN_MEMORY: Semaphore = Semaphore::const_new(2);
 
-/// One thread, because the allocator keeps what is freed for each thread apart.
-static WORKER: LazyLock<mpsc::Sender<Box<dyn FnOnce() + Send>>> = LazyLock::new(|| {
-    let (sender, jobs) = mpsc::channel::<Box<dyn FnOnce() + Send>>();
-    std::thread::spawn(move || {
-        // Texts go first. Only Linux has a priority for each thread.
-        if cfg!(target_os = "linux") {
-            let _merely_polite = rustix::process::nice(10);
-        }
-        for job in jobs {
-            job();
-        }
-    });
-    sender
-});
-
-/// A file that was written anew, and can be stored. Others wait while it exists.
+/// A file that is ready to store. Other uploads wait while it exists.
 pub struct Ready {
     pub kind: FileKind,
     remade: Remade,
     _slot: SemaphorePermit<'static>,
 }
 
-/// Without a `kind`, it may be a photo or a PDF.
-pub(crate) async fn remake(
-    kind: Option<FileKind>,
-    read: impl FnOnce() -> io::Result<Vec<u8>> + Send + 'static,
-) -> Result<Ready, FileError> {
-    let slot =
-        timeout(WAIT_MAX, IN_MEMORY.acquire()).await.ok().and_then(Result::ok).ok_or(FileError::Busy)?;
-    let work = move || {
-        let bytes = read()?;
-        let kind =
-            kind.unwrap_or(if deskbell_media::is_pdf(&bytes) { FileKind::Document } else { FileKind::Photo });
-        let remade = match kind {
-            FileKind::Photo => deskbell_media::photo(bytes),
-            FileKind::Document => deskbell_media::document(bytes),
-            FileKind::Voice => deskbell_media::voice(bytes),
+impl Files {
+    /// Without a `kind`, the file may be a photo or a PDF.
+    pub async fn remake(
+        &self,
+        Received { file, .. }: &Received,
+        kind: Option<FileKind>,
+    ) -> Result<Ready, FileError> {
+        let slot =
+            timeout(WAIT_MAX, IN_MEMORY.acquire()).await.ok().and_then(Result::ok).ok_or(FileError::Busy)?;
+        let kind = match kind {
+            Some(kind) => kind,
+            None if is_pdf(&read(file, PDF_HEAD_BYTES).await?) => FileKind::Document,
+            None => FileKind::Photo,
         };
-        Ok(Ready { kind, remade: remade?, _slot: slot })
-    };
-    let (answer, answered) = oneshot::channel();
-    let job = move || {
-        drop(answer.send(catch_unwind(AssertUnwindSafe(work)).unwrap_or(Err(Refusal::Unreadable.into()))));
-    };
-    WORKER.send(Box::new(job)).map_err(|_| FileError::Busy)?;
-    answered.await.map_err(|_| FileError::Busy)?
+        let remade = match kind {
+            FileKind::Document => deskbell_media::document(read(file, FILE_BYTES_MAX).await?)?,
+            FileKind::Photo | FileKind::Voice => self.decoder.decode(kind, rewound(file)?).await?,
+        };
+        Ok(Ready { kind, remade, _slot: slot })
+    }
+}
+
+fn rewound(mut file: &File) -> io::Result<File> {
+    file.rewind()?;
+    file.try_clone()
+}
+
+async fn read(file: &File, limit: usize) -> io::Result<Vec<u8>> {
+    let (file, mut bytes) = (rewound(file)?, Vec::with_capacity(MAPPED_BYTES));
+    blocking(move || file.take(limit as u64).read_to_end(&mut bytes).map(|_| bytes)).await
 }
 
 impl Ready {
+    pub(crate) const fn stored_bytes(&self) -> usize {
+        self.remade.full.len() + self.remade.small.len()
+    }
+
     pub(crate) fn facts(&self) -> FileFacts {
         let Remade { media_type, full, small, size, duration_ms } = &self.remade;
         FileFacts {

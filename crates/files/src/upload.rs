@@ -1,7 +1,7 @@
 //! Receives a file from a browser, however slowly it comes, without holding it in memory.
 
 use std::fs::File;
-use std::io::{Read as _, Seek as _, Write as _};
+use std::io::Write as _;
 use std::time::Duration;
 
 use actix_web::HttpResponse;
@@ -9,17 +9,17 @@ use actix_web::http::StatusCode;
 use actix_web::web::Payload;
 use bytes::Bytes;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileKind};
+use deskbell_domain::conversations::files::FILE_BYTES_MAX;
 use deskbell_domain::{ConversationId, FileId};
 use deskbell_store::model::file::PlacedFile;
+use futures_util::future::OptionFuture;
 use futures_util::{Stream, StreamExt as _};
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::{Instant, timeout_at};
 use utoipa::ToSchema;
 
-use crate::remake::{Ready, remake};
 use crate::storage::blocking;
-use crate::{FileError, Files};
+use crate::{FileError, Files, NetworkUpload};
 
 /// How long nothing may come. Beyond this, an upload has a millisecond for each byte: 8 kbit/s.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -36,32 +36,26 @@ static UPLOADS: Semaphore = Semaphore::const_new(200);
 #[schema(value_type = String, format = Binary)]
 pub struct FileBytes(());
 
-#[derive(Clone, Copy, Debug)]
-pub struct Upload {
+#[derive(Clone, Copy)]
+pub struct Upload<'a> {
     pub chat: ConversationId,
     pub file: FileId,
     pub by: Author,
     /// False if this sender may send no files.
     pub is_allowed: bool,
+    /// `None` for staff.
+    pub network: Option<&'a NetworkUpload<'a>>,
 }
 
 /// What was sent, in a file without a name: it is gone however the process ends.
 pub struct Received {
-    file: File,
-    _room: SemaphorePermit<'static>,
-}
-
-impl Received {
-    /// Without a `kind`, it may be a photo or a PDF.
-    pub async fn remake(&self, kind: Option<FileKind>) -> Result<Ready, FileError> {
-        let (mut file, mut bytes) = (self.file.try_clone()?, Vec::new());
-        remake(kind, move || file.rewind().and_then(|()| file.read_to_end(&mut bytes)).map(|_| bytes)).await
-    }
+    pub(crate) file: File,
+    _room: Option<SemaphorePermit<'static>>,
 }
 
 impl Files {
     /// Answers a `PUT` of a file's bytes: 201, or 200 if it needs none any more. The caller has checked that the chat is the sender's.
-    pub async fn put(&self, upload: Upload, mut body: Payload) -> Result<HttpResponse, FileError> {
+    pub async fn put(&self, upload: Upload<'_>, mut body: Payload) -> Result<HttpResponse, FileError> {
         let taken = self.take(upload, &mut body).await;
         // A browser that is still sending would see a broken connection in place of the answer.
         if !matches!(taken, Err(FileError::Broken | FileError::TooLarge | FileError::Busy)) {
@@ -71,7 +65,7 @@ impl Files {
         Ok(HttpResponse::build(status).json(self.addresses.view(&self.announced(upload).await?.file)))
     }
 
-    async fn take(&self, upload: Upload, body: &mut Payload) -> Result<bool, FileError> {
+    async fn take(&self, upload: Upload<'_>, body: &mut Payload) -> Result<bool, FileError> {
         let place = self.announced(upload).await?;
         if !place.file.content.is_wanted() {
             return Ok(false);
@@ -88,20 +82,34 @@ impl Files {
     async fn store_at(
         &self,
         place: &PlacedFile,
-        upload: Upload,
+        upload: Upload<'_>,
         body: &mut Payload,
     ) -> Result<bool, FileError> {
         if !upload.is_allowed {
             return Err(FileError::Off);
         }
         self.check_room(Some(upload.chat)).await?;
-        let ready = self.receive(body).await?.remake(Some(place.file.kind)).await?;
+        let received = self.receive(body).await?;
+        let _turn = OptionFuture::from(upload.network.map(NetworkUpload::wait_for_turn)).await.transpose()?;
+        let ready = self.remake(&received, Some(place.file.kind)).await?;
         self.check_room(Some(upload.chat)).await?;
-        self.keep(place, ready).await
+        let Some(network) = upload.network else { return self.keep(place, ready).await };
+        // The stored size counts, because a tiny PNG can become a large JPEG.
+        let bytes = ready.stored_bytes();
+        network.charge(bytes)?;
+        self.keep(place, ready).await.inspect_err(|_| network.refund(bytes))
     }
 
-    async fn announced(&self, Upload { chat, file, by, .. }: Upload) -> Result<PlacedFile, FileError> {
+    async fn announced(&self, Upload { chat, file, by, .. }: Upload<'_>) -> Result<PlacedFile, FileError> {
         self.store.announced_file(chat, file, Some(by)).await?.ok_or(FileError::NotAnnounced)
+    }
+
+    /// Moves a downloaded file out of memory.
+    pub(crate) async fn spool(&self, bytes: Vec<u8>) -> Result<Received, FileError> {
+        let storage = self.storage()?.clone();
+        let write =
+            move || storage.nameless_file().and_then(|mut file| file.write_all(&bytes).map(|()| file));
+        Ok(Received { file: blocking(write).await?, _room: None })
     }
 
     pub async fn receive<E>(
@@ -118,7 +126,7 @@ impl Files {
             Ok(blocking(move || file.write_all(&piece)).await?)
         })
         .await?;
-        Ok(Received { file, _room: room })
+        Ok(Received { file, _room: Some(room) })
     }
 }
 

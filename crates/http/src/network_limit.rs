@@ -6,17 +6,31 @@ use crate::{NetworkKey, Problem, RateLimiter};
 /// The widest prefix's multiple in [`NetworkKey::widths`].
 const TIMES_MAX: u32 = 16;
 
-pub struct NetworkLimiter(RateLimiter<(u32, NetworkKey)>);
+/// The same for daily quotas, which protect resources that stay used up.
+const DAILY_TIMES_MAX: u32 = 4;
+
+pub struct NetworkLimiter {
+    limiter: RateLimiter<(u32, NetworkKey)>,
+    times_max: u32,
+}
 
 impl NetworkLimiter {
     /// N times in a minute from one address; 0 sets no limit.
     pub fn per_minute(times: u32) -> Self {
-        Self(RateLimiter::per_minute(times.saturating_mul(TIMES_MAX)))
+        Self { limiter: RateLimiter::per_minute(times.saturating_mul(TIMES_MAX)), times_max: TIMES_MAX }
     }
 
     /// N times in an hour from one address; 0 sets no limit.
     pub fn per_hour(times: u32) -> Self {
-        Self(RateLimiter::per_hour(times.saturating_mul(TIMES_MAX)))
+        Self { limiter: RateLimiter::per_hour(times.saturating_mul(TIMES_MAX)), times_max: TIMES_MAX }
+    }
+
+    /// N times in a day from one address; 0 sets no limit.
+    pub fn per_day(times: u32) -> Self {
+        Self {
+            limiter: RateLimiter::per_day(times.saturating_mul(DAILY_TIMES_MAX)),
+            times_max: DAILY_TIMES_MAX,
+        }
     }
 
     /// Counts one use. Fails with a 429 and `Retry-After` if this or an enclosing network has used up its quota.
@@ -29,8 +43,8 @@ impl NetworkLimiter {
         // subnets would exhaust the cells shared with other clients.
         let widths = network.widths();
         for (place, (bits, times)) in widths.iter().enumerate().rev() {
-            let counted = uses.saturating_mul(TIMES_MAX / times);
-            if let Err(refusal) = self.0.check_many(&(*bits, network.within(*bits)), counted) {
+            let counted = uses.saturating_mul(self.times_max.div_ceil(*times));
+            if let Err(refusal) = self.limiter.check_many(&(*bits, network.within(*bits)), counted) {
                 self.take_back(network, &widths[place + 1..], uses);
                 return Err(refusal);
             }
@@ -40,12 +54,19 @@ impl NetworkLimiter {
 
     /// Refunds one use.
     pub fn give_back(&self, network: NetworkKey) {
-        self.take_back(network, network.widths(), 1);
+        self.give_back_many(network, 1);
+    }
+
+    pub fn give_back_many(&self, network: NetworkKey, uses: u32) {
+        self.take_back(network, network.widths(), uses);
     }
 
     fn take_back(&self, network: NetworkKey, widths: &[(u32, u32)], uses: u32) {
         for (bits, times) in widths {
-            self.0.give_back(&(*bits, network.within(*bits)), uses.saturating_mul(TIMES_MAX / times));
+            self.limiter.give_back(
+                &(*bits, network.within(*bits)),
+                uses.saturating_mul(self.times_max.div_ceil(*times)),
+            );
         }
     }
 }

@@ -45,6 +45,14 @@ impl<K: Hash> RateLimiter<K> {
     pub fn per_hour(times: u32) -> Self {
         Self::with_clock(times, Quota::per_hour, DefaultClock::default())
     }
+
+    pub fn per_day(times: u32) -> Self {
+        let quota = |times: NonZeroU32| {
+            let interval = Duration::from_hours(24) / times.get();
+            Quota::with_period(interval).expect("a day has more than 2^32 nanoseconds").allow_burst(times)
+        };
+        Self::with_clock(times, quota, DefaultClock::default())
+    }
 }
 
 impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {

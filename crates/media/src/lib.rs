@@ -1,6 +1,7 @@
 //! Writes photos and recordings anew, so that nothing is kept of what a stranger sent but pixels and sound.
 //!
-//! Everything here blocks, and goes by the content of a file, never by its name or stated type.
+//! Everything here blocks, and goes by the content of a file, never by its name or stated type. A crafted file can make the
+//! decoders use any amount of memory and time, so servers call them only in a child process (see `deskbell_files::decoder`).
 
 mod photo;
 mod voice;
@@ -20,7 +21,7 @@ pub struct Remade {
     pub duration_ms: Option<u32>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
 pub enum Refusal {
     #[error("This is not a photo or a PDF, or it is damaged. Take a screenshot of it and send that.")]
     Unreadable,
@@ -32,9 +33,12 @@ pub enum Refusal {
     NoRecording,
 }
 
-/// Readers look for the signature in the first kilobyte.
+/// PDF readers look for the signature in the first kilobyte.
+pub const PDF_HEAD_BYTES: usize = 1_028;
+
 pub fn is_pdf(bytes: &[u8]) -> bool {
-    image::guess_format(bytes).is_err() && bytes.windows(5).take(1024).any(|window| window == b"%PDF-")
+    image::guess_format(bytes).is_err()
+        && bytes.windows(5).take(PDF_HEAD_BYTES - 4).any(|window| window == b"%PDF-")
 }
 
 /// A PDF cannot be written anew, so it must only ever be downloaded.

@@ -1,25 +1,22 @@
 //! Any picture becomes two upright JPEGs without metadata.
-//!
-//! WebP is left to browsers: its decoder has no limit for its tables, and takes 400 MB for a file of one pixel.
 
 #[cfg(any(test, feature = "heic"))]
 mod heic;
-mod memory;
 
 use std::io::Cursor;
 
 use image::codecs::jpeg::JpegEncoder;
 use image::metadata::Orientation;
-use image::{DynamicImage, ImageDecoder as _, ImageEncoder as _, ImageError, ImageReader, Limits, RgbImage};
+use image::{DynamicImage, ImageDecoder as _, ImageEncoder as _, ImageError, ImageReader, RgbImage};
 
 use crate::{Refusal, Remade};
 
 pub const READS_HEIC: bool = cfg!(feature = "heic");
 
-/// What decoding may take, beside the file itself.
-const MEMORY_MAX: u64 = 100_000_000;
-/// Of that, what a decoder may take by itself: the profile and texts of a PNG, which are packed, or the frame of a GIF.
-const DECODER_MEMORY_MAX: u64 = 8_000_000;
+/// The decoded pixels: 33 megapixels in RGB.
+const PIXEL_BYTES_MAX: u64 = 100_000_000;
+/// The most that JPEG allows. Panoramas and full-page screenshots fit.
+const SIDE_MAX: u32 = 65_535;
 /// The longest side in pixels, and the JPEG quality.
 const FULL: (u32, u8) = (2_048, 82);
 const SMALL: (u32, u8) = (480, 70);
@@ -55,12 +52,9 @@ fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
         return Err(Refusal::Heic);
     }
     let format = image::guess_format(bytes)?;
-    let mut reader = ImageReader::with_format(Cursor::new(bytes), format);
-    let mut limits = Limits::default();
-    limits.max_alloc = Some(DECODER_MEMORY_MAX);
-    reader.limits(limits);
-    let mut decoder = reader.into_decoder()?;
-    if memory::to_decode(format, &decoder, bytes) > MEMORY_MAX {
+    let mut decoder = ImageReader::with_format(Cursor::new(bytes), format).into_decoder()?;
+    let (width, height) = decoder.dimensions();
+    if width.max(height) > SIDE_MAX || decoder.total_bytes() > PIXEL_BYTES_MAX {
         return Err(Refusal::TooManyPixels);
     }
     let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
@@ -102,6 +96,12 @@ fn jpeg(pixels: &DynamicImage, quality: u8, profile: Option<Vec<u8>>) -> Result<
 
 impl From<ImageError> for Refusal {
     fn from(error: ImageError) -> Self {
-        if matches!(error, ImageError::Limits(_)) { Self::TooManyPixels } else { Self::Unreadable }
+        // The JPEG decoder reports a failed allocation only in its message.
+        let is_out_of_memory = error.to_string().contains("not allocate");
+        if is_out_of_memory || matches!(error, ImageError::Limits(_)) {
+            Self::TooManyPixels
+        } else {
+            Self::Unreadable
+        }
     }
 }

@@ -115,15 +115,15 @@ fn only_a_small_colour_profile_that_fits_is_kept() {
 }
 
 /// A small JPEG that claims another size.
-fn claiming(width: u16, height: u16, is_progressive: bool) -> Vec<u8> {
-    let mut bytes = jpeg(&quarters(16, 16), |encoder| encoder.set_progressive(is_progressive));
-    let frame = bytes.windows(4).position(|at| matches!(at, [0xff, 0xc0 | 0xc2, 0, 17])).unwrap();
+fn claiming(width: u16, height: u16) -> Vec<u8> {
+    let mut bytes = jpeg(&quarters(16, 16), |_| {});
+    let frame = bytes.windows(4).position(|at| matches!(at, [0xff, 0xc0, 0, 17])).unwrap();
     bytes[frame + 5..frame + 9].copy_from_slice(&[height.to_be_bytes(), width.to_be_bytes()].concat());
     bytes
 }
 
 #[test]
-fn what_would_take_too_much_memory_is_refused_unopened() {
+fn oversized_dimensions_are_rejected_before_decoding() {
     let header = b"IHDR\0\0\xea\x60\0\0\xea\x60\x01\0\0\0\0";
     let crc = header.iter().fold(!0_u32, |crc, byte| {
         (0..8).fold(crc ^ u32::from(*byte), |crc, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320))
@@ -135,9 +135,10 @@ fn what_would_take_too_much_memory_is_refused_unopened() {
     for bomb in [
         png,
         gif,
-        claiming(60_000, 60_000, false),
-        claiming(8_064, 6_048, false),
-        claiming(5_712, 4_284, true),
+        claiming(60_000, 60_000),
+        claiming(8_064, 6_048),
+        encoded(&quarters(1, 70_000), ImageFormat::Png),
+        encoded(&quarters(70_000, 1), ImageFormat::Png),
     ] {
         assert_eq!(photo(bomb), Err(Refusal::TooManyPixels));
     }

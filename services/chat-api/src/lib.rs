@@ -29,7 +29,6 @@ mod settings_watch;
 mod starting;
 mod state;
 mod store_message;
-mod uploads;
 mod visitor_auth;
 pub mod wait_watch;
 mod web_files;

@@ -1,10 +1,9 @@
 //! Rate limits per address and per customer.
 
 use deskbell_domain::people::token::TokenHash;
+use deskbell_files::NetworkLimits;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::settings::ChatApiSettings;
-
-use crate::uploads::Uploads;
 
 /// Handshakes per minute for each window that an address may have open.
 const HANDSHAKES_PER_WINDOW: u32 = 6;
@@ -27,7 +26,7 @@ pub(crate) struct Limits {
     messages: NetworkLimiter,
     stored: NetworkLimiter,
     files: NetworkLimiter,
-    pub(crate) uploads: Uploads,
+    pub(crate) uploads: NetworkLimits,
     reads: NetworkLimiter,
     handshakes: NetworkLimiter,
     /// Keyed by token, so knowing a conversation's id is not enough to use up its customer's allowance.
@@ -41,7 +40,7 @@ impl Limits {
             messages: NetworkLimiter::per_minute(settings.messages_per_ip_per_minute),
             stored: NetworkLimiter::per_hour(pieces_per_hour(settings)),
             files: NetworkLimiter::per_hour(settings.files_per_ip_per_hour),
-            uploads: Uploads::default(),
+            uploads: NetworkLimits::new(settings.file_mb_per_ip_per_day),
             reads: NetworkLimiter::per_minute(settings.reads_per_ip_per_minute),
             handshakes: NetworkLimiter::per_minute(handshakes_per_minute(settings)),
             visitor: RateLimiter::per_minute(settings.messages_per_visitor_per_minute),

@@ -1,5 +1,8 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
+    if let Some(code) = deskbell_files::decoder::run_if_requested() {
+        return code;
+    }
     deskbell_runtime::main("chat-api", deskbell_chat_api::run)
 }

@@ -75,11 +75,11 @@ impl IntoResponses for FileProblems {
                 "`files_off`, `origin_not_allowed`: the company takes no files, or none from this website",
             ),
             ("404", "`conversation_not_found`, `file_not_found`: no message of the visitor has announced it"),
-            ("409", "`chat_files_full`: the conversation has 200 files, or 100 MB"),
             (
-                "413",
-                "`body_too_large`, `too_many_pixels`: more than 25 MB, or than 100 MB once it is unpacked",
+                "409",
+                "`chat_files_full`: the conversation has 200 files or 100 MB, or the network has reached its daily quota",
             ),
+            ("413", "`body_too_large`, `too_many_pixels`: over 25 MB, or too large to decode"),
             ("415", "`unreadable_file`, `heic_unreadable`: not what was announced, or damaged"),
             ("429", "`too_many_requests`: come again after `Retry-After` seconds"),
             (

@@ -3,6 +3,9 @@ use std::process::ExitCode;
 use deskbell_sms_notifier::faults::Faults;
 
 fn main() -> ExitCode {
+    if let Some(code) = deskbell_files::decoder::run_if_requested() {
+        return code;
+    }
     deskbell_runtime::main("sms-notifier", async |settings, shutdown| {
         deskbell_sms_notifier::run(settings, Faults::none(), shutdown).await
     })

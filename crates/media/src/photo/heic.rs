@@ -5,29 +5,27 @@ use heic_rs::{MatrixCoefficients, Mirror, Nclx, PixelLayout, Range, Rotation, Tr
 use image::metadata::Orientation;
 use image::{DynamicImage, RgbImage, imageops};
 
-use super::{Decoded, FULL};
+use super::{Decoded, FULL, SIDE_MAX};
 use crate::Refusal;
 
 /// For the time that decoding takes: phones have up to 50 megapixels.
 const PIXELS_MAX: u64 = 64_000_000;
 /// A tile takes up to nine bytes a pixel, and the shrunk picture up to 50 MB.
 const TILE_PIXELS_MAX: u64 = 5_000_000;
-const SEQUENCE_PARAMETERS: u8 = 33;
 
 pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
     let file = Context::open(bytes)?;
     let (id, about) = (file.meta.primary, file.props(file.meta.primary)?);
     let (columns, tiles) = file.grid(id)?.map_or((1, vec![id]), |(grid, tiles)| (grid.columns, tiles));
     let (width, height) = file.coded_size(id, &about)?;
-    if u64::from(width) * u64::from(height) > PIXELS_MAX {
+    if width.max(height) > SIDE_MAX || u64::from(width) * u64::from(height) > PIXELS_MAX {
         return Err(Refusal::TooManyPixels);
     }
     // A power of two divides the tiles of phones, so no seams show.
     let shrunk_by = 1 << (width.max(height) / FULL.0).clamp(1, 16).ilog2();
-    let (mut pixels, mut left) =
-        (RgbImage::new(width.div_ceil(shrunk_by), height.div_ceil(shrunk_by)), PIXELS_MAX);
+    let mut pixels = RgbImage::new(width.div_ceil(shrunk_by), height.div_ceil(shrunk_by));
     for (place, id) in (0_u32..).zip(tiles) {
-        let tile = tile(&file, id, about.nclx, &mut left)?;
+        let tile = tile(&file, id, about.nclx)?;
         let [x, y] = [(place % columns, tile.width()), (place / columns, tile.height())]
             .map(|(place, side)| i64::from(place) * i64::from(side) / i64::from(shrunk_by));
         let tile = DynamicImage::from(tile);
@@ -57,45 +55,16 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
     })
 }
 
-/// `left` is how many pixels may still be decoded.
-fn tile(file: &Context<'_>, id: u32, colours: Option<Nclx>, left: &mut u64) -> Result<RgbImage, Refusal> {
+fn tile(file: &Context<'_>, id: u32, colours: Option<Nclx>) -> Result<RgbImage, Refusal> {
     let (about, data) = (file.props(id)?, file.item_data(id)?);
     let codec = about.hvcc.as_ref().ok_or(Refusal::Heic)?;
-    let parameters = codec.parameter_sets();
-    // The decoder takes as much memory as these say, whatever size the file states elsewhere.
-    for set in
-        parameters.iter().filter(|set| set.first().is_some_and(|head| head >> 1 & 63 == SEQUENCE_PARAMETERS))
-    {
-        let pixels = pixels_in(set).ok_or(Refusal::Heic)?;
-        *left =
-            left.checked_sub(pixels).filter(|_| pixels <= TILE_PIXELS_MAX).ok_or(Refusal::TooManyPixels)?;
-    }
-    let frame = heic_rs::hevc::decode_still(&parameters, &codec.split_nals(&data)?)?;
+    let frame = heic_rs::hevc::decode_still(&codec.parameter_sets(), &codec.split_nals(&data)?)?;
     // iPhones state no colours here, and use those of JPEG.
     let of_jpeg =
         Nclx { matrix: MatrixCoefficients::Bt601, matrix_code: 6, range: Range::Full, ..Nclx::default() };
     let colours = colours.or(about.nclx).unwrap_or(of_jpeg);
     let tile = heic_rs::color::convert(&frame, None, colours, PixelLayout::Rgb8, TILE_PIXELS_MAX, None)?;
     RgbImage::from_raw(tile.width, tile.height, tile.data).ok_or(Refusal::Heic)
-}
-
-/// Reads the size from a sequence parameter set of one layer (H.265 §7.3.2.2).
-fn pixels_in(set: &[u8]) -> Option<u64> {
-    let is_escape = |at: usize| at >= 2 && set[at - 2..=at] == [0, 0, 3];
-    let bytes: Vec<u8> = (0..set.len().min(64)).filter(|at| !is_escape(*at)).map(|at| set[at]).collect();
-    let mut bits =
-        bytes.get(15..)?.iter().flat_map(|byte| (0..8).rev().map(move |bit| u64::from(byte >> bit & 1)));
-    let number = |bits: &mut dyn Iterator<Item = u64>| {
-        let zeros = (&mut *bits).take_while(|bit| *bit == 0).count();
-        (0..zeros)
-            .try_fold(1, |value, _| Some(value << 1 | bits.next().filter(|_| zeros < 32)?))
-            .map(|value| value - 1)
-    };
-    let (_id, chroma) = (number(&mut bits)?, number(&mut bits)?);
-    if chroma == 3 {
-        bits.next();
-    }
-    Some(number(&mut bits)? * number(&mut bits)?).filter(|_| bytes[2] >> 1 & 7 == 0)
 }
 
 impl From<heic_rs::Error> for Refusal {
@@ -118,15 +87,5 @@ mod tests {
         let corners = [(20, 16), (100, 16), (20, 48), (100, 48)]
             .map(|(x, y)| pixels.get_pixel(x, y).0.map(|value| value / 16));
         assert_eq!(corners, [[0, 15, 0], [15, 15, 0], [15, 0, 0], [0, 0, 15]]);
-    }
-
-    #[test]
-    fn a_tile_that_is_larger_than_its_file_says_is_refused() {
-        let mut bytes = TURNED.to_vec();
-        let set = bytes.windows(3).position(|at| at == [0x42, 0x01, 0x01]).unwrap();
-        let size = set + bytes[set..].iter().position(|byte| *byte == 0xa0).unwrap();
-        // Id 0, 4:2:0, and twice 4,096 in Exp-Golomb.
-        bytes[size..size + 7].copy_from_slice(&[0xa0, 0x00, 0x80, 0x08, 0x00, 0x40, 0x04]);
-        assert_eq!(decode(&bytes).err(), Some(Refusal::TooManyPixels));
     }
 }

@@ -20,6 +20,9 @@ pub struct FilesSettings {
     s3_access_key: Option<String>,
     s3_secret_key: Option<SecretString>,
     max_total_mb: u32,
+    /// The binary that decodes uploads, if not the running one. Only in-process tests set it.
+    #[serde(skip)]
+    pub decoder: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone)]

@@ -157,6 +157,8 @@ pub struct ChatApiSettings {
     pub messages_per_visitor_per_minute: u32,
     /// A file counts once more for every 4 MB.
     pub files_per_ip_per_hour: u32,
+    /// Stored megabytes. Chats without a reply get a quarter of this.
+    pub file_mb_per_ip_per_day: u32,
     /// Pages of messages read from one address in a minute; 0 sets no limit.
     pub reads_per_ip_per_minute: u32,
     /// Open chat windows, at most; 0 sets no limit.

@@ -98,7 +98,7 @@ impl Form {
         // All are tried before the customer is told of any. Keeping the results would keep everybody else's files waiting.
         for (place, (name, received)) in (0..).zip(&self.files) {
             state.files.check_room(Some(chat)).await?;
-            let kind = received.remake(None).await.map_err(|error| about(name, error))?.kind;
+            let kind = state.files.remake(received, None).await.map_err(|error| about(name, error))?.kind;
             let id = FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ place));
             announced.push(Attachment { name: Some(name.clone()), ..Attachment::new(id, kind) });
         }
@@ -114,7 +114,7 @@ impl Form {
         {
             let place = state.store.announced_file(chat, file.id, None).await.map_err(store_problem)?;
             if let Some(place) = place.filter(|place| place.file.content.is_wanted()) {
-                state.files.keep(&place, received.remake(Some(file.kind)).await?).await?;
+                state.files.keep(&place, state.files.remake(received, Some(file.kind)).await?).await?;
             }
         }
         Ok(page)

@@ -10,6 +10,7 @@ use deskbell_files::{FileBytes, FileError, Upload};
 use deskbell_http::{ClientIp, Problem};
 
 use crate::openapi::FileProblems;
+use crate::problems::read;
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
@@ -48,9 +49,12 @@ pub(crate) async fn handle(
     }
     state.limits.count_read(network)?;
     visitor.check(&state.store, chat).await?;
-    let _running = state.limits.uploads.admit(network).ok_or(FileError::Busy)?;
+    let has_reply =
+        read(state.store.conversation(chat)).await?.is_some_and(|chat| chat.first_reply_at.is_some());
+    let running = state.limits.uploads.admit(network, has_reply)?;
     state.limits.count_file(network, length)?;
-    let upload = Upload { chat, file, by: Author::Visitor, is_allowed: state.takes_files() };
+    let upload =
+        Upload { chat, file, by: Author::Visitor, is_allowed: state.takes_files(), network: Some(&running) };
     state.files.put(upload, body).await.map_err(Problem::from).inspect_err(|problem| {
         if problem.status_code().is_server_error() {
             state.limits.forget_file(network);

@@ -168,7 +168,8 @@ const SERVICE: Service = Service { run, role: "chat_api" };
 
 fn run(parts: Parts, listening: oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()> {
     async move {
-        let Parts { settings, store, bus, clock, shutdown } = parts;
+        let Parts { mut settings, store, bus, clock, shutdown } = parts;
+        settings.files.decoder = Some(env!("CARGO_BIN_EXE_chat-api").into());
         let app = Application::build(&settings, store, bus, clock, shutdown).await.unwrap();
         listening.send(app.port()).unwrap();
         app.run_until_stopped().await.unwrap();

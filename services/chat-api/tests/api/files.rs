@@ -156,3 +156,56 @@ async fn without_a_place_for_files_the_window_offers_none() {
         assert_eq!(send(&app, "document", PDF).await.1.code(), if is_allowed { "" } else { "files_off" });
     }
 }
+
+#[tokio::test]
+async fn the_daily_quota_spans_chats_and_grows_after_a_reply() {
+    let app = TestApp::with(Database::sqlite(), &[("DESKBELL__CHAT_API__FILE_MB_PER_IP_PER_DAY", "1")]).await;
+    let pdf = PDF.repeat(12_000);
+    assert_eq!(send(&app, "document", &pdf).await.1.status, 201);
+    let request = with("", &["document"; 4]);
+    let chat = app.started(&request).await;
+    put(&app, &chat, &request["files"][0], &pdf).await.assert_problem(409, "chat_files_full");
+
+    app.execute("UPDATE conversations SET first_reply_at = created_at").await;
+    for (index, status) in [201, 201, 201, 409].into_iter().enumerate() {
+        assert_eq!(put(&app, &chat, &request["files"][index], &pdf).await.status, status);
+    }
+}
+
+fn position(bytes: &[u8], part: &[u8]) -> usize {
+    bytes.windows(part.len()).position(|window| window == part).unwrap()
+}
+
+/// A valid recording with 2,000 tags for 2,000 targets, which take about 700 MB to read.
+fn webm_with_many_tags() -> Vec<u8> {
+    let element = |id: &[u8], body: &[u8]| [id, &(body.len() as u32 | 1 << 28).to_be_bytes(), body].concat();
+    let webm = include_bytes!("../../../../crates/media/tests/recordings/chromium.webm");
+    let at = position(webm, b"\x73\xc5") + 2;
+    let targets = element(b"\x63\xc5", &webm[at + 1..][..usize::from(webm[at] & 127)]).repeat(2_000);
+    let tags = element(b"\x67\xc8", &element(b"\x45\xa3", b"A")).repeat(2_000);
+    let tags =
+        element(b"\x12\x54\xc3\x67", &element(b"\x73\x73", &[element(b"\x63\xc0", &targets), tags].concat()));
+    let info = webm[..at].windows(4).rposition(|id| id == b"\x15\x49\xa9\x66").unwrap();
+    let (segment, cluster) = (b"\x18\x53\x80\x67", at + position(&webm[at..], b"\x1f\x43\xb6\x75"));
+    let body = [&webm[info..cluster], &tags, &webm[cluster..]].concat();
+    [&webm[..position(webm, segment)], &element(segment, &body)].concat()
+}
+
+#[tokio::test]
+async fn a_file_that_exhausts_the_decoder_fails_alone() {
+    let app = TestApp::on_sqlite().await;
+    // Its pixels fit, but a progressive JPEG needs as much again for its coefficients.
+    let (mut progressive, ordinary, webm) = (photo(8, 8), photo(64, 48), webm_with_many_tags());
+    let frame = position(&progressive, &[0xff, 0xc0, 0, 17]);
+    progressive[frame + 1..frame + 9].copy_from_slice(&[0xc2, 0, 17, 8, 0x15, 0, 0x15, 0]);
+    let last_coefficient = position(&progressive, &[0xff, 0xda]) + 12;
+    progressive[last_coefficient] = 0;
+    let (tags, coefficients, other) = tokio::join!(
+        send(&app, "voice", &webm),
+        send(&app, "photo", &progressive),
+        send(&app, "photo", &ordinary)
+    );
+    tags.1.assert_problem(415, "unreadable_file");
+    coefficients.1.assert_problem(413, "too_many_pixels");
+    assert_eq!((other.1.status, &other.1.json()["width"]), (201, &48.into()));
+}

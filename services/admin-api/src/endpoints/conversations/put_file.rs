@@ -25,5 +25,8 @@ pub(crate) async fn handle(
     body: Payload,
 ) -> Result<HttpResponse, Problem> {
     let (chat, file) = path.into_inner();
-    Ok(state.files.put(Upload { chat, file, by: Author::Agent, is_allowed: true }, body).await?)
+    Ok(state
+        .files
+        .put(Upload { chat, file, by: Author::Agent, is_allowed: true, network: None }, body)
+        .await?)
 }

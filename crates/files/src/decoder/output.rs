@@ -1,0 +1,43 @@
+//! What the decoder process writes: [`STARTED`], a line of JSON, the thumbnail, and the full file.
+
+use std::io::{self, Write};
+
+use deskbell_media::{Refusal, Remade};
+use serde::{Deserialize, Serialize};
+
+pub(super) const STARTED: &[u8] = b"started\n";
+/// The type becomes a response header, so the server doesn't take the child's word for it.
+const MEDIA_TYPES: [&str; 3] = ["image/jpeg", "audio/mp4", "audio/webm"];
+
+#[derive(Serialize, Deserialize)]
+struct Header<'a> {
+    media_type: &'a str,
+    small_bytes: usize,
+    size: Option<(u32, u32)>,
+    duration_ms: Option<u32>,
+}
+
+pub(super) fn write(out: &mut impl Write, result: Result<Remade, Refusal>) -> io::Result<()> {
+    let header = result.as_ref().map(|file| Header {
+        media_type: file.media_type,
+        small_bytes: file.small.len(),
+        size: file.size,
+        duration_ms: file.duration_ms,
+    });
+    writeln!(out, "{}", serde_json::to_string(&header)?)?;
+    let file = result.unwrap_or_default();
+    out.write_all(&file.small)?;
+    out.write_all(&file.full)
+}
+
+/// `None` if the output is malformed.
+pub(super) fn parse(output: &[u8]) -> Option<Result<Remade, Refusal>> {
+    let (header, bytes) = output.split_at(1 + output.iter().position(|byte| *byte == b'\n')?);
+    let Header { media_type, small_bytes, size, duration_ms } = match serde_json::from_slice(header).ok()? {
+        Ok(header) => header,
+        Err(refusal) => return Some(Err(refusal)),
+    };
+    let media_type = MEDIA_TYPES.into_iter().find(|known| *known == media_type)?;
+    let (small, full) = bytes.split_at_checked(small_bytes)?;
+    Some(Ok(Remade { media_type, full: full.to_vec(), small: small.to_vec(), size, duration_ms }))
+}
