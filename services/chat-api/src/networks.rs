@@ -105,11 +105,24 @@ pub(crate) fn told(source: Source, shares: &[NetworkShare]) -> i64 {
 fn shares(network: NetworkKey, secret: &DailySecret) -> Vec<NetworkShare> {
     let share = |&(bits, times): &(u32, u32)| {
         let times = times.min(EMERGENCY_TIMES_MAX);
-        let prefix = match network {
+        let prefix = match network.within(bits) {
             NetworkKey::V4(address) => address.to_bits().into(),
             NetworkKey::V6(upper) => upper >> (64 - bits),
         };
         NetworkShare { network: secret.hash(prefix, bits), times }
     };
     network.widths().iter().map(share).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_in_one_subnet_have_a_common_share() {
+        let secret = DailySecret::generate(&mut rand::rng());
+        let [first, neighbor, other] = [[192, 0, 2, 1], [192, 0, 2, 2], [192, 0, 3, 1]]
+            .map(|address| shares(NetworkKey::V4(address.into()), &secret));
+        assert!(first[0] != neighbor[0] && first[1] == neighbor[1] && first[1] != other[1]);
+    }
 }
