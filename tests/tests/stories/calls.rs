@@ -1,12 +1,13 @@
 //! Phone calls about emergencies. `days/three_days.txt` has what takes minutes.
 
-use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, eventually, stories};
+use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, PickUp, SimCall};
 use serde_json::{Value, json};
 
 stories! {
     a_key_takes_the_chat_and_voicemail_does_not,
     a_call_whose_answer_is_lost_is_found_and_a_refused_one_holds_no_text_up,
+    one_network_cannot_use_up_the_calls with Setup::ordinary().with("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1"),
 }
 
 async fn call(deskbell: &Deployment, place: usize) -> SimCall {
@@ -92,4 +93,29 @@ async fn a_call_whose_answer_is_lost_is_found_and_a_refused_one_holds_no_text_up
     assert_eq!(deskbell.twilio.calls().len(), 1);
     deskbell.website.begin(Opening::saying("My tap drips")).await;
     deskbell.texts(OWNER, 1).await;
+}
+
+async fn one_network_cannot_use_up_the_calls(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    admin.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
+    let flood = async || deskbell.website.seen_from("192.0.2.1").begin(Opening::saying("Hi").urgent()).await;
+    for index in 0..4 {
+        flood().await;
+        deskbell.twilio.pick_up(&call(deskbell, index).await.sid, PickUp::Voicemail).await;
+        let_the_gap_pass(deskbell).await;
+    }
+    assert_eq!(call_in(deskbell, &flood().await, "suppressed").await["reason"], "call_limit");
+
+    // With this setting the call comes from a reminder, whose event doesn't name the network.
+    admin.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(3)).await;
+    let leak = Opening::saying("It hisses in the basement").by("Maria").urgent();
+    admin.delivery_in(&deskbell.website.seen_from("198.51.100.1").begin(leak).await, "delivered").await;
+    let_the_gap_pass(deskbell).await;
+    let earlier = deskbell.database().seconds_ago(200);
+    let overdue =
+        format!("waiting_since = {earlier}, urgent_since = {earlier}, unassigned_due_at = {earlier}");
+    deskbell.database().execute(&format!("UPDATE conversations SET {overdue} WHERE name = 'Maria'")).await;
+    let SimCall { sid, said, .. } = call(deskbell, 4).await;
+    assert!(said.contains("It hisses"), "{said}");
+    deskbell.twilio.pick_up(&sid, PickUp::Voicemail).await;
 }

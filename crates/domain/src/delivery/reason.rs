@@ -114,7 +114,7 @@ pub enum DeliveryReason {
     NotInTurn,
     /// Suppressed: the recipient is away, and a colleague is told.
     Away,
-    /// Suppressed: the phone was called four times in an hour, or all phones 40 times in a day.
+    /// Suppressed: the hourly or daily call limit was reached.
     CallLimit,
     /// Failed or suppressed: there is no number from which to call.
     NoCaller,
@@ -328,10 +328,7 @@ impl DeliveryReason {
             }
             Self::NotInTurn => ("It is not their turn, or not their group's chat.", "Nothing to do."),
             Self::Away => ("They are away.", "Nothing to do."),
-            Self::CallLimit => (
-                "A phone is called four times an hour at most, and all of them 40 times a day.",
-                "Nothing to do.",
-            ),
+            Self::CallLimit => ("The hourly or daily call limit was reached.", "Nothing to do."),
             Self::NoCaller => (
                 "This server has no number to call from.",
                 "Set TWILIO_CALL_NUMBER, or switch calls off under Who is told.",

@@ -2,16 +2,33 @@
 
 use std::time::Duration;
 
+use super::budget::Reserve;
 use crate::delivery::DeliveryReason;
-use crate::ids::RecipientId;
+use crate::ids::{ConversationId, RecipientId};
 use crate::time::Timestamp;
 
-const GAP: Duration = Duration::from_secs(3 * 60);
-const HOUR: Duration = Duration::from_secs(3_600);
-const PER_HOUR_MAX: usize = 4;
-/// To all phones, within [`COUNTED_FOR`].
-const PER_DAY_MAX: usize = 40;
-pub const COUNTED_FOR: Duration = Duration::from_secs(24 * 3_600);
+const GAP: Duration = Duration::from_mins(3);
+const HOUR: Duration = Duration::from_hours(1);
+pub const COUNTED_FOR: Duration = Duration::from_hours(24);
+/// Only a chat's first calls to each phone can use the reserve.
+const RESERVED_PER_CHAT: usize = 2;
+
+struct Limits {
+    /// To one phone.
+    per_hour: usize,
+    /// To all phones, within [`COUNTED_FOR`].
+    per_day: usize,
+    /// After a call about another chat. A shorter gap puts a call ahead of those that are waiting.
+    gap: Duration,
+}
+
+const fn limits(reserve: Reserve) -> Limits {
+    match reserve {
+        Reserve::Nothing => Limits { per_hour: 4, per_day: 40, gap: GAP },
+        Reserve::Half => Limits { per_hour: 6, per_day: 50, gap: GAP },
+        Reserve::Whole => Limits { per_hour: 12, per_day: 80, gap: Duration::from_mins(1) },
+    }
+}
 
 /// What calls can do here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,31 +40,43 @@ pub enum Calling {
 
 crate::stable_names!(Calling { WithoutKeys = "calls_without_keys", WithKeys = "calls_with_keys" });
 
-/// When a phone may be called next, given when it was called before.
-pub fn next_call_at(earlier: &[Timestamp], now: Timestamp) -> Result<Timestamp, DeliveryReason> {
-    if earlier.iter().filter(|at| now.since(**at) < HOUR).count() >= PER_HOUR_MAX {
-        return Err(DeliveryReason::CallLimit);
-    }
-    Ok(earlier.iter().map(|at| at.plus(GAP).within(GAP, now)).fold(now, Ord::max))
-}
-
 /// The calls within [`COUNTED_FOR`], without tests.
 #[derive(Clone, Debug, Default)]
-pub struct RecentCalls(pub Vec<(RecipientId, Timestamp)>);
+pub struct RecentCalls(pub Vec<(RecipientId, Option<ConversationId>, Timestamp)>);
 
 impl RecentCalls {
-    /// When this recipient may be called. If that is now, the call is counted.
+    /// The earliest time to call a recipient about a chat.
+    pub(crate) fn next_at(
+        &self,
+        recipient: RecipientId,
+        chat: Option<ConversationId>,
+        reserve: Reserve,
+        now: Timestamp,
+    ) -> Result<Timestamp, DeliveryReason> {
+        let to_phone = || self.0.iter().filter(|(to, ..)| *to == recipient);
+        let has_reserve = to_phone().filter(|(_, about, _)| *about == chat).count() < RESERVED_PER_CHAT;
+        let limits = limits(if has_reserve { reserve } else { Reserve::Nothing });
+        let this_hour = to_phone().filter(|(.., at)| now.since(*at) < HOUR).count();
+        if this_hour >= limits.per_hour || self.0.len() >= limits.per_day {
+            return Err(DeliveryReason::CallLimit);
+        }
+        let free_at = to_phone().map(|(_, about, at)| {
+            let gap = if *about == chat { GAP } else { limits.gap };
+            at.plus(gap).within(gap, now)
+        });
+        Ok(free_at.fold(now, Ord::max))
+    }
+
+    /// Like [`Self::next_at`], and counts the call if it can be made now.
     pub(super) fn admit(
         &mut self,
         recipient: RecipientId,
+        chat: Option<ConversationId>,
+        reserve: Reserve,
         now: Timestamp,
     ) -> Result<Timestamp, DeliveryReason> {
-        if self.0.len() >= PER_DAY_MAX {
-            return Err(DeliveryReason::CallLimit);
-        }
-        let own: Vec<_> = self.0.iter().filter(|(to, _)| *to == recipient).map(|(_, at)| *at).collect();
-        let at = next_call_at(&own, now)?;
-        self.0.extend((at == now).then_some((recipient, now)));
+        let at = self.next_at(recipient, chat, reserve, now)?;
+        self.0.extend((at == now).then_some((recipient, chat, now)));
         Ok(at)
     }
 }
@@ -59,13 +88,25 @@ mod tests {
     use crate::time::ManualClock;
 
     #[test]
-    fn a_phone_rings_every_three_minutes_and_four_times_an_hour_at_most() {
+    fn one_chat_calls_every_three_minutes_and_four_times_an_hour_at_most() {
         let (mut calls, sam) = (RecentCalls::default(), RecipientId::mint(&ManualClock::new(NOW)));
         let mut rings = |minute: &u64| {
-            let now = NOW.plus(Duration::from_secs(minute * 60));
-            calls.admit(sam, now) == Ok(now)
+            let now = NOW.plus(Duration::from_mins(*minute));
+            calls.admit(sam, None, Reserve::Whole, now) == Ok(now)
         };
         assert_eq!((0..70).filter(&mut rings).collect::<Vec<_>>(), [0, 3, 6, 9, 60, 63, 66, 69]);
-        assert_eq!((70..1_400).filter(rings).count(), PER_DAY_MAX - 8);
+        assert_eq!((70..1_400).filter(rings).count(), 40 - 8);
+    }
+
+    #[test]
+    fn a_day_long_flood_delays_another_network_by_a_minute_at_most() {
+        let clock = ManualClock::new(NOW);
+        let (mut calls, sam) = (RecentCalls::default(), RecipientId::mint(&clock));
+        for minute in 0..1_400 {
+            let now = NOW.plus(Duration::from_mins(minute));
+            let _flood = calls.admit(sam, Some(ConversationId::mint(&clock)), Reserve::Half, now);
+            assert!(calls.next_at(sam, None, Reserve::Whole, now).unwrap().since(now).as_secs() <= 60);
+        }
+        assert_eq!(calls.0.len(), 50);
     }
 }

@@ -5,10 +5,12 @@
 
 mod bundle;
 mod conversations_now;
+mod first_urgent;
 mod recent_texts;
 
 pub use bundle::{Bundle, can_be_bundled};
 pub use conversations_now::{ConversationsNow, LatestNotices, is_fresh};
+pub use first_urgent::FirstUrgentChats;
 pub use recent_texts::RecentTexts;
 
 use std::collections::HashSet;
@@ -170,8 +172,11 @@ impl<'a> Dispatch<'a> {
         let mut texts = Vec::new();
         let mut calls = conversations.calls.clone();
         for mut delivery in due {
+            conversations.first_urgent.restore_share(&mut delivery);
             let objection = self.objection(&mut delivery, conversations, &recent);
-            match objection.or_else(|| self.objection_to_call(&delivery, &mut calls)) {
+            match objection
+                .or_else(|| self.objection_to_call(&delivery, &conversations.first_urgent, &mut calls))
+            {
                 Some((transition, fate)) => self.put_aside(delivery, &transition, fate),
                 None => Bundle::add(&mut texts, delivery),
             }
@@ -264,9 +269,14 @@ impl<'a> Dispatch<'a> {
         Some((wait, Fate::HeldBack))
     }
 
-    fn objection_to_call(&self, call: &Delivery, recent: &mut RecentCalls) -> Option<(Transition, Fate)> {
+    fn objection_to_call(
+        &self,
+        call: &Delivery,
+        first: &FirstUrgentChats,
+        recent: &mut RecentCalls,
+    ) -> Option<(Transition, Fate)> {
         let recipient = call.recipient_id.filter(|_| call.is_call() && call.kind.is_urgent())?;
-        match recent.admit(recipient, self.request.now) {
+        match recent.admit(recipient, call.conversation_id, first.call_reserve(call), self.request.now) {
             Ok(at) => (at > self.request.now).then(|| (postpone(at), Fate::HeldBack)),
             Err(reason) => Some((no_longer_due(&call.progress(), reason), Fate::Withdrawn)),
         }

@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use super::Group;
 use crate::delivery::DeliveryReason;
+use crate::notices::budget::Reserve;
 use crate::notices::bundling::MOMENT;
-use crate::notices::calls::next_call_at;
+use crate::notices::calls::RecentCalls;
 use crate::notices::facts::NoticeFacts;
 use crate::notices::first_message::{MessageNotice, notice_for_first_message, urgency_of};
 use crate::notices::kind::{NoticeKind, NoticeType};
@@ -142,9 +143,10 @@ fn claim_texts(fates: &mut [&mut Fate<'_>], settings: &NotificationSettings, rec
 }
 
 fn claim_calls(fates: &mut [&mut Fate<'_>]) {
-    let mut earlier = Vec::new();
+    let mut earlier = RecentCalls::default();
     for fate in fates {
-        fate.call_at = fate.call_at.and_then(|due_at| next_call_at(&earlier, due_at).ok());
-        earlier.extend(fate.call_at);
+        let to = fate.recipient.id;
+        fate.call_at = fate.call_at.and_then(|due_at| earlier.next_at(to, None, Reserve::Whole, due_at).ok());
+        earlier.0.extend(fate.call_at.map(|at| (to, None, at)));
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use super::Company;
+use super::{Company, FirstUrgentChats};
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::calls::RecentCalls;
@@ -27,6 +27,7 @@ pub struct ConversationsNow {
     /// Hand-overs that nobody has taken up, and follow-ups that are not done.
     pub hand_overs: Vec<EventId>,
     pub latest: LatestNotices,
+    pub first_urgent: FirstUrgentChats,
     /// Read only for a claim of calls.
     pub calls: RecentCalls,
 }

@@ -15,6 +15,7 @@ const HOUR: Duration = Duration::from_secs(3_600);
 struct Scene {
     company: Company,
     due: Vec<Delivery>,
+    earlier_urgent: Vec<Delivery>,
     conversations: ConversationsNow,
     budget: SenderBudget,
     limit: usize,
@@ -47,6 +48,7 @@ impl Scene {
         Self {
             company,
             due,
+            earlier_urgent: Vec::new(),
             conversations: ConversationsNow::default(),
             budget: SenderBudget::unused(),
             limit: 10,
@@ -60,7 +62,7 @@ impl Scene {
     }
 
     /// How many notices each text tells of, and what became of the rest.
-    fn dispatch(self) -> (Vec<usize>, Vec<(Fate, Option<DeliveryReason>)>) {
+    fn dispatch(mut self) -> (Vec<usize>, Vec<(Fate, Option<DeliveryReason>)>) {
         let flood = FloodRules { texts_max: self.texts_max };
         let request = ClaimRequest {
             sender: "+15005550006",
@@ -85,6 +87,7 @@ impl Scene {
             },
             plan_cap_warning: &|_, _, _| Vec::new(),
         };
+        self.conversations.first_urgent = FirstUrgentChats::of(&self.earlier_urgent, &request);
         let (new, count) = (self.due.iter().map(|delivery| delivery.id).collect(), self.due.len());
         let later = choose(&mut Vec::new(), self.due.clone(), &request);
         assert_eq!(later.len(), count.saturating_sub(self.limit), "no more are chosen than the limit");
@@ -150,4 +153,18 @@ fn a_text_behind_its_alert_goes_alone_unless_the_chat_was_seen() {
     scene.due.iter_mut().for_each(|text| text.text_after_s = 60);
     scene.due[1].seen_at = Some(NOW);
     assert_eq!(scene.dispatch(), (vec![1, 1], vec![(Fate::Withdrawn, Some(DeliveryReason::TakenUp))]));
+}
+
+#[test]
+fn an_escalation_to_a_new_recipient_can_use_its_chats_reserve() {
+    use crate::notices::network::EmergencyShare::{Begun, Untouched};
+    for (share, earlier_attempts, texts) in [(Untouched, 0, 1), (Untouched, 1, 0), (Begun, 0, 0)] {
+        let mut scene = Scene::fresh(&[URGENT]);
+        scene.budget.day = scene.company.settings.day_at(NOW).number;
+        scene.budget.segments = scene.company.settings.daily_cap_segments - 1;
+        scene.due[0].facts.emergency_share = share;
+        scene.earlier_urgent.push(Delivery { attempts: earlier_attempts, ..scene.due[0].clone() });
+        scene.due[0].facts.emergency_share = Begun;
+        assert_eq!(scene.dispatch().0.len(), texts, "{share:?}, {earlier_attempts}");
+    }
 }

@@ -29,7 +29,11 @@ pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<Recen
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(not_made)))
         .filter(deliveries::provider.eq(CALL).and(deliveries::kind.ne(NoticeKind::Test.as_str())))
         .filter(deliveries::recipient_id.is_not_null())
-        .select((deliveries::recipient_id.assume_not_null(), attempts::started_at));
+        .select((
+            deliveries::recipient_id.assume_not_null(),
+            deliveries::conversation_id,
+            attempts::started_at,
+        ));
     calls.load(conn).await.map(RecentCalls)
 }
 

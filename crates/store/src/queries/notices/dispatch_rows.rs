@@ -4,11 +4,11 @@ use std::collections::{BTreeSet, HashSet};
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::bundling::WINDOW;
-use deskbell_domain::notices::calls::RecentCalls;
+use deskbell_domain::notices::calls::{COUNTED_FOR, RecentCalls};
 use deskbell_domain::notices::dispatch::{
-    ClaimRequest, ConversationsNow, LatestNotices, RecentTexts, can_be_bundled, is_fresh,
+    ClaimRequest, ConversationsNow, FirstUrgentChats, LatestNotices, RecentTexts, can_be_bundled, is_fresh,
 };
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -89,6 +89,7 @@ pub(crate) async fn conversations_now(
         unreached: unreached(conn, due).await?,
         hand_overs: [hand_overs(conn, due).await?, open_follow_ups(conn, due).await?].concat(),
         latest: latest(conn, &chats, planned, request).await?,
+        first_urgent: first_urgent(conn, due, request).await?,
         calls: if request.sender == CALL {
             calls::recent(conn, request.now).await?
         } else {
@@ -116,6 +117,25 @@ pub(crate) async fn settled(
 fn chats_of(kind: NoticeKind, due: &[Delivery]) -> Vec<ConversationId> {
     let of_kind = due.iter().filter(|delivery| delivery.kind == kind);
     of_kind.filter_map(|delivery| delivery.conversation_id).collect()
+}
+
+async fn first_urgent(
+    conn: &mut Conn,
+    due: &[Delivery],
+    request: &ClaimRequest<'_>,
+) -> QueryResult<FirstUrgentChats> {
+    let kind = NoticeKind::Chat(NoticeType::UrgentChat);
+    let chats = chats_of(kind, due);
+    if chats.is_empty() {
+        return Ok(FirstUrgentChats::default());
+    }
+    let urgent: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(chats).and(deliveries::kind.eq(kind.as_str())))
+        .filter(deliveries::created_at.gt(request.now.minus(COUNTED_FOR)))
+        .select(delivery_columns())
+        .load(conn)
+        .await?;
+    Ok(FirstUrgentChats::of(&urgent, request))
 }
 
 async fn hand_overs(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<EventId>> {
