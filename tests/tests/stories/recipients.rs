@@ -9,6 +9,7 @@ stories! {
     a_number_that_a_trial_account_may_not_text_holds_nobody_up with with_manager(),
     stop_by_sms_is_obeyed_and_start_takes_it_back,
     a_forged_stop_is_refused,
+    an_unreachable_phone_keeps_getting_texts_and_recovers,
     health_and_doctor_name_what_twilio_refuses_for,
     a_message_that_the_carrier_refuses_says_why,
 }
@@ -125,5 +126,22 @@ async fn health_and_doctor_name_what_twilio_refuses_for(deskbell: &mut Deploymen
     let doctor = String::from_utf8_lossy(&deskbell.deskbell(&["doctor"]).stdout).into_owned();
     for said in [health, doctor] {
         assert!(said.contains("compliance profile"), "{said}");
+    }
+}
+
+async fn an_unreachable_phone_keeps_getting_texts_and_recovers(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    for code in [30_005, 30_004] {
+        let outcome = Outcome { statuses: vec!["undelivered".into()], error_code: Some(code) };
+        deskbell.twilio.set_rule(OWNER, Some(RecipientRule { outcome: Some(outcome), callbacks: None }));
+        for _ in 0..3 {
+            admin.delivery_in(&deskbell.website.begin(Opening::saying("Hello")).await, "undelivered").await;
+        }
+        assert_eq!(admin.recipients().await[0]["texts_fail"], true, "{code}");
+        assert_eq!(admin.disabled_reason(OWNER).await, None, "{code}");
+
+        deskbell.twilio.set_rule(OWNER, None);
+        admin.delivery_in(&deskbell.website.begin(Opening::saying("Hello")).await, "delivered").await;
+        assert_eq!(admin.recipients().await[0]["texts_fail"], false, "{code}");
     }
 }

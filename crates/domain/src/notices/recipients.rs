@@ -12,7 +12,7 @@ use crate::delivery::DeliveryReason;
 use crate::ids::{GroupId, RecipientId};
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::{NoticeKind, NoticeType};
-use crate::people::recipient::Recipient;
+use crate::people::recipient::{DisabledReason, Recipient};
 use crate::routing::steps::Steps;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -91,7 +91,14 @@ pub fn plan<'a>(
             }
             None => decide_among(notice, settings, (recipient, recipients), now),
         };
-        let is_urgent = matches!(disposition, Disposition::Send { kind, .. } if kind.is_urgent());
+        // A number that can't receive texts, such as a landline, may still ring.
+        let by_call = match recipient.disabled_reason {
+            Some(DisabledReason::BadNumber) if steps.objection(recipient).is_none() => {
+                decide(notice, settings, &recipient.beside_texts(), now)
+            }
+            _ => disposition,
+        };
+        let is_urgent = matches!(by_call, Disposition::Send { kind, .. } if kind.is_urgent());
         let on_duty = steps.on_duty.filter(|_| objection == Some(DeliveryReason::NotInTurn));
         Planned {
             recipient: Some(recipient),

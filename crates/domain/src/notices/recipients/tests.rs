@@ -265,3 +265,14 @@ pub(crate) fn away(from: Timestamp, until: Timestamp) -> crate::people::absence:
     let id = crate::AbsenceId::mint(&ManualClock::new(NOW));
     crate::people::absence::Absence { id, instead: None, from, until, created_by: None }
 }
+
+#[test]
+fn an_untextable_number_is_still_called_unless_it_opted_out() {
+    let mut settings = NotificationSettings::default();
+    settings.routing.urgent.call_after_min = Some(0);
+    for (reason, is_called) in [(DisabledReason::BadNumber, true), (DisabledReason::OptedOut, false)] {
+        let owner =
+            Recipient { disabled_reason: Some(reason), ..recipient("+14155552671", RecipientRole::Owner) };
+        assert_eq!(plan(&chat(NoticeType::UrgentChat), &settings, &[owner], NOW)[0].is_called, is_called);
+    }
+}

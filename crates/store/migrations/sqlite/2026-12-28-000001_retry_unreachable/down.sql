@@ -1,0 +1,2 @@
+-- The schema is unchanged.
+SELECT 1;
