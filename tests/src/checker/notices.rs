@@ -40,7 +40,15 @@ pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
     let passes = |id: &Uuid| {
         facts.stored.passes.iter().filter(|pass| pass.target == format!("conversation:{id}")).count()
     };
-    let twice = announced.iter().filter(|(id, events)| events.len() > 1 + passes(id)).map(|(id, _)| id);
+    // A recipient who opts back in is notified of what they missed.
+    let missed = |id: &Uuid| {
+        let of_chat = deliveries.iter().filter(|delivery| delivery.conversation_id == Some(*id));
+        of_chat
+            .filter(|delivery| matches!(delivery.reason.as_deref(), Some("recipient_disabled" | "opted_out")))
+            .count()
+    };
+    let twice =
+        announced.iter().filter(|(id, events)| events.len() > 1 + passes(id) + missed(id)).map(|(id, _)| id);
     unannounced
         .map(|id| Violation::Unannounced(*id))
         .chain(twice.map(|id| Violation::AnnouncedTwice(*id)))

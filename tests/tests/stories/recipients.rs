@@ -8,6 +8,7 @@ stories! {
     a_recipient_who_has_opted_out_at_twilio_is_not_tried_again with with_manager(),
     a_number_that_a_trial_account_may_not_text_holds_nobody_up with with_manager(),
     stop_by_sms_is_obeyed_and_start_takes_it_back,
+    start_resends_missed_chats_that_are_still_waiting,
     a_forged_stop_is_refused,
     an_unreachable_phone_keeps_getting_texts_and_recovers,
     health_and_doctor_name_what_twilio_refuses_for,
@@ -144,4 +145,27 @@ async fn an_unreachable_phone_keeps_getting_texts_and_recovers(deskbell: &mut De
         admin.delivery_in(&deskbell.website.begin(Opening::saying("Hello")).await, "delivered").await;
         assert_eq!(admin.recipients().await[0]["texts_fail"], false, "{code}");
     }
+}
+
+async fn start_resends_missed_chats_that_are_still_waiting(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    deskbell.twilio.receive(inbound("Cancel")).await.expect("the simulator accepts it");
+    eventually("the owner is opted out", SOON, async || admin.disabled_reason(OWNER).await).await;
+    for (name, words) in
+        [("Ada", "I smell gas"), ("Ben", "A quote?"), ("Cy", "Open today?"), ("Dee", "Never mind")]
+    {
+        let chat = deskbell.website.begin(Opening::saying(words).by(name)).await;
+        admin.delivery_because(&chat, "recipient_disabled").await;
+        if name == "Dee" {
+            admin.post(&format!("/api/v1/conversations/{}/close", chat.id), &serde_json::json!({})).await;
+        }
+    }
+    for _ in 0..2 {
+        deskbell.twilio.receive(inbound("START")).await.expect("the simulator accepts it");
+    }
+    deskbell.texts(OWNER, 2).await;
+    deskbell.settled().await;
+    let texts: Vec<String> = deskbell.phone(OWNER).into_iter().map(|text| text.body).collect();
+    let count = |part: &str| texts.iter().filter(|text| text.contains(part)).count();
+    assert_eq!([" Ada: I smell gas", " Ben", " Cy", " Dee"].map(count), [1, 1, 1, 0], "{texts:?}");
 }

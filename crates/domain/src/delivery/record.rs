@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use super::{DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
+use crate::notices::bundling::MOMENT;
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
 use crate::people::recipient::{Recipient, RecipientRole};
 use crate::reaching::TRIED_FOR;
-use crate::time::Timestamp;
+use crate::time::{Clock, Timestamp};
 
 /// Priorities below this are urgent.
 pub const URGENT_BELOW: i32 = 2;
@@ -110,6 +111,27 @@ impl Delivery {
             seen_at: None,
             taken_by: None,
         }
+    }
+
+    /// A new delivery with the same content. It's due in a moment, so it gets rechecked and can be bundled.
+    #[must_use]
+    pub fn replanned(self, clock: &dyn Clock) -> Self {
+        let now = clock.now();
+        let waiting_s = self.facts.waiting_s.saturating_add(now.since(self.created_at).as_secs() / 60 * 60);
+        let new = NewDelivery {
+            id: DeliveryId::mint(clock),
+            event_id: EventId::mint(clock),
+            conversation_id: self.conversation_id,
+            recipient: None,
+            provider: "",
+            kind: self.kind,
+            facts: NoticeFacts { waiting_s, ..self.facts },
+            suppressed: None,
+            due_at: now.plus(MOMENT),
+            text_after_s: 0,
+        };
+        let Self { recipient_id, recipient_name, recipient_role, phone, provider, .. } = self;
+        Self { recipient_id, recipient_name, recipient_role, phone, provider, ..Self::planned(new, now) }
     }
 
     /// In memory only; save with `write_deliveries`. Replaces the previous reason and code.

@@ -12,6 +12,7 @@ pub(crate) mod due;
 pub(crate) mod inbound_sms;
 pub(crate) mod known_chats;
 pub(crate) mod mail;
+mod missed;
 pub(crate) mod reschedule;
 pub(crate) mod sms_answers;
 mod taking;

@@ -9,7 +9,7 @@ use diesel_async::RunQueryDsl;
 use super::files::mms;
 use super::people::recipients;
 use super::reaching::{customer_texts, silenced};
-use super::{Conn, chat_numbers};
+use super::{Conn, chat_numbers, missed};
 use crate::model::inbound_sms::{SmsWish, TakenIn};
 use crate::model::reach::Silence;
 use crate::model::sms_answer::InboundSms;
@@ -36,6 +36,9 @@ pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -
             SmsWish::Help => return Ok(TakenIn::Nothing),
         };
         if recipients::set_opted_out(conn, sms.from, opted_out, sms.received_at).await? {
+            if !opted_out {
+                missed::resend(conn, sms.from, sms.received_at).await?;
+            }
             return Ok(TakenIn::Heeded);
         }
         let is_kept = wish == SmsWish::Yes && add_answer(conn, sms).await?;
