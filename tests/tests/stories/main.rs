@@ -20,6 +20,7 @@ mod mail;
 mod many_chats;
 mod missed_sms;
 mod mms;
+mod opt_outs;
 mod owner;
 mod privacy;
 mod reaching;

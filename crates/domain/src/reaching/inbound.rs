@@ -4,6 +4,8 @@ use crate::conversations::body::MessageBody;
 use crate::conversations::files::Attachments;
 use crate::phone::PhoneNumber;
 
+/// Goes before the message, so that staff see it even in a shortened notification.
+pub const OPTED_OUT_MARK: &str = "(Opted out of texts)";
 const NOT_SHOWN: &str = "(Sent an attachment that cannot be shown here)";
 /// More than a provider passes on, and less than the limit for a message.
 const CHARS_MAX: usize = 3_000;

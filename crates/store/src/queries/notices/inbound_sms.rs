@@ -2,6 +2,7 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::reaching::{OPTED_OUT_MARK, is_opt_out_request};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -68,9 +69,17 @@ async fn note(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     Ok(noted > 0)
 }
 
+async fn add_customer_text(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+    if !is_opt_out_request(sms.body) {
+        return customer_texts::keep(conn, sms).await;
+    }
+    silenced::set(conn, sms.from, Some(Silence::Stopped), sms.received_at).await?;
+    customer_texts::keep(conn, &InboundSms { body: &format!("{OPTED_OUT_MARK} {}", sms.body), ..*sms }).await
+}
+
 async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let Some(sender) = recipients::texted_at(conn, sms.from).await? else {
-        return customer_texts::keep(conn, sms).await;
+        return add_customer_text(conn, sms).await;
     };
     let chat_number = match sms.to {
         Some(to) if chat_numbers::touch(conn, sender, to, sms.received_at).await? => Some(to),
