@@ -51,7 +51,9 @@ impl SqliteFile {
         self.mark_as_restored(expected).with_context(|| {
             format!("{path} was replaced by a file without Deskbell's data. Run `deskbell restore FILE`, or delete it to begin anew")
         })?;
-        tracing::warn!("{path} was replaced by an older copy: what was written after that copy is gone");
+        tracing::warn!(
+            "{path} was replaced by an older copy: what was written after that copy is gone, including opt-outs and API token revocations"
+        );
         Ok(())
     }
 

@@ -1,5 +1,6 @@
 //! The SQLite database as a file: its lock, checkpoints, backups and restores. Every function blocks.
 
+mod carry_over;
 mod checkpoint;
 mod examine;
 mod files;
@@ -11,6 +12,7 @@ mod snapshot;
 pub use files::Gathered;
 pub use lock::{InUse, Lock};
 pub use nightly::{Backup, NightlyBackups};
+pub use restore::Restored;
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
@@ -60,10 +62,14 @@ impl SqliteFile {
         fs::metadata(self.with_suffix("-wal")).map_or(0, |log| log.len())
     }
 
+    fn uri(&self, options: &str) -> anyhow::Result<String> {
+        let url = Url::from_file_path(&self.path).map_err(|()| anyhow!("the current folder is gone"))?;
+        Ok(format!("{url}?{options}"))
+    }
+
     /// Never creates the file. `options` are those of SQLite's URIs.
     fn connect(&self, options: &str) -> anyhow::Result<SqliteConnection> {
-        let url = Url::from_file_path(&self.path).map_err(|()| anyhow!("the current folder is gone"))?;
-        let mut connection = SqliteConnection::establish(&format!("{url}?{options}"))
+        let mut connection = SqliteConnection::establish(&self.uri(options)?)
             .with_context(|| format!("cannot open {}", self.path.display()))?;
         connection.batch_execute("PRAGMA busy_timeout = 5000; PRAGMA trusted_schema = OFF")?;
         Ok(connection)

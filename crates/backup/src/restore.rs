@@ -5,6 +5,7 @@ use anyhow::{Context as _, ensure};
 use diesel::connection::SimpleConnection as _;
 use jiff::Timestamp;
 
+use crate::carry_over::Migrate;
 use crate::files::{Gathered, gather, names_in};
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
@@ -15,15 +16,24 @@ const RESTORED: &str = "\
     UPDATE settings SET value = json_object('epoch', lower(hex(randomblob(16)))), version = version + 1 WHERE section = 'epoch'; \
     UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
 
+#[derive(Debug)]
+pub struct Restored {
+    /// Where the replaced database and its files are kept.
+    pub replaced: Option<PathBuf>,
+    pub files: Gathered,
+    /// Whether later opt-outs and token revocations were preserved.
+    pub carried_over: anyhow::Result<()>,
+}
+
 impl Lock {
-    /// Puts a backup in the database's place, and its files in the folder `files`. Returns where the database is kept, which
-    /// gets the files that it had. A bad backup changes nothing.
+    /// Puts a backup in the database's place, and its files in the folder `files`. A bad backup changes nothing.
     pub fn restore(
         &self,
         backup: &Path,
         files: Option<&Path>,
         now: Timestamp,
-    ) -> anyhow::Result<(Option<PathBuf>, Gathered)> {
+        migrate: &Migrate<'_>,
+    ) -> anyhow::Result<Restored> {
         let (database, backup) = (&self.database, SqliteFile::at(backup));
         let shown = backup.path.display();
         ensure!(backup.path != database.path, "{shown} is the database itself: name a backup");
@@ -38,6 +48,7 @@ impl Lock {
         snapshot.copy.mark_as_restored(database.last_checkpoint()).with_context(|| {
             format!("{shown} holds none of Deskbell's data, and nothing has changed: try another backup")
         })?;
+        let carried_over = snapshot.copy.carry_over(database, migrate);
         database.give_to_owner(&snapshot.file);
         let (kept, names) = (database.place_aside(now), snapshot.copy.file_names()?);
         if let Some(files) = files {
@@ -49,7 +60,11 @@ impl Lock {
         let existed = database.set_aside(&kept)?;
         snapshot.put_at(database)?;
         let gathered = files.map(|files| gather(&names, &[], files, |_| {}));
-        Ok((existed.then_some(kept.path), gathered.transpose()?.unwrap_or_default()))
+        Ok(Restored {
+            replaced: existed.then_some(kept.path),
+            files: gathered.transpose()?.unwrap_or_default(),
+            carried_over,
+        })
     }
 }
 
@@ -74,7 +89,7 @@ impl SqliteFile {
         if self.log_bytes() > 0 {
             fs::rename(self.with_suffix("-wal"), kept.with_suffix("-wal"))?;
         }
-        let _not_always_there = fs::remove_file(self.with_suffix("-shm"));
+        let _not_always_there = ["-wal", "-shm"].map(|suffix| fs::remove_file(self.with_suffix(suffix)));
         Ok(existed)
     }
 }

@@ -104,14 +104,14 @@ fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
     assert!(site.database.lock().unwrap_err().is::<InUse>());
     site.kill(connection);
 
-    let kept = lock.restore(&site.file("backup"), None, NOW).unwrap().0.unwrap();
+    let kept = lock.restore(&site.file("backup"), None, NOW, &|_| Ok(())).unwrap().replaced.unwrap();
     site.database.check_before_opening().unwrap();
     let (restored, epoch) = (site.database.path(), ask(site.database.path(), EPOCH));
     assert_eq!(ask(restored, NOTES), "early");
     assert_ne!(epoch, "first");
     assert_eq!(ask(restored, "SELECT group_concat(state) FROM deliveries WHERE resend NOT NULL"), "ready");
 
-    lock.restore(&kept, None, NOW).unwrap();
+    lock.restore(&kept, None, NOW, &|_| Ok(())).unwrap();
     assert_eq!(ask(restored, NOTES), "early,late", "with what was only in its log");
     assert_eq!(ask(&kept, NOTES), "early,late", "a second restore keeps its own");
     assert_ne!(ask(restored, EPOCH), epoch);
@@ -134,7 +134,7 @@ fn a_bad_backup_changes_nothing() {
         ("missing", "cannot read"),
         ("deskbell.sqlite", "the database itself"),
     ] {
-        let error = lock.restore(&site.file(name), None, NOW).unwrap_err().to_string();
+        let error = lock.restore(&site.file(name), None, NOW, &|_| Ok(())).unwrap_err().to_string();
         assert!(error.contains(said), "{name}: {error}");
     }
     assert_eq!(names_in(site.folder.path()), before);

@@ -43,4 +43,5 @@ pub use model::claim::{AppliedChange, AttemptEnd, Claim, ClaimedAttempt, Deliver
 pub use model::conversation::NewEmergency;
 pub use model::link::DescribeLinkOpened;
 pub use model::recipient::{EditRecipient, RecipientEditOutcome};
+pub use sqlite::migrate_sqlite_file;
 pub use transfer::CopiedTable;

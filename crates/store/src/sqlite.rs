@@ -249,10 +249,16 @@ pub(crate) async fn migrate(pools: &SqlitePools) -> StoreResult<Vec<String>> {
     // Hold the writer, so that nothing else in this process writes during the migration.
     let writer = PooledConnection::take(&pools.writer).await?;
     let path = pools.path.clone();
-    let work = tokio::task::spawn_blocking(move || run_migrations(&path));
+    let work = tokio::task::spawn_blocking(move || migrate_sqlite_file(path.as_ref()));
     let applied = work.await.map_err(|error| StoreError::Schema(error.to_string()))?;
     writer.give_back();
-    applied.map_err(|error| StoreError::Schema(format!("a migration failed: {error}")))
+    applied
+}
+
+/// Migrates a file that no [`Store`](crate::Store) has open. Blocks.
+pub fn migrate_sqlite_file(path: &Path) -> StoreResult<Vec<String>> {
+    run_migrations(&path.to_string_lossy())
+        .map_err(|error| StoreError::Schema(format!("a migration failed: {error}")))
 }
 
 /// Runs all migrations in one transaction, which waits for other processes. Foreign keys are off: SQLite empties

@@ -1,7 +1,7 @@
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
-use deskbell_backup::{Gathered, SqliteFile};
+use deskbell_backup::{Gathered, Restored, SqliteFile};
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
 
@@ -44,8 +44,20 @@ pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
         "PostgreSQL has its own program for this, pg_restore: follow \"Restoring\" in deploy/postgres/README.md",
     )?;
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?;
-    let (replaced, gathered) = file.lock()?.restore(from, settings.file_folder().as_deref(), now)?;
+    let migrate = |path: &Path| Ok(deskbell_store::migrate_sqlite_file(path).map(drop)?);
+    let Restored { replaced, files: gathered, carried_over } =
+        file.lock()?.restore(from, settings.file_folder().as_deref(), now, &migrate)?;
     say(format_args!("Restored {} from {}. Start Deskbell.", file.path().display(), from.display()))?;
+    match carried_over {
+        Ok(()) => say("Opt-outs, blocked numbers, and API token revocations since the backup still apply.")?,
+        Err(error) => say(format_args!(
+            "Warning: couldn't carry over opt-outs, blocked numbers, or API token revocations ({error:#}). \
+             If there were any since the backup, block those numbers and revoke those tokens again."
+        ))?,
+    }
+    say(
+        "Teammates, recipients, and webhooks are as they were in the backup. Remove any that should no longer have access.",
+    )?;
     if gathered.missing > 0 {
         say(format_args!(
             "Of its photos and files, {} are missing. If you have the folder {}, put it there and restore again.",

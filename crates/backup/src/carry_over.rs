@@ -1,0 +1,68 @@
+//! Copies what a restore must not undo from the replaced database: opt-outs, blocked numbers, and token revocations.
+
+use std::path::Path;
+
+use anyhow::ensure;
+use diesel::connection::SimpleConnection as _;
+use diesel::dsl::sql;
+use diesel::sql_types::{Bool, Text};
+use diesel::{RunQueryDsl as _, SqliteConnection, sql_query};
+
+use crate::SqliteFile;
+
+/// Brings the database at a path up to the current schema.
+pub type Migrate<'a> = dyn Fn(&Path) -> anyhow::Result<()> + 'a;
+
+/// Each statement, after the table that marks the first schema it works on. The later of STOP and START wins.
+const STEPS: [(&str, &str); 4] = [
+    (
+        "silenced",
+        "INSERT INTO main.silenced AS kept (address, reason, since) SELECT address, reason, since FROM replaced.silenced WHERE true \
+         ON CONFLICT DO UPDATE SET reason = excluded.reason, since = excluded.since WHERE excluded.since > kept.since",
+    ),
+    (
+        "blocked_numbers",
+        "INSERT OR IGNORE INTO main.blocked_numbers (phone, blocked_at) SELECT phone, blocked_at FROM replaced.blocked_numbers; \
+         DELETE FROM main.blocked_numbers WHERE phone NOT IN (SELECT phone FROM replaced.blocked_numbers) \
+           AND EXISTS (SELECT 1 FROM main.users JOIN replaced.users AS later USING (id))",
+    ),
+    (
+        "inbound_sms",
+        "UPDATE main.recipients AS kept SET disabled_reason = later.disabled_reason, opted_at = later.opted_at, \
+           texts_fail = later.texts_fail, unreachable_told = later.unreachable_told \
+         FROM replaced.recipients AS later WHERE later.phone = kept.phone AND later.opted_at > coalesce(kept.opted_at, 0)",
+    ),
+    // A database can only have revoked tokens that its audit log mentions.
+    (
+        "api_tokens",
+        "DELETE FROM main.api_tokens WHERE 'token:' || lower(hex(id)) IN (SELECT replace(target, '-', '') FROM replaced.audit) \
+           AND (id NOT IN (SELECT id FROM replaced.api_tokens) OR user_id IN (SELECT id FROM replaced.users WHERE disabled_at IS NOT NULL))",
+    ),
+];
+const IS_SAME_INSTALLATION: &str = "SELECT NOT EXISTS (SELECT 1 FROM main.users) OR EXISTS (SELECT 1 FROM main.users WHERE id IN (SELECT id FROM replaced.users))";
+
+impl SqliteFile {
+    /// An error says why some changes may be missing. Whatever could be read is still copied.
+    pub(crate) fn carry_over(&self, replaced: &Self, migrate: &Migrate<'_>) -> anyhow::Result<()> {
+        ensure!(replaced.exists(), "there was no database to replace");
+        let available = tables(&mut replaced.connect("mode=ro")?)?;
+        let steps = || STEPS.iter().filter(|(table, _)| available.iter().any(|name| name == table));
+        let own = tables(&mut self.connect("mode=rw")?)?;
+        if steps().any(|(table, _)| !own.iter().any(|name| name == table)) {
+            migrate(&self.path)?;
+        }
+        let mut connection = self.connect("mode=rw")?;
+        sql_query("ATTACH ? AS replaced")
+            .bind::<Text, _>(replaced.uri("mode=ro")?)
+            .execute(&mut connection)?;
+        let results: Vec<_> = steps().map(|(_, statement)| connection.batch_execute(statement)).collect();
+        results.into_iter().collect::<Result<(), _>>()?;
+        let is_same: bool = sql::<Bool>(IS_SAME_INSTALLATION).get_result(&mut connection)?;
+        ensure!(is_same, "the replaced database was a different installation");
+        Ok(())
+    }
+}
+
+fn tables(connection: &mut SqliteConnection) -> diesel::QueryResult<Vec<String>> {
+    sql::<Text>("SELECT name FROM sqlite_schema WHERE type = 'table'").load(connection)
+}
