@@ -24,10 +24,11 @@ impl Lock {
         let mut connection = self.database.connect("mode=rw")?;
         let number = self.database.last_checkpoint().saturating_add(1);
         connection.batch_execute(&format!("PRAGMA synchronous = FULL; PRAGMA user_version = {number}"))?;
-        // Only a FULL checkpoint is sure to be synced. Writers wait while it waits for readers.
+        // TRUNCATE syncs the file and empties the log, which still holds deleted rows. Writers wait while it waits for readers.
         connection.batch_execute("PRAGMA busy_timeout = 50")?;
         let (busy, _, _): (i32, i32, i32) =
-            sql::<(Integer, Integer, Integer)>("PRAGMA wal_checkpoint(FULL)").get_result(&mut connection)?;
+            sql::<(Integer, Integer, Integer)>("PRAGMA wal_checkpoint(TRUNCATE)")
+                .get_result(&mut connection)?;
         if busy == 0 {
             self.file.write_all_at(format!("{number:10}\n").as_bytes(), 0)?;
         }

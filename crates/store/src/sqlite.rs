@@ -141,9 +141,10 @@ pub(crate) mod queries;
 
 const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/sqlite");
 const READERS: usize = 4;
-/// `synchronous=FULL`: a commit survives a power failure (SQLite, PRAGMA synchronous).
+/// `synchronous=FULL`: a commit survives a power failure (SQLite, PRAGMA synchronous). `secure_delete` overwrites deleted rows.
 const SET_UP: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
-                      PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -8000;";
+                      PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -8000; \
+                      PRAGMA secure_delete = ON;";
 
 /// Time limit and retry interval for setting up a connection.
 const SET_UP_TIMEOUT: Duration = Duration::from_secs(5);

@@ -147,6 +147,7 @@ async fn copies_are_made_and_noticed_without_a_command() {
     })
     .await;
 
+    deskbell.website.begin(Opening::saying("Only in the log")).await;
     deskbell.kill9(Service::ChatApi);
     let nightly = fs::read_dir(deskbell.folder().join("backups")).unwrap().next().unwrap().unwrap().path();
     fs::copy(&nightly, &file).unwrap();

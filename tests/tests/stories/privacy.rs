@@ -1,6 +1,8 @@
 //! Erasing a customer on request.
 
-use deskbell_e2e::{Deployment, Mode, OWNER, Opening, Setup};
+use std::time::Duration;
+
+use deskbell_e2e::{Deployment, Mode, OWNER, Opening, Setup, eventually};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -39,6 +41,16 @@ async fn a_customer_is_forgotten_wherever_she_stood(mode: Mode) {
     );
     assert_ne!(line("actor"), Value::Null);
     assert_eq!(other.read().await.len(), 1, "nobody else is touched");
+    if let deskbell_e2e::Database::Sqlite(path) = deskbell.database() {
+        eventually("the database file and its log have no trace", Duration::from_mins(1), async || {
+            let bytes = ["", "-wal"]
+                .map(|suffix| std::fs::read(format!("{path}{suffix}")).unwrap_or_default())
+                .concat();
+            let text = String::from_utf8_lossy(&bytes);
+            (text.contains("Jonas") && !TRACES.iter().any(|trace| text.contains(trace))).then_some(())
+        })
+        .await;
+    }
     deskbell.stop();
 }
 
