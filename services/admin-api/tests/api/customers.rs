@@ -2,8 +2,11 @@
 
 use deskbell_domain::people::token::VisitorToken;
 use deskbell_store::Visitor;
+use serde_json::json;
+use uuid::Uuid;
 
 use crate::app::{Chat, TestApp};
+use crate::export::{WITH_SETTINGS, imported};
 
 async fn called_at(app: &TestApp, phone: &str) -> Chat {
     let visitor = Visitor { phone: Some(phone.to_owned()), ..Visitor::default() };
@@ -29,4 +32,37 @@ async fn a_customer_with_hundreds_of_chats_is_forgotten_whole() {
     admin.delete(&first.path("?same_customer=true")).await.ok(204);
     let left = app.store.conversations(&Default::default(), 10).await.unwrap();
     assert_eq!(left.iter().map(|chat| chat.id).collect::<Vec<_>>(), [other.id]);
+}
+
+on_each_database!(typed_details_never_join_different_customer_ids);
+
+async fn typed_details_never_join_different_customer_ids(app: TestApp) {
+    let (nines_email, sevens_phone) = (Some("nine@example.com"), Some("+14155550107"));
+    let chats = [
+        (Some("7"), nines_email, sevens_phone),
+        (Some("7"), None, None),
+        (None, None, sevens_phone),
+        (Some("9"), nines_email, None),
+        (None, nines_email, None),
+    ];
+    let ids = chats.map(|_| Uuid::new_v4());
+    let lines = chats.iter().zip(ids).map(|((customer, email, phone), id)| {
+        let messages = json!([{ "at": "2026-05-01T10:00:00Z", "author": "visitor", "text": "Hello" }]);
+        json!({ "type": "chat", "id": id, "status": "closed", "messages": messages,
+            "customer_id": customer, "customer_email": email, "customer_phone": phone })
+    });
+    let lines = [json!({ "type": "deskbell", "format": 1 })]
+        .into_iter()
+        .chain(lines)
+        .chain([json!({ "type": "end", "lines": 7 })]);
+    imported(&app, &lines.map(|line| line.to_string() + "\n").collect::<String>(), WITH_SETTINGS)
+        .await
+        .unwrap();
+
+    let (admin, paths) = (app.admin().await, ids.map(|id| format!("/api/v1/conversations/{id}")));
+    assert_eq!(admin.get(&format!("{}/same-customer", paths[4])).await.ok(200)["conversations"], json!([]));
+    admin.delete(&format!("{}?same_customer=true", paths[0])).await.ok(204);
+    for (path, status) in paths.iter().zip([404, 404, 404, 200, 200]) {
+        admin.get(path).await.ok(status);
+    }
 }

@@ -15,9 +15,9 @@ use crate::app::TestApp;
 use crate::notifier;
 
 const EVERYTHING: &str = "/api/v1/export/everything";
-const WITH_SETTINGS: ImportOptions = ImportOptions { is_dry_run: false, with_settings: true };
+pub(crate) const WITH_SETTINGS: ImportOptions = ImportOptions { is_dry_run: false, with_settings: true };
 
-async fn imported(app: &TestApp, text: &str, options: ImportOptions) -> Result<Imported, String> {
+pub(crate) async fn imported(app: &TestApp, text: &str, options: ImportOptions) -> Result<Imported, String> {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, text).unwrap();
     import(&app.store, &*app.clock, file.path(), options).await.map_err(|error| format!("{error:#}"))

@@ -11,22 +11,46 @@ use crate::model::conversation::{Contact, Conversation};
 use crate::schema::conversations::dsl;
 use crate::schema::{conversation_extras, conversations};
 
-/// The latest other conversations with the same address, number or id.
+/// The latest other conversations with the same address, number or ID.
+///
+/// Anyone can type someone else's address or number, so those never join different customer IDs. A logged-in customer
+/// isn't matched by details that another ID also uses, and a guest who matches several IDs is matched with guests only.
 pub(crate) async fn others(conn: &mut Conn, contact: &Contact, limit: i64) -> QueryResult<Vec<Conversation>> {
-    let mut of_account: Vec<ConversationId> = Vec::new();
+    let (mut email, mut phone) = (contact.email.as_deref(), contact.phone.as_deref());
+    let (chat, mut of_account) = (conversation_extras::conversation_id, Vec::<ConversationId>::new());
+    let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
     if let Some(id) = extras::of_one(conn, contact.conversation_id).await?.customer_id {
+        let is_shared = |ids: Vec<String>| ids.iter().any(|other| *other != id);
+        if is_shared(customer_ids(conn, email, None).await?) {
+            email = None;
+        }
+        if is_shared(customer_ids(conn, None, phone).await?) {
+            phone = None;
+        }
         let same = conversation_extras::table.filter(conversation_extras::customer_id.eq(id));
-        let chat = conversation_extras::conversation_id;
         of_account = same.select(chat).order(chat.desc()).limit(limit + 1).load(conn).await?;
+    } else if customer_ids(conn, email, phone).await?.len() > 1 {
+        let logged_in = conversation_extras::table.filter(conversation_extras::customer_id.is_not_null());
+        query = query.filter(dsl::id.ne_all(logged_in.select(chat)));
     }
-    let is_same =
-        dsl::known_email.eq(contact.email.as_deref()).or(dsl::known_phone.eq(contact.phone.as_deref()));
-    conversations::table
+    query
         .filter(dsl::id.ne(contact.conversation_id))
-        .filter(is_same.or(dsl::id.eq_any(of_account)))
+        .filter(dsl::known_email.eq(email).or(dsl::known_phone.eq(phone)).or(dsl::id.eq_any(of_account)))
         .order(dsl::last_message_at.desc())
         .limit(limit)
-        .select(Conversation::as_select())
+        .load(conn)
+        .await
+}
+
+/// Up to two of the customer IDs that have used this address or number.
+async fn customer_ids(conn: &mut Conn, email: Option<&str>, phone: Option<&str>) -> QueryResult<Vec<String>> {
+    let chats = conversations::table.filter(dsl::known_email.eq(email).or(dsl::known_phone.eq(phone)));
+    conversation_extras::table
+        .filter(conversation_extras::conversation_id.eq_any(chats.select(dsl::id)))
+        .filter(conversation_extras::customer_id.is_not_null())
+        .select(conversation_extras::customer_id.assume_not_null())
+        .distinct()
+        .limit(2)
         .load(conn)
         .await
 }
