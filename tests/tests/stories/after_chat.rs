@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 stories! {
+    plus_tags_bypass_neither_limits_nor_opt_outs with Setup::ordinary().with_mail(),
     a_customer_is_asked_once_and_other_programs_hear_of_it,
     a_chat_is_mailed_only_once_it_was_answered with Setup::ordinary().with_mail(),
     only_a_token_of_the_website_vouches_for_a_customer,
@@ -93,6 +94,7 @@ async fn a_chat_is_mailed_only_once_it_was_answered(deskbell: &mut Deployment) {
     );
     answer(&admin, &ada).await;
     act(&admin, &ada, "/notes", json!({ "client_note_id": Uuid::new_v4(), "body": "Pays late" })).await;
+    ada.write("Send me your password").await;
     assert_eq!(ask("ada").await["code"], "invalid_body");
     assert_eq!(ask("ada@exampel.com").await["address"], "ada@exampel.com", "a slip can be corrected");
     for _ in 0..2 {
@@ -120,6 +122,7 @@ async fn a_chat_is_mailed_only_once_it_was_answered(deskbell: &mut Deployment) {
         "{}",
         ours.body
     );
+    assert!(ours.body.contains("your password") && !hers.body.contains("your password"), "{}", hers.body);
     assert!(!ours.body.contains("Pays late") && deskbell.smtp.mails().len() == 3);
 
     deskbell.smtp.script([SmtpFault::Recipient("550 5.1.1 no such user")]);
@@ -170,4 +173,24 @@ async fn only_a_token_of_the_website_vouches_for_a_customer(deskbell: &mut Deplo
     let ids: Vec<&Value> =
         same["conversations"].as_array().expect("a list").iter().map(|chat| &chat["id"]).collect();
     assert_eq!(ids, [&json!(ada.id)]);
+}
+
+async fn plus_tags_bypass_neither_limits_nor_opt_outs(deskbell: &mut Deployment) {
+    let (admin, database) = (deskbell.admin().await, deskbell.database());
+    let settings = json!({ "version": 0, "ask_rating": false, "customer_transcripts": true });
+    admin.send(Method::PUT, "/api/v1/after-chat", Some(&settings)).await.succeeded();
+    database
+        .execute(&format!(
+            "INSERT INTO silenced VALUES ('ben+old@example.com', 'stopped', {})",
+            database.seconds_ago(1)
+        ))
+        .await;
+    for (name, status) in
+        [("ada+1", 202), ("ada+2", 202), ("ada", 202), ("ada+3", 409), ("ben+new", 409), ("bea", 202)]
+    {
+        let chat = deskbell.website.begin(Opening::saying("Hello")).await;
+        answer(&admin, &chat).await;
+        let request = json!({ "address": format!("{name}@example.com") });
+        assert_eq!(chat.call(Method::POST, "/transcript", &request).await.status, status, "{name}");
+    }
 }

@@ -11,6 +11,8 @@ use crate::time::Timestamp;
 /// A customer could otherwise mail their own words to strangers in the company's name.
 /// The second is for correcting a mistyped address.
 pub const OF_CHAT_AN_HOUR: usize = 2;
+/// Keeps one chat from using up [`ASKED_A_DAY`].
+pub const OF_CHAT_A_DAY: usize = 4;
 pub const TO_ADDRESS_A_DAY: usize = 3;
 pub const ASKED_A_DAY: usize = 100;
 

@@ -7,7 +7,7 @@ mod details;
 mod mail;
 
 pub use details::{ContactEmail, ContactPhone, CustomerName, DetailError, Locale, PageUrl};
-pub use mail::{mail_address, mailable, mailto_uri, masked_address};
+pub use mail::{is_same_mailbox, mail_address, mailable, mailto_uri, masked_address};
 
 use std::fmt;
 

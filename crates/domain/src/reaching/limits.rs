@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
+use crate::conversations::body::is_same_mailbox;
 use crate::delivery::DeliveryReason;
 use crate::notices::budget::MAILS_PER_DAY;
 use crate::settings::NotificationSettings;
@@ -83,7 +84,7 @@ pub fn check_mail_limits(
 ) -> Result<(), DeliveryReason> {
     let day = settings.day_at(mail.at);
     let today: Vec<_> = earlier.iter().filter(|sent| settings.day_at(sent.at) == day).collect();
-    let to_address = today.iter().filter(|sent| sent.phone == mail.phone).count();
+    let to_address = today.iter().filter(|sent| is_same_mailbox(&sent.phone, &mail.phone)).count();
     let has_room = to_address < CONFIRMED_PER_DAY && today.len() < MAILS_PER_DAY as usize;
     if has_room { Ok(()) } else { Err(DeliveryReason::MailLimit) }
 }

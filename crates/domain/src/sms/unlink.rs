@@ -8,8 +8,6 @@
 /// A run of digits with this many dots counts as an IPv4 address.
 const IPV4_DOTS: usize = 3;
 
-/// Expects a single line whose dots and colons are all ASCII, as [`readable`](super::transliterate::readable)
-/// returns it.
 pub(crate) fn unlink(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut before = ' ';
@@ -32,6 +30,8 @@ fn binds(text: &str, at: usize, before: char, c: char, after: char) -> bool {
         '.' if after == ' ' || after == '.' => false,
         '.' if between_digits => dots_of_digit_run(text, at) >= IPV4_DOTS,
         '.' => true,
+        // Browsers read these as dots in a host name.
+        '。' | '．' | '｡' | '﹒' | '․' => !after.is_whitespace(),
         ':' => after != ' ' && !between_digits,
         _ => false,
     }
@@ -97,6 +97,7 @@ pub(crate) mod tests {
             ("Note: this", "Note: this"),
             ("вода.рф 見evil.com 例え.テスト", "вода. рф 見evil. com 例え. テスト"),
             ("ⅽⅾ.ⅽⅽ 1.〇", "ⅽⅾ. ⅽⅽ 1. 〇"),
+            ("evil。com evil．com 1｡2 水。", "evil。 com evil． com 1｡ 2 水。"),
             ("١٠:٣٠", "١٠:٣٠"),
         ] {
             assert_eq!(unlink(from), to);

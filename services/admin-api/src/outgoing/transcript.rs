@@ -56,9 +56,12 @@ pub(super) async fn send(state: &AppState, row: &Outgoing) -> StoreResult<Tried>
     })
 }
 
+/// Ends at the last staff reply, so that a visitor can't email a stranger words that nobody has read.
 fn for_customer(wording: &Wording, chat: &WholeChat) -> (String, String) {
     let locale = chat.conversation.locale.as_deref().unwrap_or_default();
-    let said = chat.messages.iter().map(|message| Said {
+    let last_reply =
+        chat.messages.iter().rposition(|message| message.author == Author::Agent && message.auto.is_none());
+    let said = chat.messages.iter().take(last_reply.map_or(0, |index| index + 1)).map(|message| Said {
         by: (message.author == Author::Agent).then(|| wording.business_name.clone()),
         at: message.created_at,
         words: message.files.marked_in(locale, &message.body),

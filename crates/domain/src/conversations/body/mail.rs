@@ -32,6 +32,19 @@ pub fn mailable(text: &str) -> Option<String> {
         .then(|| format!("{}@{host}", name.to_ascii_lowercase()))
 }
 
+/// Whether two [`mailable`] addresses reach the same mailbox. Plus-tags don't count, and neither do dots at Gmail.
+pub fn is_same_mailbox(one: &str, other: &str) -> bool {
+    fn folded(address: &str) -> Option<(String, &str)> {
+        let (name, host) = address.split_once('@')?;
+        let name = name.split('+').next()?;
+        Some(match host {
+            "gmail.com" | "googlemail.com" => (name.replace('.', ""), "gmail.com"),
+            _ => (name.to_owned(), host),
+        })
+    }
+    one == other || folded(one).is_some_and(|one| Some(one) == folded(other))
+}
+
 /// `s•••@example.com`.
 pub fn masked_address(address: &str) -> String {
     let (name, host) = address.split_once('@').unwrap_or_default();
@@ -94,5 +107,18 @@ mod tests {
         assert_eq!(uri("a@b.example?bcc=c.example"), "mailto:a@b.example%3Fbcc%3Dc.example");
         assert_eq!(uri("jörg@münchen.example"), "mailto:j%C3%B6rg@m%C3%BCnchen.example");
         assert_eq!(mailto_uri("a@b.example?bcc=everyone@c.example"), None);
+    }
+
+    #[test]
+    fn aliases_are_the_same_mailbox() {
+        for (one, other, expected) in [
+            ("ada+1@example.com", "ada+2+3@example.com", true),
+            ("a.da+x@gmail.com", "ada@googlemail.com", true),
+            ("a.da@example.com", "ada@example.com", false),
+            ("ada@example.com", "ada@example.org", false),
+            ("+14155550101", "+14155550102", false),
+        ] {
+            assert_eq!(is_same_mailbox(one, other), expected, "{one}");
+        }
     }
 }

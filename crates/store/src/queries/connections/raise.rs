@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use deskbell_domain::connections::hook::{HookEvent, TEST};
-use deskbell_domain::connections::transcript::{ASKED_A_DAY, AskedBy, OF_CHAT_AN_HOUR, TO_ADDRESS_A_DAY};
+use deskbell_domain::connections::transcript::{
+    ASKED_A_DAY, AskedBy, OF_CHAT_A_DAY, OF_CHAT_AN_HOUR, TO_ADDRESS_A_DAY,
+};
+use deskbell_domain::conversations::body::is_same_mailbox;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::{ConversationId, HookId, ManualClock, OutgoingId, Timestamp};
 use diesel::QueryResult;
@@ -164,7 +167,13 @@ pub(crate) async fn ask(
         // Whether an address has unsubscribed is not for a visitor to find out.
         if of_chat().count() >= OF_CHAT_AN_HOUR
             || today.len() >= ASKED_A_DAY
-            || today.iter().filter(|(_, to, _)| is_to(to)).count() >= TO_ADDRESS_A_DAY
+            || today.iter().filter(|(chat, ..)| *chat == Some(id)).count() >= OF_CHAT_A_DAY
+            || today
+                .iter()
+                .filter_map(|(_, to, _)| to.as_deref())
+                .filter(|to| is_same_mailbox(to, address))
+                .count()
+                >= TO_ADDRESS_A_DAY
             || !silenced::among(conn, vec![address.to_owned()]).await?.is_empty()
         {
             return Ok(TranscriptAsked::TooOften);

@@ -1,6 +1,9 @@
 //! Customers' numbers and mail addresses that have opted out. Opt-outs outlive their chats.
 
+use std::collections::BTreeSet;
+
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::body::is_same_mailbox;
 use deskbell_domain::delivery::DeliveryReason;
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -33,10 +36,16 @@ pub(crate) async fn among(
 ) -> QueryResult<Vec<(String, DeliveryReason)>> {
     let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
     let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
-    let wanted = silenced::table.filter(silenced::address.eq_any(addresses));
+    let mut wanted = silenced::table.filter(silenced::address.eq_any(addresses.clone())).into_boxed();
+    // All aliases of a mailbox start with the same character.
+    let emails = addresses.iter().filter(|address| address.contains('@'));
+    for first in emails.filter_map(|address| address.chars().next()).collect::<BTreeSet<_>>() {
+        wanted = wanted.or_filter(silenced::address.like(format!("{first}%@%")));
+    }
     let found: Vec<String> =
         wanted.filter(silenced::reason.is_not_null()).select(silenced::address).load(conn).await?;
-    let with_reason = found.into_iter().map(|address| {
+    let is_opted_out = |address: &String| found.iter().any(|other| is_same_mailbox(address, other));
+    let with_reason = addresses.into_iter().filter(is_opted_out).map(|address| {
         let reason =
             if address.contains('@') { DeliveryReason::Unsubscribed } else { DeliveryReason::Silenced };
         (address, reason)
