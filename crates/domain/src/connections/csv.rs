@@ -49,10 +49,18 @@ impl Table {
         {
             return format!("\"{}\"", number.spaced());
         }
-        let start = text.trim_start_matches(|c: char| c.is_whitespace() || c.is_control() || is_invisible(c));
-        let mark = if start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) { "'" } else { "" };
-        format!("\"{mark}{}\"", text.replace('"', "\"\""))
+        // A spreadsheet that expects another separator ignores our quotes, and starts a cell after each of these.
+        let pieces =
+            text.split_inclusive(|c| c != self.separator && matches!(c, ',' | ';' | '\t' | '\r' | '\n'));
+        let text: String =
+            pieces.flat_map(|piece| [if is_formula(piece) { "'" } else { "" }, piece]).collect();
+        format!("\"{}\"", text.replace('"', "\"\""))
     }
+}
+
+fn is_formula(text: &str) -> bool {
+    text.trim_start_matches(|c: char| c == '"' || c.is_whitespace() || c.is_control() || is_invisible(c))
+        .starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
 }
 
 #[cfg(test)]
@@ -66,13 +74,15 @@ mod tests {
         let table =
             Table { columns: &["name", "phone", "count"], separator: ',', country: "US".parse().unwrap() };
         for (name, phone, row) in [
+            ("a;=1+1;b, +2", "a;\"=1", r#""a;'=1+1;b, +2","a;'""=1",7,"#),
             ("=1+1", "(415) 555-2671", r#""'=1+1","+1 415 555 2671",7,"#),
-            ("\t @SUM(A1)", "+1+1", "\"'\t @SUM(A1)\",\"'+1+1\",7,"),
+            ("\t @SUM(A1)", "+1+1", "\"\t' @SUM(A1)\",\"'+1+1\",7,"),
             ("+14155552671", "-2+cmd|' /C calc'!A0", r#""'+14155552671","'-2+cmd|' /C calc'!A0",7,"#),
-            ("Zoë \"Z\",\n=2", "+44 7400 123456", "\"Zoë \"\"Z\"\",\n=2\",\"+44 7400 123456\",7,"),
+            ("Zoë \"Z\",\n=2", "+44 7400 123456", "\"Zoë \"\"Z\"\",\n'=2\",\"+44 7400 123456\",7,"),
         ] {
             assert_eq!(table.row(&json!({ "name": name, "phone": phone, "count": 7 })), format!("\r\n{row}"));
         }
+        assert_eq!(Table { separator: ';', ..table }.cell("name", "a,=1;-b"), r#""a,'=1;-b""#);
         assert_eq!(
             table.head() + &table.row(&json!({})) + Table::end(true),
             "\u{feff}name,phone,count,end_of_file\r\n,,,end\r\n"
