@@ -22,7 +22,8 @@ pub struct Mail<'a> {
 
 impl Mail<'_> {
     pub(crate) fn formatted(&self, account: &Account, to: &Address) -> Result<Vec<u8>, lettre::error::Error> {
-        let one_line = |text: &str| text.replace(char::is_control, " ");
+        // Mail clients would decode `=?utf-8?q?...?=` (RFC 2047), which can hide links and line breaks.
+        let one_line = |text: &str| text.replace(char::is_control, " ").replace("=?", "= ?");
         let header =
             |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
         let Mailbox { name, email } = account.from.clone();

@@ -104,3 +104,11 @@ async fn wrong_settings_send_nothing() {
         assert!(error.failure == failure && error.detail.contains(words), "{url}: {error:?}");
     }
 }
+
+#[tokio::test]
+async fn encoded_words_in_headers_stay_text() {
+    let (server, name) = (SmtpServer::start(SmtpSecurity::Plain).await, "=?utf-8?q?evil=2Eexample?=");
+    mailer(&server.url()).send(&Mail { sender_name: name, subject: name, ..MAIL }).await.unwrap();
+    let mail = server.mails().pop().unwrap();
+    assert_eq!([&*mail.sender_name, &*mail.subject], ["= ?utf-8?q?evil=2Eexample?="; 2]);
+}
