@@ -72,7 +72,11 @@ fn first_known_number(part: &str, country: Country) -> Option<String> {
 fn known_number(part: &str, country: Country) -> Option<String> {
     // `+44 (0)20`: the zero is only for domestic calls.
     let part = if part.contains('+') { part.replace("(0)", "") } else { part.to_owned() };
-    let number = read(&part, country).ok().filter(phonenumber::PhoneNumber::is_valid)?;
+    let valid = |text: &str| read(text, country).ok().filter(phonenumber::PhoneNumber::is_valid);
+    // Customers from abroad write 00 even where the international prefix is different.
+    let international =
+        || valid(&format!("+{}", part.replace("(0)", "").trim_start_matches('(').strip_prefix("00")?));
+    let number = valid(&part).or_else(international)?;
     Some(number.format().mode(Mode::E164).to_string())
 }
 
@@ -91,6 +95,9 @@ mod tests {
             ("US", "+52 1 55 1234 5678", Some("+525512345678")),
             ("US", "44 20 7946 0018", Some("442079460018")),
             ("US", "011 44 20 7946 0018", Some("+442079460018")),
+            ("US", "0044 20 7946 0018", Some("+442079460018")),
+            ("CA", "(0044) (0)20 7946 0018", Some("+442079460018")),
+            ("US", "001 415 555 2671", Some("+14155552671")),
             ("GB", "+44 (0)20 7946 0018", Some("+442079460018")),
             ("GB", "020 7946 0018 ext 21", Some("+442079460018")),
             ("GB", "020 7946 0018 x21", Some("+442079460018")),
