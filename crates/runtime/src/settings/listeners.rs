@@ -202,9 +202,22 @@ impl ChatApiSettings {
 
     /// Normalised to the form that browsers send.
     pub fn allowed_origins(&self) -> Vec<String> {
-        let canonical = |text: &String| text.parse().map_or_else(|_| text.clone(), WebOrigin::into);
+        let canonical = |text: &String| {
+            text.parse().map_or_else(|_| text.trim_end_matches('/').to_owned(), WebOrigin::into)
+        };
         self.allowed_origins.iter().map(canonical).collect()
     }
+}
+
+/// Mobile and desktop apps serve their pages from a custom scheme, such as `capacitor://localhost`.
+fn is_app_origin(origin: &str) -> bool {
+    origin.split_once("://").is_some_and(|(scheme, host)| {
+        let is_known =
+            ["app", "capacitor", "chrome-extension", "ionic", "moz-extension", "tauri"].contains(&scheme);
+        // Any other scheme is more likely a typo, unless the host shows that it's an app.
+        let is_local = host.trim_end_matches('/') == "localhost" && url::Url::parse(origin).is_ok();
+        (is_known || is_local) && format!("https://{host}").parse::<WebOrigin>().is_ok()
+    })
 }
 
 impl Section for ChatApiSettings {
@@ -216,7 +229,11 @@ impl Section for ChatApiSettings {
             let detail = format!(
                 "expected websites such as https://www.example.com or https://*.example.com, or *, not {origin:?}"
             );
-            check.expect("allowed_origins", origin.parse::<WebOrigin>().is_ok(), detail);
+            check.expect(
+                "allowed_origins",
+                origin.parse::<WebOrigin>().is_ok() || is_app_origin(origin),
+                detail,
+            );
         }
     }
 }

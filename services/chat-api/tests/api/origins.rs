@@ -75,3 +75,18 @@ async fn a_listed_website_may_read_how_long_to_wait() {
     let exposed = refused.headers["access-control-expose-headers"].to_str().unwrap().to_lowercase();
     assert!(exposed.contains("retry-after"), "{exposed}");
 }
+
+#[tokio::test]
+async fn an_apps_custom_scheme_can_be_allowed() {
+    let settings = [("ALLOWED_ORIGINS", "capacitor://localhost, myapp://localhost/, ionic://shop.example")];
+    let app = TestApp::with(Database::sqlite(), &settings).await;
+    for (origin, status) in [
+        ("capacitor://localhost", 200),
+        ("myapp://localhost", 200),
+        ("ionic://shop.example", 200),
+        ("ionic://localhost", 403),
+    ] {
+        let response = app.call(Method::GET, "/api/v1/widget", &[("origin", origin)], Vec::new()).await;
+        assert_eq!(response.status, status, "{origin}");
+    }
+}
