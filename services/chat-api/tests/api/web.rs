@@ -81,6 +81,7 @@ async fn the_demo_page_is_shown_here_and_hidden_in_production() {
     let app = TestApp::on_sqlite().await;
     let page = asked(&app, "/demo", &[]).await;
     assert_eq!((page.status, page.text.contains("/widget.js")), (200, true));
+    assert!(!page.text.contains("=\"/"), "absolute paths break when PUBLIC_CHAT_URL has a path");
     let policy = page.headers["content-security-policy"].to_str().unwrap().to_owned();
     assert!(policy.starts_with("default-src 'none'; script-src 'self';"), "{policy}");
     let front = asked(&app, "/", &[]).await.text;
