@@ -11,7 +11,7 @@ mod tasks;
 pub mod telemetry;
 pub mod tls;
 
-pub use process::main;
+pub use process::{main, reject_arguments};
 pub use settings::{Settings, SettingsError, SmsProviderSettings};
 pub use tasks::Tasks;
 pub use tokio_util::sync::CancellationToken;

@@ -27,6 +27,15 @@ where
     }
 }
 
+/// For a binary that takes no arguments. If it got any, prints its usage and returns the exit code.
+pub fn reject_arguments(process: &str) -> Option<ExitCode> {
+    let argument = std::env::args_os().nth(1)?;
+    eprintln!(
+        "Usage: {process}\n\nIt takes no arguments. Settings come from the environment, .env, and deskbell.toml."
+    );
+    Some(if argument == "--help" || argument == "-h" { ExitCode::SUCCESS } else { ExitCode::from(2) })
+}
+
 /// Each connection needs a file descriptor, and the usual 1,024 are too few for a server.
 fn raise_open_files() {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);

@@ -1,7 +1,9 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    if let Some(code) = deskbell_files::decoder::run_if_requested() {
+    if let Some(code) = deskbell_files::decoder::run_if_requested()
+        .or_else(|| deskbell_runtime::reject_arguments("admin-api"))
+    {
         return code;
     }
     deskbell_runtime::main("admin-api", deskbell_admin_api::run)

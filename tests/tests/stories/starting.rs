@@ -198,3 +198,14 @@ async fn a_broker_that_is_away_keeps_no_message_from_being_taken() {
     assert_eq!(deskbell.database().count("outbox WHERE published_at IS NULL").await, 1, "its event waits");
     assert!(deskbell.terminate(Service::ChatApi).success());
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn help_prints_usage_instead_of_starting_a_server() {
+    let deskbell = Deployment::prepare(Mode::Embedded, Setup::ordinary()).await;
+    for program in ["twilio-sim", "chat-api", "admin-api", "sms-notifier"] {
+        let output =
+            deskbell.command(program).env("TWILIO_SIM_BIND", "invalid").arg("--help").output().unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(output.status.success() && text.contains(&format!("Usage: {program}")), "{text}");
+    }
+}
