@@ -40,6 +40,10 @@ impl Doctor {
     /// Writes, reads and deletes a small file, and looks for the latest one that a chat has.
     pub async fn files(&self, store: &Store) -> Check {
         let Some(place) = self.file_place.clone() else {
+            if store.newest_file().await.is_ok_and(|newest| newest.is_some()) {
+                return Check::failed(FILES, "chats have photos or files, but no file store is set")
+                    .with_remedy("Set DESKBELL__FILES__STORE to the folder or bucket that holds them.");
+            }
             return Check::warning(FILES, TEXT_ONLY).with_remedy(SET_PLACE);
         };
         let storage = match Storage::open(place) {

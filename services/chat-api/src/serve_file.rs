@@ -48,7 +48,7 @@ async fn serve(
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_read(client.network())?;
     let file = read(state.store.file_by_key(key)).await?.ok_or_else(gone)?;
-    let (Content::Here(stored), Ok(storage)) = (&file.content, state.files.storage()) else {
+    let Content::Here(stored) = &file.content else {
         return Err(gone());
     };
     let size = grant.check(stored, state.clock.now()).map_err(|error| match error {
@@ -56,6 +56,7 @@ async fn serve(
         GrantError::Expired => Problem::new(StatusCode::GONE, "address_expired", "This address has run out")
             .with_detail("go back to the chat, load it again, and open the file from there"),
     })?;
+    let storage = state.files.storage().map_err(|_| misplaced("DESKBELL__FILES__STORE isn't set"))?;
     let length = if size == Size::Small { stored.small_bytes } else { stored.bytes }.unsigned_abs();
     let mut response = HttpResponse::Ok();
     let range = match wanted(request, length) {
@@ -72,10 +73,7 @@ async fn serve(
     };
     let pieces =
         storage.read(&size.name_of(key), range.clone()).await.map_err(|error| match error.kind() {
-            ErrorKind::NotFound => {
-                tracing::warn!(file = %key, "a chat's file is not in {storage}: run `deskbell doctor`");
-                gone()
-            }
+            ErrorKind::NotFound => misplaced(&format!("{key} isn't in {storage}")),
             _ => Problem::unavailable("files cannot be read right now, try again in a moment", error),
         })?;
     Ok(response
@@ -88,6 +86,12 @@ async fn serve(
         .insert_header((header::CONTENT_SECURITY_POLICY, POLICY))
         .insert_header((header::CACHE_CONTROL, "private, max-age=3600"))
         .body(SizedStream::new(range.end - range.start, pieces)))
+}
+
+/// The chat still has the file, so it wasn't deleted.
+fn misplaced(cause: &str) -> Problem {
+    tracing::warn!("can't serve a chat's file because {cause}: run `deskbell doctor`");
+    gone().with_detail("The server can't find this file in its file store. Ask the server administrator to check DESKBELL__FILES__STORE.")
 }
 
 fn gone() -> Problem {

@@ -209,3 +209,16 @@ async fn a_file_that_exhausts_the_decoder_fails_alone() {
     coefficients.1.assert_problem(413, "too_many_pixels");
     assert_eq!((other.1.status, &other.1.json()["width"]), (201, &48.into()));
 }
+
+#[tokio::test]
+async fn a_missing_or_wrong_file_store_is_not_reported_as_a_deletion() {
+    let (database, folder) = (Database::postgres().await, tempfile::tempdir().unwrap());
+    let start =
+        async |store: &str| TestApp::with(database.clone(), &[("DESKBELL__FILES__STORE", store)]).await;
+    let folder = folder.path().to_str().unwrap();
+    let file = send(&start(folder).await, "document", PDF).await.1.json();
+    for store in ["", &format!("{folder}/other")] {
+        let text = start(store).await.get(path_of(&file)).await.text;
+        assert!(text.contains("DESKBELL__FILES__STORE") && !text.contains("deleted"), "{text}");
+    }
+}
