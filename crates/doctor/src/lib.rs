@@ -151,6 +151,7 @@ impl Doctor {
                 Check::warning(DATABASE, "a newer release has extended it; this one still works on it")
                     .with_remedy("Install the newer release here too.")
             }
+            (Err(error), _) if error.is_transaction_pooling() => unusable_database(error),
             // This database user may lack write permission here, which is fine.
             (Ok(()) | Err(StoreError::Query(_)), _) => {
                 Check::ok(DATABASE, "reached, and takes what is written")

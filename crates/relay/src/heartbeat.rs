@@ -17,6 +17,9 @@ pub async fn beat(store: Store, clock: Arc<dyn Clock>, service: &'static str, st
     loop {
         let beat = store.beat(service, clock.now()).await;
         match &beat {
+            Err(error) if was_written && error.is_transaction_pooling() => {
+                tracing::error!(error = %error, "can't write to the database");
+            }
             Err(error) if was_written => tracing::error!(
                 error = %error,
                 "the database takes nothing new, and no chat either: free its disk, or see that DATABASE_URL names the server \

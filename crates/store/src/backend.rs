@@ -131,7 +131,7 @@ impl From<GetError> for StoreError {
             other if other.to_string().contains("disk image is malformed") => {
                 Self::Schema(DAMAGED.to_owned())
             }
-            other => Self::Unavailable(other.to_string()),
+            other => Self::Unavailable(format!("{other}{}", crate::error::remedy_for(&other))),
         }
     }
 }

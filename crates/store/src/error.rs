@@ -27,6 +27,11 @@ impl StoreError {
         matches!(self, Self::Unavailable(message) if message.contains("read-only transaction"))
     }
 
+    /// Whether a connection pooler is switching server connections between our statements.
+    pub fn is_transaction_pooling(&self) -> bool {
+        self.to_string().contains(TRANSACTION_POOLING)
+    }
+
     pub fn is_lock_timeout(&self) -> bool {
         matches!(self, Self::Unavailable(message) if message.contains("lock timeout"))
     }
@@ -57,6 +62,8 @@ impl From<diesel::result::Error> for StoreError {
     }
 }
 
+const TRANSACTION_POOLING: &str = ". This happens behind a pooler in transaction mode, such as PgBouncer: set pool_mode = session, or connect to PostgreSQL directly";
+
 /// To be appended to the error.
 pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
     match error.to_string() {
@@ -64,6 +71,7 @@ pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
             ". Commands need the database's owner. A service needs its own user: apply deploy/postgres/roles.sql after each migration"
         }
         text if text.contains("has no equivalent in encoding") => ". The database needs the encoding UTF8",
+        text if text.contains("prepared statement \"") => TRANSACTION_POOLING,
         _ => "",
     }
 }

@@ -10,7 +10,7 @@ pub(crate) fn probes(store: &Store, bus: &Bus) -> Probes {
     let store = store.clone();
     let database = Dependency::new(
         "database",
-        "start the database, free its disk, or set DATABASE_URL to where it is; after an update run `deskbell migrate`",
+        "fix the reported error, and check that the database at DATABASE_URL is running; after an update run `deskbell migrate`",
         move || {
             let store = store.clone();
             async move { store.check_schema().await.and_then(|()| store.check_writes()) }

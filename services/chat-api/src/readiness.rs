@@ -12,7 +12,7 @@ pub(crate) fn probes(store: &Store, bus: &Bus) -> Probes {
 }
 
 fn database(store: Store) -> Dependency {
-    let remedy = "start the database, free its disk, or correct DATABASE_URL; until then no message is taken";
+    let remedy = "fix the reported error, and check that the database at DATABASE_URL is running; until then messages are rejected";
     Dependency::new("database", remedy, move || {
         let store = store.clone();
         async move { store.ping().await.and_then(|()| store.check_writes()) }

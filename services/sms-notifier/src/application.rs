@@ -184,10 +184,14 @@ fn push_service(settings: &Settings) -> anyhow::Result<Option<Arc<dyn PushServic
 fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration) -> Vec<Dependency> {
     let (database, notices, bus) = (store.clone(), store.clone(), bus.clone());
     vec![
-        Dependency::new("database", "Start the database, free its disk, or mend DATABASE_URL.", move || {
-            let store = database.clone();
-            async move { store.ping().await.and_then(|()| store.check_writes()) }
-        }),
+        Dependency::new(
+            "database",
+            "Fix the reported error, and check that the database at DATABASE_URL is running.",
+            move || {
+                let store = database.clone();
+                async move { store.ping().await.and_then(|()| store.check_writes()) }
+            },
+        ),
         Dependency::new("broker", "Start RabbitMQ, or mend AMQP_URL.", move || {
             let health = bus.health();
             async move {

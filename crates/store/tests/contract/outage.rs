@@ -113,3 +113,17 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
     assert_eq!(count("messages").await, conversations);
     assert_eq!(count("outbox").await, conversations);
 }
+
+#[test]
+fn lost_prepared_statements_point_to_the_pooler() {
+    use diesel::result::{DatabaseErrorKind, Error};
+    for (message, expected) in [
+        ("prepared statement \"s1\" already exists", true),
+        ("prepared statement \"s7\" does not exist", true),
+        ("No space left on device", false),
+    ] {
+        let error =
+            StoreError::from(Error::DatabaseError(DatabaseErrorKind::Unknown, Box::new(message.to_owned())));
+        assert_eq!(error.is_transaction_pooling(), expected, "{error}");
+    }
+}
