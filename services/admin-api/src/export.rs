@@ -1,5 +1,6 @@
 //! Taking everything out, and bringing it back. docs/export.md has the formats.
 
+pub(crate) mod coverage;
 pub(crate) mod download;
 pub(crate) mod everything;
 mod format;

@@ -29,6 +29,7 @@ mod view;
 pub use access::Access;
 pub use application::Application;
 pub use bootstrap::{create_admin, generated_password};
+pub use export::coverage::LEFT_OUT;
 pub use export::import::{ImportOptions, Imported, import};
 pub use login::reset::reset_link;
 pub use openapi::document as openapi_document;

@@ -1,9 +1,12 @@
-use deskbell_domain::ConversationId;
 use deskbell_domain::numbers::{Counted, Step};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use diesel::prelude::*;
+use serde::{Deserialize, Serialize};
 
 use super::connection::Extras;
-use super::conversation::{Conversation, Message};
+use super::conversation::{Conversation, FollowUp, Message};
 use super::note::Note;
+use crate::schema::{chat_numbers, customer_reach};
 
 /// A conversation with all that belongs to it.
 #[derive(Clone, Debug)]
@@ -13,6 +16,9 @@ pub struct WholeChat {
     /// The first ones, if fewer were asked for.
     pub messages: Vec<Message>,
     pub notes: Vec<Note>,
+    pub follow_ups: Vec<FollowUp>,
+    pub contact: Option<ContactRecord>,
+    pub chat_numbers: Vec<ChatNumber>,
     /// Not imported. Likewise `segments`.
     pub step: Step,
     /// Of the texts about it that may have been sent.
@@ -24,4 +30,29 @@ pub enum WhichChats<'a> {
     One(ConversationId),
     /// The next ones by id, of those counted or of all.
     After(Option<ConversationId>, Option<&'a Counted>),
+}
+
+/// Where a chat's offline replies go, which also routes incoming texts to it, and the customer's consent.
+/// The field names are part of the export format.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable, Insertable, Serialize, Deserialize)]
+#[diesel(table_name = customer_reach, treat_none_as_default_value = false)]
+#[serde(default)]
+pub struct ContactRecord {
+    pub phone: Option<String>,
+    pub email: Option<String>,
+    pub texted_at: Option<Timestamp>,
+    pub confirmed_at: Option<Timestamp>,
+    pub corrections: i32,
+    pub consent_phone: Option<String>,
+    pub consent_sentence: Option<String>,
+    pub consent_at: Option<Timestamp>,
+}
+
+/// The number that stands for a chat on a recipient's phone. The field names are part of the export format.
+#[derive(Clone, Debug, Queryable, Selectable, Insertable, Serialize, Deserialize)]
+#[diesel(table_name = chat_numbers)]
+pub struct ChatNumber {
+    pub recipient_id: RecipientId,
+    pub number: String,
+    pub used_at: Timestamp,
 }

@@ -2,5 +2,6 @@
 
 use super::*;
 
+pub(crate) mod opt_outs;
 pub(crate) mod read;
 pub(crate) mod write;

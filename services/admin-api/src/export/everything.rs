@@ -1,5 +1,6 @@
 //! Writes "Everything": no password, key or link is in it.
 
+use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_store::model::delivery::DeliveryFilter;
@@ -8,7 +9,10 @@ use deskbell_store::model::user::User;
 use serde_json::json;
 
 use super::download::Download;
-use super::format::{Chat, ChatMessage, ChatNote, FORMAT, Line, RecipientLine, SECTIONS, UserLine};
+use super::format::{
+    Chat, ChatFollowUp, ChatMessage, ChatNote, FORMAT, Line, OPTED_IN, RecipientLine, SECTIONS, TimeOffLine,
+    UserLine,
+};
 use crate::view::user::USERS_MAX;
 
 const DELIVERIES_AT_ONCE: i64 = 500;
@@ -21,7 +25,8 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
     };
     let mut head = vec![Line::Deskbell { format: FORMAT, exported_at: Some(download.state.now()) }];
     head.extend(store.users(USERS_MAX).await?.into_iter().map(user));
-    head.extend(store.recipients().await?.into_iter().map(recipient));
+    let people = store.recipients().await?;
+    head.extend(people.iter().cloned().map(recipient).chain(people.iter().flat_map(time_off)));
     head.extend(
         store
             .sections(&SECTIONS)
@@ -30,6 +35,18 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
             .map(|(section, value)| Line::Settings { section, value }),
     );
     download.send(text(head)?).await?;
+    let mut page = store.opt_outs_after("").await?;
+    while let Some((last, ..)) = page.last().cloned() {
+        download.send(text(page.into_iter().map(opt_out).collect())?).await?;
+        page = store.opt_outs_after(&last).await?;
+    }
+    let mut page = store.blocked_numbers_after("").await?;
+    while let Some((last, _)) = page.last().cloned() {
+        download
+            .send(text(page.into_iter().map(|(phone, at)| Line::BlockedNumber { phone, at }).collect())?)
+            .await?;
+        page = store.blocked_numbers_after(&last).await?;
+    }
     while let Some(chats) = download.next_chats(i64::MAX).await? {
         download.send(text(chats.into_iter().map(chat).collect())?).await?;
     }
@@ -65,7 +82,26 @@ fn recipient(person: Recipient) -> Line {
     }))
 }
 
-fn chat(WholeChat { conversation: chat, extras, messages, notes, .. }: WholeChat) -> Line {
+fn time_off(person: &Recipient) -> impl Iterator<Item = Line> {
+    person.absences.iter().map(|absence| {
+        Line::TimeOff(TimeOffLine {
+            id: absence.id,
+            recipient_id: person.id,
+            covered_by: absence.instead,
+            from: absence.from,
+            until: absence.until,
+            created_by: absence.created_by,
+        })
+    })
+}
+
+fn opt_out((address, reason, at): (String, Option<String>, Timestamp)) -> Line {
+    Line::OptOut { address, reason: reason.or_else(|| Some(OPTED_IN.to_owned())), at }
+}
+
+fn chat(whole: WholeChat) -> Line {
+    let WholeChat { conversation: chat, extras, messages, notes, follow_ups, contact, chat_numbers, .. } =
+        whole;
     let messages = messages.into_iter().map(|message| ChatMessage {
         at: message.created_at,
         author: message.author,
@@ -98,6 +134,13 @@ fn chat(WholeChat { conversation: chat, extras, messages, notes, .. }: WholeChat
         rating: extras.rating,
         rating_words: extras.rating_words,
         rated_at: extras.rated_at,
+        group_id: chat.group_id,
+        contact,
+        chat_numbers,
+        follow_ups: follow_ups
+            .iter()
+            .map(|one| ChatFollowUp { user_id: one.user_id, due_at: one.due_at })
+            .collect(),
         messages: messages.collect(),
         notes: notes.collect(),
     }))

@@ -9,11 +9,13 @@ use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::people::recipient::{DisabledReason, MailWhen, RecipientRole};
 use deskbell_domain::people::user::UserRole;
-use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{AbsenceId, ConversationId, GroupId, RecipientId, Timestamp, UserId};
+use deskbell_store::model::export::{ChatNumber, ContactRecord};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 pub(super) const FORMAT: u32 = 1;
+pub(super) const OPTED_IN: &str = "opted_in";
 /// The others hold a secret, or belong to one database.
 pub(super) const SECTIONS: [&str; 5] =
     ["notifications", "site", "quick_replies", "auto_answers", "after_chat"];
@@ -31,6 +33,19 @@ pub(super) enum Line {
     Settings {
         section: String,
         value: Value,
+    },
+    /// Follows all recipients.
+    TimeOff(TimeOffLine),
+    OptOut {
+        /// A phone number or an email address.
+        address: String,
+        /// `stopped`, `not_theirs`, or [`OPTED_IN`]. Defaults to `stopped`.
+        reason: Option<String>,
+        at: Timestamp,
+    },
+    BlockedNumber {
+        phone: String,
+        at: Timestamp,
     },
     Chat(Box<Chat>),
     /// Of the delivery log, which is not read back.
@@ -87,9 +102,17 @@ pub(super) struct Chat {
     pub(super) rating: Option<Rating>,
     pub(super) rating_words: Option<String>,
     pub(super) rated_at: Option<Timestamp>,
-    pub(super) messages: Vec<ChatMessage>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) group_id: Option<GroupId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) contact: Option<ContactRecord>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) chat_numbers: Vec<ChatNumber>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) follow_ups: Vec<ChatFollowUp>,
     #[serde(default)]
     pub(super) notes: Vec<ChatNote>,
+    pub(super) messages: Vec<ChatMessage>,
 }
 
 #[derive(Debug, Deserialize, Serialize)]
@@ -116,4 +139,20 @@ pub(super) struct ChatNote {
     pub(super) at: Timestamp,
     pub(super) user_id: UserId,
     pub(super) text: String,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct ChatFollowUp {
+    pub(super) user_id: UserId,
+    pub(super) due_at: Timestamp,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct TimeOffLine {
+    pub(super) id: AbsenceId,
+    pub(super) recipient_id: RecipientId,
+    pub(super) covered_by: Option<RecipientId>,
+    pub(super) from: Timestamp,
+    pub(super) until: Timestamp,
+    pub(super) created_by: Option<UserId>,
 }

@@ -7,12 +7,15 @@ mod file;
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
+use deskbell_domain::conversations::body::mailable;
+use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_store::Store;
 use deskbell_store::model::export::WholeChat;
+use deskbell_store::model::reach::Silence;
 use serde_json::json;
 
-use super::format::Line;
+use super::format::{Line, OPTED_IN};
 use crate::audit::{self, Actor};
 use company::People;
 
@@ -33,6 +36,8 @@ pub struct Imported {
     pub users: usize,
     pub recipients: usize,
     pub sections: usize,
+    /// Opt-outs and blocked numbers in the file, new or not.
+    pub opt_outs: usize,
     /// The last message of the chat that has been silent for longest.
     pub oldest: Option<Timestamp>,
 }
@@ -74,50 +79,107 @@ async fn run(
     path: &Path,
     options: ImportOptions,
 ) -> anyhow::Result<Imported> {
-    let (mut file, mut people) = (file::Lines::open(path)?, People::new(store, clock, options));
-    let (mut done, mut chats, mut messages) = (Imported::default(), Vec::new(), 0);
+    let mut file = file::Lines::open(path)?;
+    let mut pass = Pass {
+        store,
+        clock,
+        options,
+        people: People::new(store, clock, options),
+        exported_at: Timestamp::default(),
+        chats: Vec::new(),
+        done: Imported::default(),
+    };
     while let Some(line) = file.next_line()? {
-        let place = || format!("line {}", file.number());
-        match line {
-            Line::User(user) => done.users += usize::from(people.add_user(user).await.with_context(place)?),
-            Line::Recipient(person) => {
-                done.recipients += usize::from(people.add_recipient(*person).await.with_context(place)?);
-            }
-            Line::Settings { section, value } => {
-                done.sections +=
-                    usize::from(people.replace_section(&section, &value).await.with_context(place)?);
-            }
-            Line::Chat(chat) => {
-                messages += chat.messages.len();
-                chats.push(chat::whole(*chat, &people, clock.now()).with_context(place)?);
-            }
-            Line::Deskbell { .. } | Line::Delivery(_) | Line::End { .. } => {}
-        }
-        if messages >= MESSAGES_AT_ONCE {
-            done.add(store, &std::mem::take(&mut chats), options, clock).await?;
-            messages = 0;
-        }
+        pass.add(line).await.with_context(|| format!("line {}", file.number()))?;
     }
-    done.add(store, &chats, options, clock).await?;
-    Ok(done)
+    pass.flush_chats().await?;
+    Ok(pass.done)
 }
 
-impl Imported {
-    async fn add(
+/// One pass over the file, which either checks or writes.
+struct Pass<'a> {
+    store: &'a Store,
+    clock: &'a dyn Clock,
+    options: ImportOptions,
+    people: People<'a>,
+    exported_at: Timestamp,
+    /// The next batch.
+    chats: Vec<WholeChat>,
+    done: Imported,
+}
+
+impl Pass<'_> {
+    async fn add(&mut self, line: Line) -> anyhow::Result<()> {
+        let Self { people, done, .. } = self;
+        match line {
+            Line::Deskbell { exported_at, .. } => self.exported_at = exported_at.unwrap_or_default(),
+            Line::User(user) => done.users += usize::from(people.add_user(user).await?),
+            Line::Recipient(person) => {
+                done.recipients += usize::from(people.add_recipient(*person, self.exported_at).await?);
+            }
+            Line::TimeOff(time_off) => people.add_time_off(time_off).await?,
+            Line::Settings { section, value } => {
+                done.sections += usize::from(people.replace_section(&section, &value).await?);
+            }
+            Line::OptOut { address, reason, at } => self.add_opt_out(&address, reason.as_deref(), at).await?,
+            Line::BlockedNumber { phone, at } => self.add_blocked_number(&phone, at).await?,
+            Line::Chat(chat) => self.chats.push(chat::whole(*chat, people, self.clock.now())?),
+            Line::Delivery(_) | Line::End { .. } => {}
+        }
+        if self.chats.iter().map(|chat| chat.messages.len()).sum::<usize>() >= MESSAGES_AT_ONCE {
+            self.flush_chats().await?;
+        }
+        Ok(())
+    }
+
+    async fn add_opt_out(
         &mut self,
-        store: &Store,
-        chats: &[WholeChat],
-        options: ImportOptions,
-        clock: &dyn Clock,
+        address: &str,
+        reason: Option<&str>,
+        at: Timestamp,
     ) -> anyhow::Result<()> {
-        let new = if options.is_dry_run {
-            let ids: Vec<_> = chats.iter().map(|chat| chat.conversation.id).collect();
-            chats.len() - store.conversations_of(&ids).await?.len()
-        } else {
-            store.import_chats(chats, clock.now()).await?
+        let reason = match reason {
+            None => Some(Silence::Stopped),
+            Some(OPTED_IN) => None,
+            Some(reason) => Some(reason.parse().context("reason")?),
         };
-        (self.chats, self.passed_over) = (self.chats + new, self.passed_over + chats.len() - new);
-        self.oldest = chats.iter().map(|chat| chat.conversation.last_message_at).chain(self.oldest).min();
+        let address = mailable(address).unwrap_or_else(|| address.to_owned());
+        // Short codes and sender names can text STOP too. Nothing is ever sent to them.
+        if !address.contains('@') && PhoneNumber::from_e164_stored(&address).is_err() {
+            ensure!(
+                address.chars().filter(char::is_ascii_digit).count() < 10,
+                "write the number like +14155550101"
+            );
+            return Ok(());
+        }
+        self.done.opt_outs += usize::from(reason.is_some());
+        if !self.options.is_dry_run {
+            self.store.import_opt_out(&address, reason, at).await?;
+        }
+        Ok(())
+    }
+
+    async fn add_blocked_number(&mut self, phone: &str, at: Timestamp) -> anyhow::Result<()> {
+        PhoneNumber::from_e164_stored(phone).context("phone")?;
+        self.done.opt_outs += 1;
+        if !self.options.is_dry_run {
+            self.store.import_blocked_number(phone, at).await?;
+        }
+        Ok(())
+    }
+
+    async fn flush_chats(&mut self) -> anyhow::Result<()> {
+        let (chats, done) = (std::mem::take(&mut self.chats), &mut self.done);
+        let count = chats.len();
+        done.oldest = chats.iter().map(|chat| chat.conversation.last_message_at).chain(done.oldest).min();
+        let new = if self.options.is_dry_run {
+            let ids: Vec<_> = chats.iter().map(|chat| chat.conversation.id).collect();
+            count - self.store.conversations_of(&ids).await?.len()
+        } else {
+            self.store.import_chats(&chats, self.clock.now()).await?
+        };
+        done.chats += new;
+        done.passed_over += count - new;
         Ok(())
     }
 }

@@ -6,7 +6,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use crate::app::{Chat, TestApp};
-use crate::export::{WITH_SETTINGS, imported};
+use crate::export::{WITH_SETTINGS, file_of, imported};
 
 async fn called_at(app: &TestApp, phone: &str) -> Chat {
     let visitor = Visitor { phone: Some(phone.to_owned()), ..Visitor::default() };
@@ -51,13 +51,7 @@ async fn typed_details_never_join_different_customer_ids(app: TestApp) {
         json!({ "type": "chat", "id": id, "status": "closed", "messages": messages,
             "customer_id": customer, "customer_email": email, "customer_phone": phone })
     });
-    let lines = [json!({ "type": "deskbell", "format": 1 })]
-        .into_iter()
-        .chain(lines)
-        .chain([json!({ "type": "end", "lines": 7 })]);
-    imported(&app, &lines.map(|line| line.to_string() + "\n").collect::<String>(), WITH_SETTINGS)
-        .await
-        .unwrap();
+    imported(&app, &file_of(&lines.collect::<Vec<_>>()), WITH_SETTINGS).await.unwrap();
 
     let (admin, paths) = (app.admin().await, ids.map(|id| format!("/api/v1/conversations/{id}")));
     assert_eq!(admin.get(&format!("{}/same-customer", paths[4])).await.ok(200)["conversations"], json!([]));

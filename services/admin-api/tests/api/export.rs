@@ -155,4 +155,64 @@ on_each_database! {
     tables_have_one_line_for_each_and_no_formula,
     everything_comes_back_once_and_rings_nobody,
     an_export_goes_on_from_page_to_page,
+    opt_outs_consent_and_schedules_survive_a_round_trip,
+    an_old_export_does_not_undo_a_later_opt_out,
+}
+
+pub(crate) fn file_of(lines: &[Value]) -> String {
+    let ends =
+        [json!({ "type": "deskbell", "format": 1 }), json!({ "type": "end", "lines": lines.len() + 2 })];
+    [&ends[..1], lines, &ends[1..]].concat().iter().map(|line| line.to_string() + "\n").collect()
+}
+
+async fn exported(app: &TestApp, kind: &Value) -> Vec<Value> {
+    let file = app.admin().await.get(EVERYTHING).await.text;
+    let lines = file.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
+    lines.filter(|line| line["type"] == *kind).collect()
+}
+
+async fn opt_outs_consent_and_schedules_survive_a_round_trip(app: TestApp) {
+    add_recipient(&app).await;
+    let mut recipient = exported(&app, &json!("recipient")).await.remove(0);
+    recipient["disabled_reason"] = json!("opted_out");
+    let (at, later) = (app.clock.now(), app.clock.now().plus(Duration::from_hours(48)));
+    let (user, phone, owner) = (Uuid::new_v4(), "+14155550101", recipient["id"].clone());
+    let lines = [
+        json!({ "type": "user", "id": user, "name": "Sam", "email": "sam@example.com", "role": "agent" }),
+        recipient,
+        json!({ "type": "time_off", "id": Uuid::new_v4(), "recipient_id": owner, "from": at, "until": later, "created_by": user }),
+        json!({ "type": "opt_out", "address": phone, "reason": "stopped", "at": at }),
+        json!({ "type": "opt_out", "address": "ada@example.com", "reason": "not_theirs", "at": at }),
+        json!({ "type": "opt_out", "address": "+14155550102", "reason": "opted_in", "at": at }),
+        json!({ "type": "blocked_number", "phone": "+14155550103", "at": at }),
+        json!({
+            "type": "chat", "id": Uuid::new_v4(), "status": "open", "group_id": Uuid::new_v4(),
+            "messages": [{ "at": at, "author": "visitor", "text": "Hello" }],
+            "follow_ups": [{ "user_id": user, "due_at": later }],
+            "chat_numbers": [{ "recipient_id": owner, "number": "+15005550007", "used_at": at }],
+            "contact": {
+                "phone": phone, "email": null, "texted_at": at, "confirmed_at": at, "corrections": 1,
+                "consent_phone": phone, "consent_sentence": "carriers-1", "consent_at": at,
+            },
+        }),
+    ];
+    for _ in 0..2 {
+        assert_eq!(imported(&app, &file_of(&lines), WITH_SETTINGS).await.unwrap().opt_outs, 3);
+    }
+    for line in &lines {
+        let found = exported(&app, &line["type"]).await;
+        let is_same =
+            |other: &&Value| line.as_object().unwrap().iter().all(|(key, value)| other[key] == *value);
+        assert_eq!(found.iter().filter(is_same).count(), 1, "{line} in {found:?}");
+    }
+}
+
+async fn an_old_export_does_not_undo_a_later_opt_out(app: TestApp) {
+    for (reason, month) in [("opted_in", 1), ("stopped", 5), ("opted_in", 3)] {
+        let line = json!({ "type": "opt_out", "address": "+14155550101", "reason": reason, "at": format!("2026-0{month}-01T00:00:00Z") });
+        imported(&app, &file_of(&[line]), ImportOptions { with_settings: false, ..WITH_SETTINGS })
+            .await
+            .unwrap();
+    }
+    assert_eq!(exported(&app, &json!("opt_out")).await[0]["reason"], "stopped");
 }

@@ -2,7 +2,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use deskbell_admin_api::{ImportOptions, Imported, import};
+use deskbell_admin_api::{ImportOptions, Imported, LEFT_OUT, import};
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
 use tokio_util::sync::CancellationToken;
@@ -27,10 +27,11 @@ pub(super) async fn execute(
 ) -> anyhow::Result<()> {
     let store = database::open(settings, shutdown).await?;
     let options = ImportOptions { is_dry_run: command.dry_run, with_settings: command.settings };
-    let Imported { chats, passed_over, users, recipients, sections, oldest } =
+    let Imported { chats, passed_over, users, recipients, sections, opt_outs, oldest } =
         import(&store, &SystemClock, &command.file, options).await?;
     say(if command.dry_run { "The file is whole. Nothing was changed." } else { "Imported." })?;
     say(format_args!("New chats: {chats}. Here already: {passed_over}. New users: {users}."))?;
+    say(format_args!("Opt-outs and blocked numbers in the file: {opt_outs}."))?;
     if command.settings {
         say(format_args!("New recipients: {recipients}. Changed parts of the settings: {sections}."))?;
         if passed_over > 0 {
@@ -39,7 +40,7 @@ pub(super) async fn execute(
             )?;
         }
     } else {
-        say("Settings and recipients are left as they are, and new users are switched off.")?;
+        say("Settings, recipients, and time off are left as they are, and new users are switched off.")?;
         if command.dry_run {
             say("To bring those too, use --settings at the first import.")?;
         }
@@ -54,5 +55,6 @@ pub(super) async fn execute(
              DESKBELL__RETENTION__CONVERSATIONS_DAYS, restart, and import again."
         ))?;
     }
-    Ok(())
+    say("\nAn import doesn't include:")?;
+    LEFT_OUT.iter().try_for_each(|(what, _)| say(format_args!("- {what}")))
 }

@@ -68,7 +68,7 @@ pub(crate) async fn unblock_number(
     .await
 }
 
-async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<usize> {
     let row = (blocked_numbers::phone.eq(phone), blocked_numbers::blocked_at.eq(now));
     diesel::insert_into(blocked_numbers::table).values(row).on_conflict_do_nothing().execute(conn).await
 }

@@ -11,10 +11,12 @@ use serde_json::Value;
 
 use super::connections::extras;
 use super::{Conn, numbers};
-use crate::model::conversation::{Conversation, Message};
-use crate::model::export::{WhichChats, WholeChat};
+use crate::model::conversation::{Conversation, FollowUp, Message};
+use crate::model::export::{ChatNumber, ContactRecord, WhichChats, WholeChat};
 use crate::model::note::Note;
-use crate::schema::{attempts, conversations, deliveries, messages, notes, settings};
+use crate::schema::{
+    attempts, chat_numbers, conversations, customer_reach, deliveries, follow_ups, messages, notes, settings,
+};
 use crate::sql::{Integer, SqlJson};
 
 const CHATS_MAX: i64 = 500;
@@ -45,11 +47,25 @@ pub(crate) async fn chats(
     let noted: Vec<Note> = noted.select(Note::as_select()).load(conn).await?;
     let mut said = by_chat(said, |message| Some(message.conversation_id));
     let mut noted = by_chat(noted, |note| Some(note.conversation_id));
+    let reminders =
+        follow_ups::table.filter(follow_ups::conversation_id.eq_any(ids.clone())).order(follow_ups::user_id);
+    let reminders: Vec<FollowUp> = reminders.select(FollowUp::as_select()).load(conn).await?;
+    let mut reminders = by_chat(reminders, |follow_up| Some(follow_up.conversation_id));
+    let mut contacts = contacts(conn, ids.clone()).await?;
+    let mut numbers = by_chat(chat_numbers(conn, ids.clone()).await?, |(chat, _)| *chat);
     let texts = by_chat(texts(conn, ids).await?, |(chat, _)| *chat);
     let whole = found.into_iter().map(|(conversation, step)| WholeChat {
         extras: extras.remove(&conversation.id).unwrap_or_default(),
         messages: said.remove(&conversation.id).unwrap_or_default(),
         notes: noted.remove(&conversation.id).unwrap_or_default(),
+        follow_ups: reminders.remove(&conversation.id).unwrap_or_default(),
+        contact: contacts.remove(&conversation.id),
+        chat_numbers: numbers
+            .remove(&conversation.id)
+            .into_iter()
+            .flatten()
+            .map(|(_, number)| number)
+            .collect(),
         step: Step::ALL[step.unsigned_abs() as usize],
         segments: texts
             .get(&conversation.id)
@@ -77,6 +93,30 @@ async fn page(conn: &mut Conn, which: WhichChats<'_>) -> QueryResult<Vec<(Conver
         }
     }
     query.order(conversations::id).limit(CHATS_MAX).load(conn).await
+}
+
+async fn contacts(
+    conn: &mut Conn,
+    ids: Vec<ConversationId>,
+) -> QueryResult<HashMap<ConversationId, ContactRecord>> {
+    let rows: Vec<(ConversationId, ContactRecord)> = customer_reach::table
+        .filter(customer_reach::conversation_id.eq_any(ids))
+        .select((customer_reach::conversation_id, ContactRecord::as_select()))
+        .load(conn)
+        .await?;
+    Ok(rows.into_iter().filter(|(_, contact)| *contact != ContactRecord::default()).collect())
+}
+
+async fn chat_numbers(
+    conn: &mut Conn,
+    ids: Vec<ConversationId>,
+) -> QueryResult<Vec<(Option<ConversationId>, ChatNumber)>> {
+    chat_numbers::table
+        .filter(chat_numbers::conversation_id.eq_any(ids))
+        .order(chat_numbers::recipient_id)
+        .select((chat_numbers::conversation_id, ChatNumber::as_select()))
+        .load(conn)
+        .await
 }
 
 async fn texts(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<(Option<ConversationId>, i32)>> {

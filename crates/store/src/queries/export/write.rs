@@ -3,7 +3,8 @@
 use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::conversations::auto_answer::AutoKind;
 use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::{ClientMessageId, Timestamp};
+use deskbell_domain::people::absence::Absence;
+use deskbell_domain::{ClientMessageId, EventId, ManualClock, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -11,9 +12,13 @@ use serde_json::Value;
 
 use super::Conn;
 use super::conversations::notes;
+use super::people::{absences, recipients};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::export::WholeChat;
-use crate::schema::{conversation_extras as extras, conversations, messages, settings};
+use crate::schema::{
+    chat_numbers, conversation_extras as extras, conversations, customer_reach, follow_ups, messages,
+    settings,
+};
 use crate::sql::SqlJson;
 
 pub(crate) async fn chats(conn: &mut Conn, chats: &[WholeChat], now: Timestamp) -> QueryResult<usize> {
@@ -25,6 +30,8 @@ pub(crate) async fn chats(conn: &mut Conn, chats: &[WholeChat], now: Timestamp) 
             }
             new += 1;
             insert_extras(conn, chat, now).await?;
+            insert_contact(conn, chat).await?;
+            insert_follow_ups(conn, chat, now).await?;
             for message in &chat.messages {
                 insert_message(conn, message).await?;
             }
@@ -60,6 +67,7 @@ async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResul
         conversations::seen_by_visitor.eq(chat.seen_by_visitor),
         conversations::seen_by_agent.eq(chat.seen_by_agent),
         conversations::is_blocked.eq(chat.is_blocked),
+        conversations::group_id.eq(chat.group_id),
     );
     diesel::insert_into(conversations::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
@@ -74,6 +82,30 @@ async fn insert_extras(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> Que
         extras::imported_at.eq(now),
     );
     diesel::insert_into(extras::table).values(row).execute(conn).await
+}
+
+async fn insert_contact(conn: &mut Conn, chat: &WholeChat) -> QueryResult<()> {
+    let Conversation { id, last_seq, .. } = chat.conversation;
+    if let Some(contact) = &chat.contact {
+        // No imported reply is sent again.
+        let row = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(last_seq), contact);
+        diesel::insert_into(customer_reach::table).values(row).execute(conn).await?;
+    }
+    for number in &chat.chat_numbers {
+        let row = (chat_numbers::conversation_id.eq(id), number);
+        diesel::insert_into(chat_numbers::table).values(row).on_conflict_do_nothing().execute(conn).await?;
+    }
+    Ok(())
+}
+
+/// Overdue follow-ups are listed, but count as notified.
+async fn insert_follow_ups(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> QueryResult<()> {
+    for follow_up in &chat.follow_ups {
+        let notice = (follow_up.due_at <= now).then(|| EventId::mint(&ManualClock::new(now)));
+        let row = (follow_up, follow_ups::notice_id.eq(notice));
+        diesel::insert_into(follow_ups::table).values(row).on_conflict_do_nothing().execute(conn).await?;
+    }
+    Ok(())
 }
 
 async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize> {
@@ -107,4 +139,25 @@ pub(crate) async fn section(
         .set((settings::version.eq(settings::version + 1), set))
         .execute(conn)
         .await
+}
+
+pub(crate) async fn time_off(
+    conn: &mut Conn,
+    recipient: RecipientId,
+    time_off: &Absence,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let people = recipients::list(conn).await?;
+    let exists = |id: &RecipientId| people.iter().any(|person| person.id == *id);
+    let is_new = people.iter().flat_map(|person| &person.absences).all(|known| known.id != time_off.id);
+    if is_new && exists(&recipient) {
+        absences::insert(
+            conn,
+            recipient,
+            &Absence { instead: time_off.instead.filter(exists), ..*time_off },
+            now,
+        )
+        .await?;
+    }
+    Ok(())
 }

@@ -104,7 +104,7 @@ pub(crate) async fn set_away(
     .await
 }
 
-async fn insert(
+pub(crate) async fn insert(
     conn: &mut Conn,
     whose: RecipientId,
     absence: &Absence,

@@ -5,16 +5,17 @@ use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerN
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, rating};
 use deskbell_domain::numbers::Step;
+use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{
     ClientMessageId, ClientNoteId, ConversationId, ManualClock, MessageId, NoteId, Timestamp,
 };
 use deskbell_store::model::connection::Extras;
-use deskbell_store::model::conversation::{Conversation, Message};
-use deskbell_store::model::export::WholeChat;
+use deskbell_store::model::conversation::{Conversation, FollowUp, Message};
+use deskbell_store::model::export::{ChatNumber, ContactRecord, WholeChat};
 use deskbell_store::model::note::Note;
 
 use super::company::People;
-use crate::export::format::{Chat, ChatMessage, ChatNote};
+use crate::export::format::{Chat, ChatFollowUp, ChatMessage, ChatNote};
 
 pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::Result<WholeChat> {
     let (id, is_closed) = (chat.id, chat.status == ConversationStatus::Closed);
@@ -57,7 +58,7 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
         seen_by_agent: if waiting_since.is_some() && !is_closed { 0 } else { last.seq },
         unreached_seq: 0,
         is_blocked: chat.is_blocked && is_closed,
-        group_id: None,
+        group_id: chat.group_id,
         hand_over_id: None,
         handed_over_by: None,
     };
@@ -69,7 +70,39 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
         ..Extras::default()
     };
     let notes = chat.notes.iter().map(|noted| note(id, noted, people)).collect();
-    Ok(WholeChat { conversation, extras, messages, notes, step: Step::Written, segments: 0 })
+    Ok(WholeChat {
+        conversation,
+        extras,
+        messages,
+        notes,
+        follow_ups: chat.follow_ups.iter().filter_map(|line| follow_up(id, line, people)).collect(),
+        contact: chat.contact.map(contact).transpose().context("contact")?,
+        chat_numbers: chat.chat_numbers.iter().map(|line| chat_number(line, people)).collect(),
+        step: Step::Written,
+        segments: 0,
+    })
+}
+
+fn follow_up(chat: ConversationId, line: &ChatFollowUp, people: &People<'_>) -> Option<FollowUp> {
+    Some(FollowUp { conversation_id: chat, user_id: people.listed_user(line.user_id)?, due_at: line.due_at })
+}
+
+fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
+    record.phone.as_deref().map(PhoneNumber::from_e164_stored).transpose()?;
+    for text in
+        [&mut record.email, &mut record.consent_phone, &mut record.consent_sentence].into_iter().flatten()
+    {
+        *text = without_nul(text);
+    }
+    Ok(record)
+}
+
+fn chat_number(line: &ChatNumber, people: &People<'_>) -> ChatNumber {
+    ChatNumber {
+        recipient_id: people.recipient(line.recipient_id),
+        number: without_nul(&line.number),
+        ..*line
+    }
 }
 
 fn message(

@@ -2,16 +2,17 @@
 
 use std::collections::{HashMap, HashSet};
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use deskbell_domain::company::site::SiteSettings;
 use deskbell_domain::connections::AfterChat;
 use deskbell_domain::conversations::auto_answer::AutoAnswers;
 use deskbell_domain::conversations::body::{mailable, preview};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::people::absence::Absence;
+use deskbell_domain::people::recipient::{DisabledReason, Recipient};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{Clock, RecipientId, UserId};
+use deskbell_domain::{Clock, RecipientId, Timestamp, UserId};
 use deskbell_store::Store;
 use deskbell_store::model::user::User;
 use secrecy::SecretString;
@@ -21,7 +22,7 @@ use serde_json::Value;
 use super::ImportOptions;
 use crate::audit::{self, Actor};
 use crate::bootstrap::generated_password;
-use crate::export::format::{RecipientLine, UserLine};
+use crate::export::format::{RecipientLine, TimeOffLine, UserLine};
 use crate::login::identity::MailAddress;
 use crate::login::passwords::{NewPassword, Passwords};
 
@@ -50,7 +51,12 @@ impl<'a> People<'a> {
     }
 
     pub(super) fn user(&self, id: UserId) -> UserId {
-        self.users.get(&id).copied().unwrap_or(id)
+        self.listed_user(id).unwrap_or(id)
+    }
+
+    /// `None` if the file has no line for this user.
+    pub(super) fn listed_user(&self, id: UserId) -> Option<UserId> {
+        self.users.get(&id).copied()
     }
 
     pub(super) fn recipient(&self, id: RecipientId) -> RecipientId {
@@ -70,6 +76,7 @@ impl<'a> People<'a> {
             return Ok(false);
         }
         let (is_active, now) = (line.active && self.options.with_settings, self.clock.now());
+        self.users.insert(line.id, line.id);
         self.active.extend(is_active.then_some(line.id));
         if self.options.is_dry_run {
             return Ok(true);
@@ -94,11 +101,20 @@ impl<'a> People<'a> {
         Ok(self.store.add_user(&user, &entry).await?)
     }
 
-    pub(super) async fn add_recipient(&mut self, line: RecipientLine) -> anyhow::Result<bool> {
+    pub(super) async fn add_recipient(
+        &mut self,
+        line: RecipientLine,
+        exported_at: Timestamp,
+    ) -> anyhow::Result<bool> {
         let (phone, known) =
             (PhoneNumber::from_e164_stored(&line.phone).context("phone")?, self.store.recipients().await?);
         if let Some(known) = known.iter().find(|known| known.id == line.id || known.phone == phone) {
             self.recipients.insert(line.id, known.id);
+            let has_opted_out =
+                known.phone == phone && line.disabled_reason == Some(DisabledReason::OptedOut);
+            if has_opted_out && self.options.with_settings && !self.options.is_dry_run {
+                self.store.import_recipient_opt_out(known.id, exported_at).await?;
+            }
             return Ok(false);
         }
         if self.options.is_dry_run || !self.options.with_settings {
@@ -134,6 +150,23 @@ impl<'a> People<'a> {
             audit::about(&person),
         );
         Ok(self.store.add_recipient(&person, &entry).await?)
+    }
+
+    pub(super) async fn add_time_off(&self, line: TimeOffLine) -> anyhow::Result<()> {
+        let TimeOffLine { id, recipient_id, covered_by, from, until, created_by } = line;
+        ensure!(from <= until, "time off can't end before it starts");
+        if self.options.with_settings && !self.options.is_dry_run {
+            let instead = covered_by.map(|person| self.recipient(person));
+            let time_off = Absence {
+                id,
+                instead,
+                from,
+                until,
+                created_by: created_by.and_then(|user| self.listed_user(user)),
+            };
+            self.store.import_time_off(self.recipient(recipient_id), &time_off, self.clock.now()).await?;
+        }
+        Ok(())
     }
 
     /// Returns whether that changes it.

@@ -1,0 +1,55 @@
+//! Exports and imports opt-outs and blocked numbers.
+
+use deskbell_domain::people::recipient::DisabledReason;
+use deskbell_domain::{RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+pub(crate) use super::conversations::blocking::add as import_blocked;
+use crate::model::reach::Silence;
+use crate::schema::{blocked_numbers, recipients, silenced};
+
+const PAGE: i64 = 1_000;
+
+pub(crate) async fn page(
+    conn: &mut Conn,
+    after: &str,
+) -> QueryResult<Vec<(String, Option<String>, Timestamp)>> {
+    silenced::table.filter(silenced::address.gt(after)).order(silenced::address).limit(PAGE).load(conn).await
+}
+
+pub(crate) async fn blocked_page(conn: &mut Conn, after: &str) -> QueryResult<Vec<(String, Timestamp)>> {
+    blocked_numbers::table
+        .filter(blocked_numbers::phone.gt(after))
+        .order(blocked_numbers::phone)
+        .limit(PAGE)
+        .load(conn)
+        .await
+}
+
+/// Unlike `silenced::set`, this doesn't take a much later stored time for a clock error: exports can be old.
+pub(crate) async fn import(
+    conn: &mut Conn,
+    address: &str,
+    reason: Option<Silence>,
+    at: Timestamp,
+) -> QueryResult<usize> {
+    let values = (silenced::reason.eq(reason.map(Silence::as_str)), silenced::since.eq(at));
+    let new = diesel::insert_into(silenced::table).values((silenced::address.eq(address), values));
+    new.on_conflict_do_nothing().execute(conn).await?;
+    diesel::update(silenced::table.find(address).filter(silenced::since.lt(at)))
+        .set(values)
+        .execute(conn)
+        .await
+}
+
+pub(crate) async fn import_recipient(conn: &mut Conn, id: RecipientId, at: Timestamp) -> QueryResult<usize> {
+    diesel::update(
+        recipients::table.find(id).filter(recipients::opted_at.is_null().or(recipients::opted_at.lt(at))),
+    )
+    .set((recipients::disabled_reason.eq(DisabledReason::OptedOut.as_str()), recipients::opted_at.eq(at)))
+    .execute(conn)
+    .await
+}

@@ -1,0 +1,56 @@
+//! The data that an export leaves out. A test fails for a table that is neither exported nor listed here.
+
+/// What `deskbell import` prints, and the tables that it refers to.
+pub const LEFT_OUT: [(&str, &str); 8] = [
+    (
+        "Webhooks, API tokens, and the identity verification secret. Recreate them in the admin panel.",
+        "hooks api_tokens",
+    ),
+    (
+        "Passwords, passkeys, two-factor authentication, logins, and invitations.",
+        "sessions setup_codes invitations totp recovery_codes passkeys passkey_challenges",
+    ),
+    ("Push notifications. Turn them on again on each device.", "push_keys push_devices"),
+    ("Links in texts and emails that were already sent.", "links link_chats opened_chats visitor_keys"),
+    ("Photos, PDFs, and voice messages.", "files"),
+    (
+        "The delivery, webhook, and audit logs, and failed events.",
+        "deliveries attempts outgoing audit dead_letters",
+    ),
+    (
+        "Texts and notifications that were still being processed.",
+        "outbox inbox inbound_sms customer_texts sms_answers sms_choices offers",
+    ),
+    (
+        "Usage counters and status information, which Deskbell rebuilds.",
+        "sender_budgets daily_secrets emergencies duties heartbeats installations visitor_presence",
+    ),
+];
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    const EXPORTED: &str = "users recipients absences settings silenced blocked_numbers conversations conversation_extras \
+        messages notes follow_ups customer_reach chat_numbers";
+
+    #[test]
+    fn every_table_is_exported_or_listed_as_left_out() {
+        let migrations =
+            fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/store/migrations/postgres"))
+                .unwrap();
+        let sql: String = migrations
+            .map(|folder| fs::read_to_string(folder.unwrap().path().join("up.sql")).unwrap())
+            .collect();
+        let statements = sql.lines().filter(|line| line.starts_with("CREATE"));
+        let mut tables: Vec<_> =
+            statements.filter_map(|line| line.split_once(" TABLE ")?.1.split(' ').next()).collect();
+        let lists = LEFT_OUT.iter().map(|(_, tables)| *tables).chain([EXPORTED]);
+        let mut listed: Vec<_> = lists.flat_map(str::split_whitespace).collect();
+        tables.sort_unstable();
+        listed.sort_unstable();
+        assert_eq!(tables, listed);
+    }
+}
