@@ -5,6 +5,7 @@ use deskbell_domain::{RecipientId, Timestamp};
 use serde_json::Value;
 
 use crate::backend::methods;
+use crate::model::conversation::Message;
 use crate::model::export::{WhichChats, WholeChat};
 use crate::model::reach::Silence;
 
@@ -22,6 +23,8 @@ methods! {
 
     /// Passes over those whose id is there already. Returns how many were new.
     pub change import_chats(chats: &[WholeChat], now: Timestamp) -> usize = write::chats;
+    /// Fills in the missing messages of one chat, up to its stored length.
+    pub change import_messages(messages: &[Message]) -> () = write::missing_messages;
     pub change import_section(name: &str, value: &Value, now: Timestamp) -> usize = write::section;
     /// Does nothing if it exists or its recipient doesn't.
     pub change import_time_off(recipient: RecipientId, time_off: &Absence, now: Timestamp) -> () = write::time_off;

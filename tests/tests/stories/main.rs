@@ -15,6 +15,7 @@ mod doctor;
 mod files;
 mod first_run;
 mod floods;
+mod import;
 mod link;
 mod mail;
 mod many_chats;

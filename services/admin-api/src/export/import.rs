@@ -3,8 +3,10 @@
 mod chat;
 mod company;
 mod file;
+mod pace;
 
 use std::path::Path;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 use deskbell_domain::conversations::body::mailable;
@@ -18,9 +20,9 @@ use serde_json::json;
 use super::format::{Line, OPTED_IN};
 use crate::audit::{self, Actor};
 use company::People;
+use pace::{MESSAGES_AT_ONCE, paced};
 
-/// In one transaction, which a running Deskbell on SQLite waits for.
-const MESSAGES_AT_ONCE: usize = 500;
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Copy, Debug)]
 pub struct ImportOptions {
@@ -42,6 +44,7 @@ pub struct Imported {
     pub oldest: Option<Timestamp>,
 }
 
+/// Logs progress and warnings. Safe to cancel and run again.
 pub async fn import(
     store: &Store,
     clock: &dyn Clock,
@@ -79,7 +82,7 @@ async fn run(
     path: &Path,
     options: ImportOptions,
 ) -> anyhow::Result<Imported> {
-    let mut file = file::Lines::open(path)?;
+    let mut file = file::Lines::open(path, options.is_dry_run)?;
     let mut pass = Pass {
         store,
         clock,
@@ -89,8 +92,20 @@ async fn run(
         chats: Vec::new(),
         done: Imported::default(),
     };
+    let mut reported_at = Instant::now();
     while let Some(line) = file.next_line()? {
         pass.add(line).await.with_context(|| format!("line {}", file.number()))?;
+        if reported_at.elapsed() >= PROGRESS_INTERVAL {
+            reported_at = Instant::now();
+            let action = if options.is_dry_run { "checked" } else { "imported" };
+            tracing::info!(
+                "{action} {} chats ({}% of the file)",
+                pass.done.chats + pass.done.passed_over,
+                file.percent()
+            );
+        }
+        // Lines that need no query would otherwise never notice a cancellation.
+        tokio::task::yield_now().await;
     }
     pass.flush_chats().await?;
     Ok(pass.done)
@@ -154,7 +169,7 @@ impl Pass<'_> {
         }
         self.done.opt_outs += usize::from(reason.is_some());
         if !self.options.is_dry_run {
-            self.store.import_opt_out(&address, reason, at).await?;
+            paced(async || self.store.import_opt_out(&address, reason, at).await).await?;
         }
         Ok(())
     }
@@ -163,7 +178,7 @@ impl Pass<'_> {
         PhoneNumber::from_e164_stored(phone).context("phone")?;
         self.done.opt_outs += 1;
         if !self.options.is_dry_run {
-            self.store.import_blocked_number(phone, at).await?;
+            paced(async || self.store.import_blocked_number(phone, at).await).await?;
         }
         Ok(())
     }
@@ -176,7 +191,7 @@ impl Pass<'_> {
             let ids: Vec<_> = chats.iter().map(|chat| chat.conversation.id).collect();
             count - self.store.conversations_of(&ids).await?.len()
         } else {
-            self.store.import_chats(&chats, self.clock.now()).await?
+            pace::write_chats(self.store, chats, self.clock.now()).await?
         };
         done.chats += new;
         done.passed_over += count - new;

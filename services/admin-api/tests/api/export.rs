@@ -92,6 +92,8 @@ async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
         (whole_lines, "broken off"),
         (&whole_lines[..whole_lines.len() - 9], "broken off"),
         ("a,b\n", "no file of"),
+        (r#"{"type":"deskbell","format":"1"}"#, "must be the number 1"),
+        (r#"{"type":"deskbell","format":1,"exported_at":5}"#, "line 1: invalid type"),
     ] {
         assert!(imported(&new, broken, WITH_SETTINGS).await.unwrap_err().contains(why), "{broken}");
     }

@@ -1,6 +1,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use anyhow::Context as _;
 use clap::Args;
 use deskbell_admin_api::{ImportOptions, Imported, LEFT_OUT, import};
 use deskbell_domain::{Clock as _, SystemClock};
@@ -27,8 +28,11 @@ pub(super) async fn execute(
 ) -> anyhow::Result<()> {
     let store = database::open(settings, shutdown).await?;
     let options = ImportOptions { is_dry_run: command.dry_run, with_settings: command.settings };
-    let Imported { chats, passed_over, users, recipients, sections, opt_outs, oldest } =
-        import(&store, &SystemClock, &command.file, options).await?;
+    let result =
+        shutdown.run_until_cancelled(Box::pin(import(&store, &SystemClock, &command.file, options))).await;
+    let Imported { chats, passed_over, users, recipients, sections, opt_outs, oldest } = result.context(
+        "the import was stopped. Run the same command again to finish it; nothing is duplicated",
+    )??;
     say(if command.dry_run { "The file is whole. Nothing was changed." } else { "Imported." })?;
     say(format_args!("New chats: {chats}. Here already: {passed_over}. New users: {users}."))?;
     say(format_args!("Opt-outs and blocked numbers in the file: {opt_outs}."))?;

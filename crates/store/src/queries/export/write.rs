@@ -44,6 +44,19 @@ pub(crate) async fn chats(conn: &mut Conn, chats: &[WholeChat], now: Timestamp) 
     .await
 }
 
+pub(crate) async fn missing_messages(conn: &mut Conn, messages: &[Message]) -> QueryResult<()> {
+    let Some(first) = messages.first() else { return Ok(()) };
+    in_transaction!(conn, async |conn| {
+        let chat = conversations::table.find(first.conversation_id).select(conversations::last_seq);
+        let last_seq: i64 = locked!(chat).get_result(conn).await.optional()?.unwrap_or(0);
+        for message in messages.iter().take_while(|message| message.seq <= last_seq) {
+            insert_message(conn, message).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
 async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResult<usize> {
     let row = (
         conversations::id.eq(chat.id),
@@ -122,7 +135,7 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
         messages::auto.eq(message.auto.map(AutoKind::as_str)),
         messages::created_at.eq(message.created_at),
     );
-    diesel::insert_into(messages::table).values(row).execute(conn).await
+    diesel::insert_into(messages::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
 
 pub(crate) async fn section(

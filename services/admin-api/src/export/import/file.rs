@@ -1,12 +1,15 @@
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
+use serde_json::Value;
 
 use crate::export::format::{FORMAT, Line};
 
 const LINE_BYTES_MAX: u64 = 256 << 20;
+const WARNINGS_MAX: usize = 20;
 const OTHER_FILE: &str =
     "this is no file of \"Everything\" in UTF-8: download that in the panel, under Connections";
 const BROKEN_OFF: &str = "the file has broken off: download it again";
@@ -17,12 +20,29 @@ pub(super) struct Lines {
     number: u64,
     filled: u64,
     has_ended: bool,
+    size: u64,
+    position: u64,
+    /// The unknown fields reported so far; `None` reports none.
+    unknown: Option<BTreeSet<String>>,
 }
 
 impl Lines {
-    pub(super) fn open(path: &Path) -> anyhow::Result<Self> {
+    pub(super) fn open(path: &Path, warns: bool) -> anyhow::Result<Self> {
         let file = File::open(path).with_context(|| format!("{} cannot be read", path.display()))?;
-        Ok(Self { file: BufReader::new(file), number: 0, filled: 0, has_ended: false })
+        let (size, unknown) = (file.metadata()?.len(), warns.then(BTreeSet::new));
+        Ok(Self {
+            file: BufReader::new(file),
+            number: 0,
+            filled: 0,
+            has_ended: false,
+            size,
+            position: 0,
+            unknown,
+        })
+    }
+
+    pub(super) fn percent(&self) -> u64 {
+        (self.position * 100).checked_div(self.size).unwrap_or(0)
     }
 
     pub(super) const fn number(&self) -> u64 {
@@ -39,12 +59,17 @@ impl Lines {
             "line {} stands behind the last one: import one file at a time",
             self.number
         );
-        let line = serde_json::from_slice(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes));
+        let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
+        let line = serde_json::from_slice(bytes);
+        if let Ok(line) = &line {
+            self.warn_about_unknown_fields(bytes, line)?;
+        }
         match (self.filled, line) {
             (1, Ok(Line::Deskbell { format, .. })) if format > FORMAT => {
                 bail!("a newer release has written this file: update Deskbell")
             }
             (1, Ok(line @ Line::Deskbell { .. })) => Ok(Some(line)),
+            (1, Err(error)) => bail!(header_problem(bytes, &error)),
             (1, _) => bail!(OTHER_FILE),
             (filled, Ok(Line::End { lines })) => {
                 ensure!(
@@ -59,6 +84,19 @@ impl Lines {
         }
     }
 
+    fn warn_about_unknown_fields(&mut self, bytes: &[u8], line: &Line) -> serde_json::Result<()> {
+        let Some(reported) = &mut self.unknown else { return Ok(()) };
+        for field in dropped_fields(&serde_json::from_slice(bytes)?, &serde_json::to_value(line)?) {
+            if reported.len() < WARNINGS_MAX && reported.insert(field.to_owned()) {
+                tracing::warn!(
+                    "line {}: ignoring the unknown field {field:?}, here and on later lines",
+                    self.number
+                );
+            }
+        }
+        Ok(())
+    }
+
     fn next_filled(&mut self) -> anyhow::Result<Option<Vec<u8>>> {
         loop {
             let mut bytes = Vec::new();
@@ -66,10 +104,37 @@ impl Lines {
                 return Ok(None);
             }
             self.number += 1;
+            self.position += bytes.len() as u64;
             if !bytes.trim_ascii().is_empty() {
                 self.filled += 1;
                 return Ok(Some(bytes));
             }
         }
+    }
+}
+
+fn header_problem(bytes: &[u8], error: &serde_json::Error) -> String {
+    match serde_json::from_slice::<Value>(bytes).ok().filter(|line| line["type"] == "deskbell") {
+        Some(line) if line["format"].is_u64() => format!("line 1: {error}"),
+        Some(_) => format!("line 1: \"format\" must be the number {FORMAT}, without quotes"),
+        None => OTHER_FILE.to_owned(),
+    }
+}
+
+/// The names of the fields that have content in `given` and were lost in parsing.
+fn dropped_fields<'a>(given: &'a Value, parsed: &Value) -> Vec<&'a str> {
+    let in_field = |(name, value): (&'a String, &'a Value)| match parsed.get(name) {
+        Some(parsed) => dropped_fields(value, parsed),
+        None if value.is_null() || *value == false || value.as_array().is_some_and(Vec::is_empty) => {
+            Vec::new()
+        }
+        None => vec![name.as_str()],
+    };
+    match (given, parsed) {
+        (Value::Object(fields), _) => fields.iter().flat_map(in_field).collect(),
+        (Value::Array(given), Value::Array(parsed)) => {
+            given.iter().zip(parsed).flat_map(|(given, parsed)| dropped_fields(given, parsed)).collect()
+        }
+        _ => Vec::new(),
     }
 }
