@@ -9,6 +9,7 @@ use actix_web::web::{Bytes, Data};
 use deskbell_domain::ConversationId;
 use deskbell_domain::numbers::Counted;
 use deskbell_http::Problem;
+use deskbell_store::model::conversation::Message;
 use deskbell_store::model::export::{WhichChats, WholeChat};
 use serde_json::json;
 use tokio::sync::mpsc;
@@ -23,10 +24,15 @@ const TURN_WITHIN: Duration = Duration::from_secs(5);
 /// A client that reads nothing for so long must not keep others out.
 const STALLED_AFTER: Duration = Duration::from_secs(60);
 
+/// A longer chat is read in several pages.
+pub(super) const MESSAGES_AT_ONCE: u16 = 200;
+const BUFFER_BYTES: usize = 64 * 1_024;
+
 pub(crate) struct Download {
     pub(crate) state: Data<AppState>,
     counted: Option<Counted>,
     last: Option<ConversationId>,
+    buffer: String,
     /// `None` says that all was sent.
     pieces: mpsc::Sender<Option<Bytes>>,
 }
@@ -40,9 +46,24 @@ impl Download {
         Ok(Some(chats).filter(|chats| !chats.is_empty()))
     }
 
-    pub(super) async fn send(&self, text: String) -> anyhow::Result<()> {
-        if !text.is_empty() {
-            self.pieces.send_timeout(Some(text.into()), STALLED_AFTER).await?;
+    /// The page after this one in a chat of `last_seq` messages. Empty at the end.
+    pub(super) async fn messages_after(
+        &self,
+        page: &[Message],
+        last_seq: i64,
+    ) -> anyhow::Result<Vec<Message>> {
+        let Some(last) = page.last().filter(|last| last.seq < last_seq) else { return Ok(Vec::new()) };
+        Ok(self.state.store.messages(last.conversation_id, last.seq, MESSAGES_AT_ONCE).await?.messages)
+    }
+
+    pub(super) async fn send(&mut self, text: &str) -> anyhow::Result<()> {
+        self.buffer += text;
+        if self.buffer.len() >= BUFFER_BYTES { self.flush().await } else { Ok(()) }
+    }
+
+    async fn flush(&mut self) -> anyhow::Result<()> {
+        if !self.buffer.is_empty() {
+            self.pieces.send_timeout(Some(std::mem::take(&mut self.buffer).into()), STALLED_AFTER).await?;
         }
         Ok(())
     }
@@ -69,8 +90,12 @@ pub(crate) async fn start(
 
     let (pieces, received) = mpsc::channel(1);
     actix_web::rt::spawn(async move {
-        let mut download = Download { state, counted, last: None, pieces };
-        let written = Box::pin(write(&mut download)).await;
+        let mut download = Download { state, counted, last: None, buffer: String::new(), pieces };
+        let written = async {
+            Box::pin(write(&mut download)).await?;
+            download.flush().await
+        };
+        let written = written.await;
         drop(turn);
         match written {
             Ok(()) => drop(download.pieces.send_timeout(None, STALLED_AFTER).await),

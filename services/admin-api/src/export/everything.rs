@@ -3,12 +3,13 @@
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::recipient::Recipient;
+use deskbell_store::model::conversation::Message;
 use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::export::WholeChat;
 use deskbell_store::model::user::User;
 use serde_json::json;
 
-use super::download::Download;
+use super::download::{Download, MESSAGES_AT_ONCE};
 use super::format::{
     Chat, ChatFollowUp, ChatMessage, ChatNote, FORMAT, Line, OPTED_IN, RecipientLine, SECTIONS, TimeOffLine,
     UserLine,
@@ -18,46 +19,69 @@ use crate::view::user::USERS_MAX;
 const DELIVERIES_AT_ONCE: i64 = 500;
 
 pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
-    let (store, mut lines) = (download.state.store.clone(), 0);
-    let mut text = |some: Vec<Line>| {
-        lines += some.len() as u64;
-        some.iter().map(|line| Ok(serde_json::to_string(line)? + "\n")).collect::<anyhow::Result<String>>()
-    };
-    let mut head = vec![Line::Deskbell { format: FORMAT, exported_at: Some(download.state.now()) }];
-    head.extend(store.users(USERS_MAX).await?.into_iter().map(user));
+    let (store, now) = (download.state.store.clone(), download.state.now());
+    let mut out = Writer { download, lines: 0 };
+    out.write([Line::Deskbell { format: FORMAT, exported_at: Some(now) }]).await?;
+    out.write(store.users(USERS_MAX).await?.into_iter().map(user)).await?;
     let people = store.recipients().await?;
-    head.extend(people.iter().cloned().map(recipient).chain(people.iter().flat_map(time_off)));
-    head.extend(
-        store
-            .sections(&SECTIONS)
-            .await?
-            .into_iter()
-            .map(|(section, value)| Line::Settings { section, value }),
-    );
-    download.send(text(head)?).await?;
+    out.write(people.iter().cloned().map(recipient).chain(people.iter().flat_map(time_off))).await?;
+    let sections = store.sections(&SECTIONS).await?;
+    out.write(sections.into_iter().map(|(section, value)| Line::Settings { section, value })).await?;
+
     let mut page = store.opt_outs_after("").await?;
     while let Some((last, ..)) = page.last().cloned() {
-        download.send(text(page.into_iter().map(opt_out).collect())?).await?;
+        out.write(page.into_iter().map(opt_out)).await?;
         page = store.opt_outs_after(&last).await?;
     }
     let mut page = store.blocked_numbers_after("").await?;
     while let Some((last, _)) = page.last().cloned() {
-        download
-            .send(text(page.into_iter().map(|(phone, at)| Line::BlockedNumber { phone, at }).collect())?)
-            .await?;
+        out.write(page.into_iter().map(|(phone, at)| Line::BlockedNumber { phone, at })).await?;
         page = store.blocked_numbers_after(&last).await?;
     }
-    while let Some(chats) = download.next_chats(i64::MAX).await? {
-        download.send(text(chats.into_iter().map(chat).collect())?).await?;
+    while let Some(chats) = out.download.next_chats(MESSAGES_AT_ONCE.into()).await? {
+        for chat in chats {
+            out.write_chat(chat).await?;
+        }
     }
     let mut filter = DeliveryFilter::default();
     loop {
         let page = store.deliveries(&filter, DELIVERIES_AT_ONCE).await?;
         let Some(last) = page.last() else { break };
         filter.before = Some(last.id);
-        download.send(text(page.iter().map(delivery).collect())?).await?;
+        out.write(page.iter().map(delivery)).await?;
     }
-    download.send(serde_json::to_string(&Line::End { lines: lines + 1 })? + "\n").await
+    out.write([Line::End { lines: out.lines + 1 }]).await
+}
+
+struct Writer<'a> {
+    download: &'a mut Download,
+    lines: u64,
+}
+
+impl Writer<'_> {
+    async fn write(&mut self, lines: impl IntoIterator<Item = Line>) -> anyhow::Result<()> {
+        for line in lines {
+            self.lines += 1;
+            self.download.send(&(serde_json::to_string(&line)? + "\n")).await?;
+        }
+        Ok(())
+    }
+
+    /// Streams the messages into the line's last field, so a long chat is never in memory as a whole.
+    async fn write_chat(&mut self, mut whole: WholeChat) -> anyhow::Result<()> {
+        let (mut page, last_seq) = (std::mem::take(&mut whole.messages), whole.conversation.last_seq);
+        let (line, mut separator) = (serde_json::to_string(&chat(whole))?, "");
+        self.download.send(line.strip_suffix("]}").expect("`messages` is the last field")).await?;
+        while !page.is_empty() {
+            for one in &page {
+                self.download.send(std::mem::replace(&mut separator, ",")).await?;
+                self.download.send(&serde_json::to_string(&message(one))?).await?;
+            }
+            page = self.download.messages_after(&page, last_seq).await?;
+        }
+        self.lines += 1;
+        self.download.send("]}\n").await
+    }
 }
 
 fn user(User { id, name, email, role, disabled_at, .. }: User) -> Line {
@@ -99,10 +123,8 @@ fn opt_out((address, reason, at): (String, Option<String>, Timestamp)) -> Line {
     Line::OptOut { address, reason: reason.or_else(|| Some(OPTED_IN.to_owned())), at }
 }
 
-fn chat(whole: WholeChat) -> Line {
-    let WholeChat { conversation: chat, extras, messages, notes, follow_ups, contact, chat_numbers, .. } =
-        whole;
-    let messages = messages.into_iter().map(|message| ChatMessage {
+fn message(message: &Message) -> ChatMessage {
+    ChatMessage {
         at: message.created_at,
         author: message.author,
         user_id: message.author_id,
@@ -110,8 +132,13 @@ fn chat(whole: WholeChat) -> Line {
         automatic: message.auto.map(|kind| kind.as_str().to_owned()),
         by_text: message.by_text.is_some(),
         files: message.files.to_vec(),
-        text: message.body,
-    });
+        text: message.body.clone(),
+    }
+}
+
+/// Without its messages.
+fn chat(whole: WholeChat) -> Line {
+    let WholeChat { conversation: chat, extras, notes, follow_ups, contact, chat_numbers, .. } = whole;
     let notes = notes.into_iter().map(|note| ChatNote {
         at: note.created_at,
         user_id: note.author_id,
@@ -141,7 +168,7 @@ fn chat(whole: WholeChat) -> Line {
             .iter()
             .map(|one| ChatFollowUp { user_id: one.user_id, due_at: one.due_at })
             .collect(),
-        messages: messages.collect(),
+        messages: Vec::new(),
         notes: notes.collect(),
     }))
 }

@@ -112,6 +112,7 @@ pub(super) struct Chat {
     pub(super) follow_ups: Vec<ChatFollowUp>,
     #[serde(default)]
     pub(super) notes: Vec<ChatNote>,
+    /// Must stay last: the export streams it.
     pub(super) messages: Vec<ChatMessage>,
 }
 

@@ -141,6 +141,8 @@ async fn an_export_goes_on_from_page_to_page(app: TestApp) {
     imported(&app, &lines.map(|line| line.to_string()).join("\n"), WITH_SETTINGS).await.unwrap();
     let admin = app.admin().await;
     assert_eq!(admin.get("/api/v1/export/messages").await.text.matches("\"Hello\"").count(), 4_003);
+    let whole = exported(&app, &json!("chat")).await;
+    assert_eq!(whole.iter().map(|chat| chat["messages"].as_array().unwrap().len()).sum::<usize>(), 4_003);
     let chats = admin.get("/api/v1/export/chats?format=json").await.ok(200);
     assert_eq!(
         chats
