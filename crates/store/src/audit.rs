@@ -1,6 +1,6 @@
 //! The audit log.
 
-use deskbell_domain::AuditId;
+use deskbell_domain::{AuditId, UserId};
 
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
@@ -13,4 +13,6 @@ methods! {
     /// Newest first.
     pub read audit_log(before: Option<AuditId>, limit: i64) -> Vec<AuditEntry> = audit_log;
     pub read audit_of(target: &str, limit: i64) -> Vec<AuditEntry> = audit_of;
+    /// A user's entries with these actions, newest first.
+    pub read audit_by(user: UserId, actions: &[&str], limit: i64) -> Vec<AuditEntry> = audit_by;
 }

@@ -82,6 +82,7 @@ api! {
     AdminInPerson: people::add_user,
     AdminInPerson: people::edit_user,
     AdminInPerson: people::reset_user,
+    AdminInPerson: people::show_access,
     AdminInPerson: invitations::list,
     AdminInPerson: invitations::invite,
     Anyone:        invitations::show,

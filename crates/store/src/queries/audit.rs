@@ -1,6 +1,6 @@
 //! The audit log. An entry is written in the transaction of the change that it records.
 
-use deskbell_domain::AuditId;
+use deskbell_domain::{AuditId, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -43,6 +43,21 @@ pub(crate) async fn audit_of(conn: &mut Conn, target: &str, limit: i64) -> Query
     audit::table
         .filter(audit::target.eq(target))
         .order(audit::id)
+        .limit(limit)
+        .select(AuditEntry::as_select())
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn audit_by(
+    conn: &mut Conn,
+    user: UserId,
+    actions: &[&str],
+    limit: i64,
+) -> QueryResult<Vec<AuditEntry>> {
+    audit::table
+        .filter(audit::actor_id.eq(user).and(audit::action.eq_any(actions)))
+        .order(audit::id.desc())
         .limit(limit)
         .select(AuditEntry::as_select())
         .load(conn)

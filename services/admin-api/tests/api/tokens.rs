@@ -46,6 +46,8 @@ async fn a_token_can_do_no_more_than_its_maker(app: TestApp) {
     admin.patch(&his, json!({ "active": false })).await.ok(200);
     website.get(CHATS).await.ok(401);
     admin.patch(&his, json!({ "active": true })).await.ok(200);
+    website.get(CHATS).await.ok(401);
+    let website = program(&app, "agent").await;
     let listed = admin.get(TOKENS).await.ok(200)["tokens"][0].take();
     admin.delete(&format!("{TOKENS}/{}", listed["id"].as_str().unwrap())).await.ok(204);
     website.get(CHATS).await.ok(401);
@@ -55,4 +57,42 @@ async fn a_token_can_do_no_more_than_its_maker(app: TestApp) {
 on_each_database! {
     a_token_sets_numbers_under_its_name_until_it_ends,
     a_token_can_do_no_more_than_its_maker,
+}
+
+#[tokio::test]
+async fn a_users_access_lists_only_what_they_set_up() {
+    let settings = [
+        ("DESKBELL__OUTGOING__PRIVATE_HOSTS", "127.0.0.1"),
+        ("MAIL_URL", "smtp://127.0.0.1:1"),
+        ("MAIL_FROM", "chat@example.com"),
+    ];
+    let app = TestApp::with(deskbell_testkit::service::Database::postgres().await, &settings).await;
+    let (admin, ben) = (app.admin().await, app.agent("Ben").await);
+    let his = format!("/api/v1/users/{}", ben.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap());
+    admin.patch(&his, json!({ "role": "admin" })).await.ok(200);
+    for (index, user) in [&admin, &ben].into_iter().enumerate() {
+        let access = admin.get(&format!("{his}/access")).await.ok(200);
+        assert_eq!(
+            access,
+            json!({ "tokens": [], "users": [], "webhooks": [], "recipients": [], "copies_to": null })
+        );
+        let account = json!({ "name": "Spare", "email": format!("{index}@example.com"), "role": "admin", "password": "granite otter lantern 92" });
+        user.post("/api/v1/users", account).await.ok(201);
+        let phone = json!({ "name": "Spare", "phone": format!("+1415555010{index}"), "role": "manager" });
+        made_by(&app, user, "admin").await.post("/api/v1/notifications/recipients", phone).await.ok(201);
+        user.post(
+            "/api/v1/hooks",
+            json!({ "url": format!("http://127.0.0.1:1/{index}"), "events": ["chat.closed"] }),
+        )
+        .await
+        .ok(201);
+        let copies = json!({ "version": index, "ask_rating": false, "customer_transcripts": false, "copies_to": format!("{index}@example.com") });
+        user.put("/api/v1/after-chat", copies).await.ok(200);
+    }
+    let access = admin.get(&format!("{his}/access")).await.ok(200);
+    assert_eq!(
+        ["tokens", "users", "webhooks", "recipients"].map(|list| access[list].as_array().unwrap().len()),
+        [1; 4]
+    );
+    assert_eq!([&access["recipients"][0]["phone"], &access["copies_to"]], ["+14155550101", "1@example.com"]);
 }

@@ -104,7 +104,7 @@ pub(crate) async fn change_password(
 }
 
 /// Locks all admins, so that concurrent edits cannot remove the last one. A former admin's unused invitations
-/// are deleted. A disabled user is logged out and their conversations are released.
+/// are deleted. A disabled user is logged out, their API tokens are deleted, and their conversations are released.
 pub(crate) async fn edit(
     conn: &mut Conn,
     id: UserId,
@@ -114,6 +114,7 @@ pub(crate) async fn edit(
     in_transaction!(conn, async |conn| {
         let admins = lock_admins(conn).await?;
         let Some(mut user) = lock_user(conn, id).await? else { return Ok(UserEditOutcome::NotFound) };
+        let was_disabled = user.disabled_at.is_some();
         let entry = edit(&mut user);
         let stays = user.role == UserRole::Admin && user.disabled_at.is_none();
         if !stays && admins == [id] {
@@ -129,6 +130,10 @@ pub(crate) async fn edit(
             .await?;
         if !stays {
             invitations::forget_made_by(conn, id).await?;
+        }
+        // Someone disabled by an earlier release may still have tokens, which enabling them would revive.
+        if was_disabled || user.disabled_at.is_some() {
+            super::connections::tokens::forget_made_by(conn, id).await?;
         }
         if user.disabled_at.is_some() {
             super::sessions::end_sessions(conn, id).await?;

@@ -26,7 +26,7 @@ pub(crate) struct EditUser {
     #[schema(value_type = Option<String>)]
     name: Option<PersonName>,
     role: Option<UserRole>,
-    /// False: they may not log in, and are logged out everywhere.
+    /// False: they can't log in, are logged out everywhere, and their API tokens are deleted.
     active: Option<bool>,
     /// True: their phone is not texted any more until its number is confirmed again, and its links are withdrawn. Left out,
     /// that is so for whoever may not log in any more.

@@ -1,0 +1,87 @@
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::{HookId, UserId};
+use deskbell_http::Problem;
+use deskbell_store::{Store, StoreResult};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::audit;
+use crate::problems::{no_such_user, store_problem};
+use crate::state::AppState;
+use crate::view::recipient::RecipientView;
+use crate::view::user::{USERS_MAX, UserView};
+
+const ACTIONS: [&str; 8] = [
+    "hook.add",
+    "hook.update",
+    "recipient.create",
+    "recipient.update",
+    "after_chat.update",
+    "user.create",
+    "user.invite",
+    "user.reset",
+];
+const ENTRIES_MAX: i64 = 10_000;
+
+/// The ways a user could still get chats without their own login.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct UserAccess {
+    /// The names of their API tokens. Disabling the user deletes these.
+    tokens: Vec<String>,
+    /// Other active accounts that they created, invited, or reset, and whose password they may know.
+    users: Vec<UserView>,
+    /// Webhooks that they added or edited.
+    webhooks: Vec<WebhookHost>,
+    /// Recipients that they added or edited, except the one linked to their own account.
+    recipients: Vec<RecipientView>,
+    /// The address that gets a transcript of every closed chat, if they entered it.
+    copies_to: Option<String>,
+}
+
+/// A webhook without its secrets.
+#[derive(Serialize, ToSchema)]
+struct WebhookHost {
+    id: HookId,
+    host: String,
+}
+
+/// List what a user has set up to receive chats
+///
+/// Review this before disabling someone. It's based on the audit log.
+#[utoipa::path(get, path = "/api/v1/users/{id}/access", operation_id = "show_user_access", tag = "users",
+    params(("id" = Uuid, Path)), responses((status = 200, description = "Their tokens and destinations.", body = UserAccess))
+)]
+pub(crate) async fn handle(state: Data<AppState>, id: Path<UserId>) -> Result<Json<UserAccess>, Problem> {
+    state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
+    access_of(&state.store, *id).await.map(Json).map_err(store_problem)
+}
+
+async fn access_of(store: &Store, user: UserId) -> StoreResult<UserAccess> {
+    let entries = store.audit_by(user, &ACTIONS, ENTRIES_MAX).await?;
+    // Past the limit, list everything: a flood of edits must not hide a destination.
+    let is_cut = entries.len() as i64 == ENTRIES_MAX;
+    let has_edited = |target: String| is_cut || entries.iter().any(|entry| entry.target == target);
+    let has_entered =
+        |address: &String| is_cut || entries.iter().any(|entry| entry.detail["copies_to"]["to"] == *address);
+    let tokens = store.api_tokens().await?.into_iter().filter(|token| token.user_id == user);
+    let webhooks = store.hooks().await?.into_iter().filter(|hook| has_edited(format!("hook:{}", hook.id)));
+    let mut recipients = store.recipients().await?;
+    recipients
+        .retain(|person| person.user_id != Some(user) && has_edited(format!("recipient:{}", person.id)));
+    let has_invited = |email: &str| {
+        entries.iter().any(|entry| entry.action == "user.invite" && entry.detail["email"] == email)
+    };
+    let mut users = store.users(USERS_MAX).await?;
+    users.retain(|other| {
+        other.id != user
+            && other.disabled_at.is_none()
+            && (has_edited(audit::of_user(other.id)) || has_invited(&other.email))
+    });
+    Ok(UserAccess {
+        users: users.into_iter().map(UserView::from).collect(),
+        tokens: tokens.map(|token| token.name).collect(),
+        webhooks: webhooks.map(|hook| WebhookHost { id: hook.id, host: hook.host() }).collect(),
+        recipients: recipients.into_iter().map(RecipientView::from).collect(),
+        copies_to: store.after_chat().await?.0.copies_to.filter(has_entered),
+    })
+}
