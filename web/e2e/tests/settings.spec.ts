@@ -92,6 +92,15 @@ test("who the visitor is may be said late, and is what the form begins with", as
   await expect.poll(() => server.chat.started).toMatchObject({ name: "Maria", phone: "+1 415 555 2671" });
 });
 
+test("pasted text with a NUL is sent without it", async ({ page, server, visitor }) => {
+  await visit(page, server, "");
+  await expect(visitor.button).toBeVisible();
+  await page.evaluate("deskbell.identify({ name: 'Maria', phone: '+1 415 555 2671' }); deskbell.open()");
+  await page.locator("#body").evaluate((field: HTMLTextAreaElement) => field.setRangeText("Hel\0lo"));
+  await page.locator("button.primary").click();
+  await expect.poll(() => server.chat.started).toMatchObject({ body: "Hello" });
+});
+
 test("a widget that is hidden leaves the network alone until it is shown", async ({
   page,
   server,

@@ -106,7 +106,9 @@ export function start(launcher: Launcher): ChatWindow {
   const openness = options.page ? null : keepOpenness(() => open && act.close());
 
   const act: Actions = {
-    send(body, urgent, contact) {
+    send(text, urgent, contact) {
+      // Pasted text can contain NUL, which the server rejects.
+      const body = text.replace(/\0/g, "");
       takesFocus = true;
       if (isStranger) {
         next.sent = [body, urgent, contact];
