@@ -86,10 +86,11 @@ test("who the visitor is may be said late, and is what the form begins with", as
 }) => {
   await visit(page, server, "");
   await expect(visitor.button).toBeVisible();
-  await page.evaluate("deskbell.identify({ name: 'Maria', phone: '+1 415 555 2671' }); deskbell.open()");
+  const maria = { name: "Maria", phone: "+1 415 555 2671", email: "maria@example.com" };
+  await page.evaluate(`deskbell.identify(${JSON.stringify(maria)}); deskbell.open()`);
   await page.locator("#body").fill("Hello");
   await page.locator("button.primary").click();
-  await expect.poll(() => server.chat.started).toMatchObject({ name: "Maria", phone: "+1 415 555 2671" });
+  await expect.poll(() => server.chat.started).toMatchObject(maria);
 });
 
 test("pasted text with a NUL is sent without it", async ({ page, server, visitor }) => {

@@ -70,7 +70,9 @@ export function useFields(
     setTries(tries + 1);
     setDoubted(text("phone") || doubted);
     if (found.length > 0) return;
-    const given: Given = named({ name: text("name"), [reach]: text(reach) });
+    // The first form has one contact field. An address from `identify` is kept when that field is the phone.
+    const email = needsName && personOf(options.visitor).email;
+    const given: Given = named({ name: text("name"), email, [reach]: text(reach) });
     if (follows && !byMail) given.agrees_to_texts = true;
     handIn(given, text("body"));
   };
