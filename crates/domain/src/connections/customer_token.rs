@@ -94,6 +94,7 @@ fn customer(claims: &Value, now: Timestamp) -> Result<KnownCustomer, TokenProble
 mod tests {
     use std::time::Duration;
 
+    use proptest::prelude::*;
     use serde_json::json;
 
     use super::*;
@@ -147,5 +148,19 @@ mod tests {
         assert!(verify(&old, &second, hours(23)).is_ok());
         assert_eq!(verify(&old, &second, hours(24)), Err(TokenProblem::Signature));
         assert_eq!(verify(&old, &renewed(second), hours(23)), Err(TokenProblem::Signature));
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn an_edited_token_is_rejected(name in ".{0,30}", at in any::<prop::sample::Index>(), edit in "[a-zA-Z0-9._é-]{0,3}") {
+            let secrets = renewed(Secrets::default());
+            let original = token("HS256", &json!({ "sub": 7, "name": name, "exp": SECONDS + 60 }), &secrets);
+            let (mut edited, at) = (original.clone(), at.index(original.len()));
+            edited.replace_range(at..=at, &edit);
+            prop_assert!(verify(&original, &secrets, NOW).is_ok());
+            prop_assert_eq!(verify(&edited, &secrets, NOW).is_ok(), edited == original);
+        }
     }
 }

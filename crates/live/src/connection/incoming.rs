@@ -156,3 +156,42 @@ fn code_of(error: &ProtocolError) -> CloseCode {
         _ => CloseCode::PROTOCOL,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    /// A masked frame of any type, whose stated length is sometimes wrong.
+    fn frame() -> impl Strategy<Value = Vec<u8>> {
+        let kind =
+            prop_oneof![9 => prop::sample::select(&[0x00, 0x01, 0x80, 0x81, 0x89, 0x8a]), 1 => any::<u8>()];
+        (kind, prop::option::weighted(0.1, any::<u8>()), ".{0,20}").prop_map(|(kind, length, text)| {
+            [&[kind, length.unwrap_or(0x80 | text.len() as u8), 0, 0, 0, 0], text.as_bytes()].concat()
+        })
+    }
+
+    fn decoded(bytes: &[u8], read_size: usize) -> String {
+        let (mut incoming, mut frames) = (Incoming::new(&Bytes::new()), String::new());
+        for piece in bytes.chunks(read_size) {
+            incoming.received.extend_from_slice(piece);
+            while let Some(frame) = incoming.take_frame().transpose() {
+                frames += &format!("{frame:?}");
+                if frame.is_err() {
+                    return frames;
+                }
+            }
+        }
+        frames
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn malformed_frames_decode_the_same_however_they_arrive(frames in prop::collection::vec(frame(), 1..12), read_size in 1..40_usize) {
+            prop_assert_eq!(decoded(&frames.concat(), read_size), decoded(&frames.concat(), usize::MAX));
+        }
+    }
+}

@@ -35,6 +35,7 @@ mod first_start;
 mod follow_ups;
 mod hand_over;
 mod hooks;
+mod import_damage;
 mod inbox;
 mod invitations;
 mod link;
