@@ -12,7 +12,7 @@ use serde_json::json;
 use super::download::{Download, MESSAGES_AT_ONCE};
 use super::format::{
     Chat, ChatFollowUp, ChatMessage, ChatNote, FORMAT, Line, OPTED_IN, RecipientLine, SECTIONS, TimeOffLine,
-    UserLine,
+    UserLine, contact_address,
 };
 use crate::view::user::USERS_MAX;
 
@@ -30,7 +30,7 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
 
     let mut page = store.opt_outs_after("").await?;
     while let Some((last, ..)) = page.last().cloned() {
-        out.write(page.into_iter().map(opt_out)).await?;
+        out.write(page.into_iter().filter_map(opt_out)).await?;
         page = store.opt_outs_after(&last).await?;
     }
     let mut page = store.blocked_numbers_after("").await?;
@@ -119,8 +119,12 @@ fn time_off(person: &Recipient) -> impl Iterator<Item = Line> {
     })
 }
 
-fn opt_out((address, reason, at): (String, Option<String>, Timestamp)) -> Line {
-    Line::OptOut { address, reason: reason.or_else(|| Some(OPTED_IN.to_owned())), at }
+fn opt_out((address, reason, at): (String, Option<String>, Timestamp)) -> Option<Line> {
+    Some(Line::OptOut {
+        address: contact_address(&address)?,
+        reason: reason.or_else(|| Some(OPTED_IN.to_owned())),
+        at,
+    })
 }
 
 fn message(message: &Message) -> ChatMessage {

@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::conversations::body::mailable;
 use deskbell_domain::conversations::files::Attachment;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::people::recipient::{DisabledReason, MailWhen, RecipientRole};
 use deskbell_domain::people::user::UserRole;
+use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AbsenceId, ConversationId, GroupId, RecipientId, Timestamp, UserId};
 use deskbell_store::model::export::{ChatNumber, ContactRecord};
 use serde::{Deserialize, Serialize};
@@ -156,4 +158,9 @@ pub(super) struct TimeOffLine {
     pub(super) from: Timestamp,
     pub(super) until: Timestamp,
     pub(super) created_by: Option<UserId>,
+}
+
+/// Normalizes an opt-out's address. `None` for anything that is never texted or emailed, such as a short code.
+pub(super) fn contact_address(text: &str) -> Option<String> {
+    mailable(text).or_else(|| PhoneNumber::from_e164_stored(text).ok().map(|_| text.to_owned()))
 }

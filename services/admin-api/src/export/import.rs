@@ -9,7 +9,6 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use deskbell_domain::conversations::body::mailable;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_store::Store;
@@ -17,7 +16,7 @@ use deskbell_store::model::export::WholeChat;
 use deskbell_store::model::reach::Silence;
 use serde_json::json;
 
-use super::format::{Line, OPTED_IN};
+use super::format::{Line, OPTED_IN, contact_address};
 use crate::audit::{self, Actor};
 use company::People;
 use pace::{MESSAGES_AT_ONCE, paced};
@@ -111,6 +110,11 @@ async fn run(
     Ok(pass.done)
 }
 
+fn check_times(times: impl IntoIterator<Item = Timestamp>) -> anyhow::Result<()> {
+    ensure!(times.into_iter().all(|at| at >= Timestamp::default()), "a time is before 1970");
+    Ok(())
+}
+
 /// One pass over the file, which either checks or writes.
 struct Pass<'a> {
     store: &'a Store,
@@ -158,15 +162,9 @@ impl Pass<'_> {
             Some(OPTED_IN) => None,
             Some(reason) => Some(reason.parse().context("reason")?),
         };
-        let address = mailable(address).unwrap_or_else(|| address.to_owned());
-        // Short codes and sender names can text STOP too. Nothing is ever sent to them.
-        if !address.contains('@') && PhoneNumber::from_e164_stored(&address).is_err() {
-            ensure!(
-                address.chars().filter(char::is_ascii_digit).count() < 10,
-                "write the number like +14155550101"
-            );
-            return Ok(());
-        }
+        let address = contact_address(address)
+            .context("address: expected an email address or a number like +14155550101")?;
+        check_times([at])?;
         self.done.opt_outs += usize::from(reason.is_some());
         if !self.options.is_dry_run {
             paced(async || self.store.import_opt_out(&address, reason, at).await).await?;
@@ -176,6 +174,7 @@ impl Pass<'_> {
 
     async fn add_blocked_number(&mut self, phone: &str, at: Timestamp) -> anyhow::Result<()> {
         PhoneNumber::from_e164_stored(phone).context("phone")?;
+        check_times([at])?;
         self.done.opt_outs += 1;
         if !self.options.is_dry_run {
             paced(async || self.store.import_blocked_number(phone, at).await).await?;

@@ -14,20 +14,19 @@ use deskbell_store::model::conversation::{Conversation, FollowUp, Message};
 use deskbell_store::model::export::{ChatNumber, ContactRecord, WholeChat};
 use deskbell_store::model::note::Note;
 
+use super::check_times;
 use super::company::People;
 use crate::export::format::{Chat, ChatFollowUp, ChatMessage, ChatNote};
 
+/// PostgreSQL can't index much longer values.
+const CUSTOMER_ID_BYTES_MAX: usize = 2_000;
+
 pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::Result<WholeChat> {
+    check(&chat, now)?;
     let (id, is_closed) = (chat.id, chat.status == ConversationStatus::Closed);
     let messages = (1..).zip(chat.messages).map(|(seq, said)| message(id, seq, said, people));
     let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
     let (first, last) = messages.first().zip(messages.last()).context("a chat needs a message")?;
-    let times =
-        || messages.iter().map(|message| message.created_at).chain(chat.notes.iter().map(|note| note.at));
-    ensure!(
-        times().all(|at| at >= Timestamp::default() && at.utc_day() <= now.utc_day() + 1),
-        "a time is before 1970, or has not come yet"
-    );
     let of_people = || messages.iter().filter(|message| message.auto.is_none());
     let last_message_at = of_people().map(|message| message.created_at).fold(first.created_at, Ord::max);
     let answer = of_people().find(|message| message.author == Author::Agent);
@@ -83,12 +82,35 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
     })
 }
 
+/// Rejects what the database would, before anything is written.
+fn check(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
+    let written = chat.messages.iter().map(|message| message.at).chain(chat.notes.iter().map(|note| note.at));
+    ensure!(
+        written.clone().all(|at| at.utc_day() <= now.utc_day() + 1),
+        "a message or note is dated in the future"
+    );
+    check_times(written.chain(
+        [chat.waiting_since, chat.urgent_since, chat.closed_at, chat.rated_at].into_iter().flatten(),
+    ))?;
+    check_times(chat.follow_ups.iter().map(|follow_up| follow_up.due_at))?;
+    for ChatNumber { number, used_at, .. } in &chat.chat_numbers {
+        PhoneNumber::from_e164_stored(number).context("chat_numbers")?;
+        check_times([*used_at])?;
+    }
+    ensure!(
+        chat.customer_id.as_ref().is_none_or(|id| id.len() <= CUSTOMER_ID_BYTES_MAX),
+        "customer_id is too long"
+    );
+    Ok(())
+}
+
 fn follow_up(chat: ConversationId, line: &ChatFollowUp, people: &People<'_>) -> Option<FollowUp> {
     Some(FollowUp { conversation_id: chat, user_id: people.listed_user(line.user_id)?, due_at: line.due_at })
 }
 
 fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
     record.phone.as_deref().map(PhoneNumber::from_e164_stored).transpose()?;
+    check_times([record.texted_at, record.confirmed_at, record.consent_at].into_iter().flatten())?;
     for text in
         [&mut record.email, &mut record.consent_phone, &mut record.consent_sentence].into_iter().flatten()
     {
@@ -98,11 +120,7 @@ fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
 }
 
 fn chat_number(line: &ChatNumber, people: &People<'_>) -> ChatNumber {
-    ChatNumber {
-        recipient_id: people.recipient(line.recipient_id),
-        number: without_nul(&line.number),
-        ..*line
-    }
+    ChatNumber { recipient_id: people.recipient(line.recipient_id), ..line.clone() }
 }
 
 fn message(

@@ -19,7 +19,7 @@ use secrecy::SecretString;
 use serde::Deserialize as _;
 use serde_json::Value;
 
-use super::ImportOptions;
+use super::{ImportOptions, check_times};
 use crate::audit::{self, Actor};
 use crate::bootstrap::generated_password;
 use crate::export::format::{RecipientLine, TimeOffLine, UserLine};
@@ -106,6 +106,7 @@ impl<'a> People<'a> {
         line: RecipientLine,
         exported_at: Timestamp,
     ) -> anyhow::Result<bool> {
+        check_times(line.verified_at.into_iter().chain([exported_at]))?;
         let (phone, known) =
             (PhoneNumber::from_e164_stored(&line.phone).context("phone")?, self.store.recipients().await?);
         if let Some(known) = known.iter().find(|known| known.id == line.id || known.phone == phone) {
@@ -154,6 +155,7 @@ impl<'a> People<'a> {
 
     pub(super) async fn add_time_off(&self, line: TimeOffLine) -> anyhow::Result<()> {
         let TimeOffLine { id, recipient_id, covered_by, from, until, created_by } = line;
+        check_times([from])?;
         ensure!(from <= until, "time off can't end before it starts");
         if self.options.with_settings && !self.options.is_dry_run {
             let instead = covered_by.map(|person| self.recipient(person));
