@@ -1,5 +1,6 @@
 import { screen } from "@testing-library/react";
 import { expect } from "vitest";
+import { connectionsOf } from "../../../e2e/fake/admin/connections.ts";
 import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
 import { officeOf } from "../../../e2e/fake/admin/office.ts";
 import { open, test } from "./panel.tsx";
@@ -77,6 +78,41 @@ test("disabling a teammate stops their texts by default", async ({ desk }) => {
   await press("Disable");
   await expectGone("dialog", "Disable Luis Ortega?");
   expect(phone.verified).toBe(false);
+});
+
+test("disabling a teammate removes only the selected destinations", async ({ desk }) => {
+  const [connections, notices] = [connectionsOf(desk), noticesOf(desk)];
+  const hook = { id: crypto.randomUUID(), host: "luis.example" };
+  connections.hooks.push({
+    id: hook.id,
+    url: "https://luis.example",
+    events: [],
+    secret: "",
+    sentence_only: false,
+    created_at: "",
+  });
+  connections.afterChat.copies_to = "me@luis.example";
+  const recipients = [
+    notices.recipient("Spare", "+14155550177"),
+    notices.recipient("Office", "+14155550178"),
+  ];
+  officeOf(desk).access = {
+    tokens: ["CRM"],
+    users: officeOf(desk).members.slice(0, 1),
+    webhooks: [hook],
+    recipients,
+    copies_to: "me@luis.example",
+  };
+  await open("/team");
+  await chooseFromMenu("Change Luis Ortega", /^Disable/);
+  await expectText("API tokens will be deleted: CRM");
+  expect(screen.queryByText(/^Also disable/), "your own account isn't offered").toBeNull();
+  for (const name of ["Remove webhook", "Stop emailing transcripts", "Remove recipient Spare"])
+    await click("checkbox", name);
+  await press("Disable");
+  await expectGone("dialog", "Disable Luis Ortega?");
+  expect([connections.hooks, connections.afterChat.copies_to]).toEqual([[], null]);
+  expect(recipients.map(({ id }) => notices.recipients.some((one) => one.id === id))).toEqual([false, true]);
 });
 
 test("a rate limit is shown in the dialog, which can retry", async ({ server }) => {

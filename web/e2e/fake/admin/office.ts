@@ -31,6 +31,7 @@ export class Office {
   /** Beside the person in front of the screen. */
   others: Member[];
   invitations: Invitation[] = [];
+  access: Schemas["UserAccess"] = { tokens: [], users: [], webhooks: [], recipients: [], copies_to: null };
   /** The code that confirms the authenticator app. */
   totpCode = "123456";
   totpSecret = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP";

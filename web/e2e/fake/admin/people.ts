@@ -17,6 +17,7 @@ function invitationOf({ desk, body }: Call) {
 
 const TEAM = [
   route("GET", "/users", ({ desk }) => ok<Schemas["Users"]>({ users: officeOf(desk).members })),
+  route("GET", "/users/{id}/access", ({ desk }) => ok(officeOf(desk).access)),
   route("PATCH", "/users/{id}", ({ desk, params, body }) => {
     const office = officeOf(desk);
     const member = office.members.find(({ id }) => id === params.id);

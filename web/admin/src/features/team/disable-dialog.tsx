@@ -1,0 +1,82 @@
+/** Confirms disabling a teammate, and offers to remove whatever would still send them chats. */
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { Member } from "../../api/types.ts";
+import { queries } from "../../app/queries.ts";
+import { useMe } from "../../app/session.ts";
+import { Checkbox } from "../../ui/checkbox.tsx";
+import { Confirm } from "../../ui/confirm.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { recipientsQuery } from "../notifications/data.ts";
+import { readable } from "../notifications/words.ts";
+import { accessQuery, destinationsOf } from "./destinations.ts";
+import styles from "./disable-dialog.module.css";
+import { setActive } from "./set-active.ts";
+
+interface Props {
+  member: Member;
+  open: boolean;
+  onClose: () => void;
+}
+
+export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
+  const recipients = useQuery({ ...recipientsQuery, enabled: open }).data;
+  const phone = recipients?.find(({ user_id }) => user_id === id);
+  const { data: access, isError } = useQuery({ ...accessQuery(id), enabled: open });
+  const me = useMe();
+  const destinations = access ? destinationsOf(access).filter((one) => one.id !== me.id) : [];
+  const [stopsTexts, setStopsTexts] = useState(true);
+  // Nothing is selected at first: the business may depend on what they set up.
+  const [selected, setSelected] = useState<Record<string, boolean>>({});
+  const disable = async () => {
+    await setActive(id, { active: false, stop_texts: stopsTexts });
+    try {
+      for (const destination of destinations) if (selected[destination.id]) await destination.remove();
+    } finally {
+      void queries.invalidateQueries();
+    }
+    toast({ title: `${name} can no longer log in` });
+  };
+  return (
+    <Confirm open={open} onClose={onClose} title={`Disable ${name}?`} action="Disable" run={disable}>
+      <div className={styles.sections}>
+        <p>{name} will be logged out everywhere, and their chats will be unassigned. Their messages stay.</p>
+        {!!access?.tokens.length && <p>Their API tokens will be deleted: {access.tokens.join(", ")}.</p>}
+        {phone && (
+          <Checkbox
+            label={`Also stop texts to ${readable(phone.phone)}`}
+            hint="Chat links that were sent there will stop working."
+            checked={stopsTexts}
+            onChange={setStopsTexts}
+          />
+        )}
+        {recipients && !phone && (
+          <p>
+            No phone is linked to their account. If they get texts, remove their number in Mobile
+            Notifications.
+          </p>
+        )}
+        {isError && (
+          <Notice kind="bad">
+            Couldn’t load what they set up. Check your webhooks, recipients, and transcript address.
+          </Notice>
+        )}
+        {destinations.length > 0 && (
+          <div>
+            <p>{name} added or edited the following. Each keeps receiving chats unless you remove it.</p>
+            {destinations.map(({ id, label, detail }) => (
+              <Checkbox
+                key={id}
+                label={label}
+                hint={detail}
+                checked={selected[id] ?? false}
+                onChange={(checked) => setSelected({ ...selected, [id]: checked })}
+              />
+            ))}
+          </div>
+        )}
+      </div>
+    </Confirm>
+  );
+}
