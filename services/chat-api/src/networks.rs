@@ -13,6 +13,8 @@ use crate::problems::read;
 /// A wide network's emergency allowance, as a multiple of one address's. Any higher, and one network could use
 /// up a phone's ten-minute limit.
 const EMERGENCY_TIMES_MAX: u32 = 3;
+/// How many addresses in a wide network can use the whole reserve in a day.
+const RESERVED_MAX: u32 = 2;
 /// The first seven bits of private IPv6 networks (RFC 4193).
 const UNIQUE_LOCAL: u64 = 0xfc >> 1;
 
@@ -51,7 +53,11 @@ impl Networks {
             Source::Network(network) => shares(network, &secret),
             // Senders can be forged, so all phones together count as one wide network.
             Source::Phone(digits) => [(digits, 1), (0, EMERGENCY_TIMES_MAX)]
-                .map(|(digits, times)| NetworkShare { network: secret.hash(digits, PHONE_BITS), times })
+                .map(|(digits, times)| NetworkShare {
+                    network: secret.hash(digits, PHONE_BITS),
+                    times,
+                    reserved: times,
+                })
                 .into(),
         })
     }
@@ -109,7 +115,7 @@ fn shares(network: NetworkKey, secret: &DailySecret) -> Vec<NetworkShare> {
             NetworkKey::V4(address) => address.to_bits().into(),
             NetworkKey::V6(upper) => upper >> (64 - bits),
         };
-        NetworkShare { network: secret.hash(prefix, bits), times }
+        NetworkShare { network: secret.hash(prefix, bits), times, reserved: times.min(RESERVED_MAX) }
     };
     network.widths().iter().map(share).collect()
 }

@@ -48,6 +48,8 @@ pub struct FloodMark {
     network: Option<NetworkHash>,
     /// Whether its network has used up its share of emergencies, so that it is bundled.
     is_used_up: bool,
+    /// False for a reminder or a further urgent chat from a network. Those never delay a first one.
+    is_first: bool,
 }
 
 impl FloodMark {
@@ -59,6 +61,7 @@ impl FloodMark {
             words: simplify_phrase(&facts.preview),
             network: facts.network,
             is_used_up: lane == FloodLane::Urgent && facts.emergency_share == EmergencyShare::UsedUp,
+            is_first: lane != FloodLane::Urgent || facts.emergency_share.is_untouched(),
         })
     }
 
@@ -109,7 +112,7 @@ impl FloodRules {
             return most > 0;
         }
         let mut counted: Vec<&FloodMark> = Vec::new();
-        for other in earlier.filter(|other| !other.is_used_up) {
+        for other in earlier.filter(|other| !other.is_used_up && (other.is_first || !notice.is_first)) {
             if other.is_same(notice) {
                 return true;
             }
@@ -131,7 +134,7 @@ pub struct Summary {
     pub names: Vec<String>,
     /// When the longest wait began, formatted for the company.
     pub longest_since: String,
-    /// The name, if given, and the words of the customer with the shortest wait.
+    /// The name, if given, and the words of the customer with the shortest wait. A network's first urgent chat takes precedence.
     pub latest: (Option<String>, String),
 }
 
@@ -152,10 +155,11 @@ impl Summary {
         };
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
+        let quoted = waiting.iter().max_by_key(|(facts, _)| facts.emergency_share.is_untouched());
         Self {
             customers: waiting.len(),
             names: waiting.iter().filter_map(|(facts, _)| name(facts)).collect(),
-            latest: waiting.last().map_or_else(Default::default, |(facts, _)| {
+            latest: quoted.map_or_else(Default::default, |(facts, _)| {
                 (facts.customer_name.clone(), facts.preview.clone())
             }),
             longest_since: waiting.first().map_or_else(String::new, |first| clock.since(since(first))),
@@ -318,5 +322,16 @@ mod tests {
         assert!(is_shared(NoticeKind::Chat(NoticeType::OfflineHours), night));
         assert!(!is_shared(NoticeKind::Chat(NoticeType::OfflineHours), Duration::ZERO));
         assert!(!is_shared(NoticeKind::NewLink, night));
+    }
+
+    #[test]
+    fn a_flood_neither_delays_nor_hides_another_networks_urgent_chat() {
+        let leak = NoticeFacts { preview: "Gas leak".into(), ..NoticeFacts::default() };
+        let spam = NoticeFacts { emergency_share: EmergencyShare::Begun, ..NoticeFacts::default() };
+        let mark = |facts| FloodMark::of(NoticeKind::Chat(NoticeType::UrgentChat), facts).unwrap();
+        let flood = vec![mark(&spam); 100];
+        assert_eq!([&leak, &spam].map(|facts| RULES.is_beyond(&mark(facts), flood.iter())), [false, true]);
+        let clock = CompanyClock::new(jiff::tz::TimeZone::UTC, crate::phone::Country::US, second(2));
+        assert_eq!(Summary::of(&[(&leak, second(0)), (&spam, second(1))], &clock).latest.1, "Gas leak");
     }
 }

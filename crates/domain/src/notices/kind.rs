@@ -234,12 +234,12 @@ impl NoticeKind {
         matches!(self, Self::Chat(NoticeType::UrgentChat))
     }
 
-    /// How much of the emergency reserve it may use. An emergency gets none if only the customer's mark made it
-    /// one, and half if its network has had one before.
+    /// How much of the emergency reserve it may use. An urgent chat loses half if it has no urgent keyword, and
+    /// half if its network has had one before.
     pub const fn reserve(self, facts: &NoticeFacts) -> Reserve {
-        match self.is_urgent() {
-            true if facts.is_only_marked => Reserve::Nothing,
-            true if !facts.emergency_share.is_untouched() => Reserve::Half,
+        match (self.is_urgent(), facts.is_only_marked, facts.emergency_share.is_untouched()) {
+            (true, true, false) => Reserve::Nothing,
+            (true, true, true) | (true, false, false) => Reserve::Half,
             _ => self.rules().reserve,
         }
     }

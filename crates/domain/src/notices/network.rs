@@ -22,6 +22,13 @@ impl NetworkHash {
         Self(number)
     }
 
+    /// The key under which this network's uses of the reserve are counted. Counting them separately keeps a flood
+    /// from one address from costing its neighbors their reserve.
+    #[must_use]
+    pub const fn reserve_key(self) -> Self {
+        Self(!self.0)
+    }
+
     pub const fn as_number(self) -> i64 {
         self.0
     }
@@ -63,6 +70,8 @@ impl DailySecret {
 pub struct NetworkShare {
     pub network: NetworkHash,
     pub times: u32,
+    /// How many of its urgent chats each day can use the whole reserve.
+    pub reserved: u32,
 }
 
 /// How much of their emergency allowance the customer's networks have used.
@@ -83,24 +92,27 @@ impl EmergencyShare {
         matches!(self, Self::Untouched)
     }
 
-    /// `raised` holds that day's emergencies. `per_hour` is the limit for one address; 0 means unlimited.
+    /// `raised` holds that day's emergencies and uses of the reserve. `per_hour` is the limit for one address; 0 means unlimited.
     pub fn after(
         raised: &[(NetworkHash, Timestamp)],
         shares: &[NetworkShare],
         per_hour: u32,
         now: Timestamp,
     ) -> Self {
-        let has_raised = |per_address: u32, within: Duration| {
-            shares.iter().any(|share| {
-                let own = raised
-                    .iter()
-                    .filter(|(network, at)| *network == share.network && now.since(*at) < within);
-                own.count() >= usize::try_from(per_address.saturating_mul(share.times)).unwrap_or(usize::MAX)
-            })
+        let has_reached = |key: NetworkHash, limit: u32, within: Duration| {
+            let own = raised.iter().filter(|(network, at)| *network == key && now.since(*at) < within);
+            own.count() >= usize::try_from(limit).unwrap_or(usize::MAX)
         };
-        if per_hour > 0 && has_raised(per_hour, HOUR) {
+        if per_hour > 0
+            && shares
+                .iter()
+                .any(|share| has_reached(share.network, per_hour.saturating_mul(share.times), HOUR))
+        {
             Self::UsedUp
-        } else if has_raised(1, Duration::MAX) {
+        } else if shares
+            .iter()
+            .any(|share| has_reached(share.network.reserve_key(), share.reserved, Duration::MAX))
+        {
             Self::Begun
         } else {
             Self::Untouched
@@ -116,13 +128,18 @@ mod tests {
 
     /// The share of a narrow and a wide network, each given as (emergencies in the last hour, earlier ones).
     fn share(narrow: (usize, usize), wide: (usize, usize)) -> EmergencyShare {
-        let networks = [(1, 1), (2, 4)]
-            .map(|(number, times)| NetworkShare { network: NetworkHash::from_number(number), times });
+        let networks = [(1, 1), (2, 4)].map(|(number, times)| NetworkShare {
+            network: NetworkHash::from_number(number),
+            times,
+            reserved: 1,
+        });
         let earlier = NOW.minus(HOUR);
         let raised = [(networks[0], narrow), (networks[1], wide)].map(|(share, (lately, before))| {
             [vec![(share.network, NOW); lately], vec![(share.network, earlier); before]].concat()
         });
-        EmergencyShare::after(&raised.concat(), &networks, 5, NOW)
+        let first =
+            Vec::from_iter((narrow != (0, 0)).then_some((networks[0].network.reserve_key(), earlier)));
+        EmergencyShare::after(&[raised.concat(), first].concat(), &networks, 5, NOW)
     }
 
     #[test]
@@ -133,7 +150,7 @@ mod tests {
         assert_eq!(share((5, 0), (5, 0)), EmergencyShare::UsedUp);
         assert_eq!(
             [19, 20].map(|wide| share((0, 0), (wide, 0))),
-            [EmergencyShare::Begun, EmergencyShare::UsedUp]
+            [EmergencyShare::Untouched, EmergencyShare::UsedUp]
         );
     }
 

@@ -22,8 +22,12 @@ fn secret(byte: u8) -> DailySecret {
 }
 
 pub fn emergency(db: &Db, network: i64) -> NewEmergency {
-    let share = |number, times| NetworkShare { network: NetworkHash::from_number(number), times };
-    let shares = vec![share(network, 1), share(-network, 4)];
+    let share = |number, times: u32| NetworkShare {
+        network: NetworkHash::from_number(number),
+        times,
+        reserved: times.min(2),
+    };
+    let shares = vec![share(network, 1), share(1_000 + network / 10, 4)];
     NewEmergency { message_id: MessageId::mint(&db.clock), shares, per_hour: 2, now: db.now() }
 }
 
@@ -43,7 +47,12 @@ async fn all_who_ask_get_the_same_secret_and_tomorrow_another(db: Db) {
 async fn a_network_uses_up_its_share_and_no_other(db: Db) {
     use EmergencyShare::{Begun, Untouched, UsedUp};
     assert_eq!([count(&db, 7).await, count(&db, 7).await, count(&db, 7).await], [Untouched, Begun, UsedUp]);
-    assert_eq!(count(&db, 8).await, Untouched);
+    assert_eq!(
+        [count(&db, 8).await, count(&db, 9).await],
+        [Untouched, Begun],
+        "two neighbors get the reserve"
+    );
+    assert_eq!(count(&db, 10).await, Untouched);
     db.advance_s(3_599);
     assert_eq!(count(&db, 7).await, UsedUp, "what was beyond it does not count");
     db.advance_s(1);
@@ -54,7 +63,7 @@ async fn what_was_not_new_is_taken_back(db: Db) {
     for _ in 0..5 {
         let repeated = emergency(&db, 7);
         assert_eq!(db.store.count_emergency(&repeated).await.unwrap(), EmergencyShare::Untouched);
-        assert_eq!(db.store.discount_emergency(repeated.message_id).await.unwrap(), 2);
+        assert_eq!(db.store.discount_emergency(repeated.message_id).await.unwrap(), 4);
     }
 }
 
@@ -71,6 +80,6 @@ async fn what_is_old_is_forgotten(db: Db) {
     db.store.daily_secret(db.in_s(60), secret(2)).await.unwrap();
     count(&db, 7).await;
     assert_eq!(db.store.forget_daily_secrets(db.now()).await.unwrap(), 1);
-    assert_eq!(db.store.forget_emergencies(db.now().minus(Duration::from_secs(30))).await.unwrap(), 2);
+    assert_eq!(db.store.forget_emergencies(db.now().minus(Duration::from_secs(30))).await.unwrap(), 4);
     assert_eq!(db.count("daily_secrets").await + db.count("emergencies").await, 3);
 }

@@ -168,3 +168,15 @@ fn an_escalation_to_a_new_recipient_can_use_its_chats_reserve() {
         assert_eq!(scene.dispatch().0.len(), texts, "{share:?}, {earlier_attempts}");
     }
 }
+
+#[test]
+fn a_networks_first_chat_marked_urgent_is_sent_after_ordinary_texts_run_out() {
+    use crate::notices::network::EmergencyShare::{Begun, Untouched};
+    for (emergency_share, texts) in [(Untouched, 1), (Begun, 0)] {
+        let mut scene = Scene::fresh(&[URGENT]);
+        scene.budget.day = scene.company.settings.day_at(NOW).number;
+        (scene.budget.segments, scene.company.settings.daily_cap_segments) = (90, 100);
+        scene.due[0].facts = NoticeFacts { is_only_marked: true, emergency_share, ..NoticeFacts::default() };
+        assert_eq!(scene.dispatch().0.len(), texts, "{emergency_share:?}");
+    }
+}

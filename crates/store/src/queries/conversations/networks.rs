@@ -45,36 +45,48 @@ pub(crate) async fn count_emergency(
         // Serialize callers, or concurrent ones would all see the share as unused.
         let _turn: Vec<Timestamp> =
             locked!(daily_secrets::table.select(daily_secrets::ends_at)).load(conn).await?;
-        let networks: Vec<i64> = shares.iter().map(|share| share.network.as_number()).collect();
+        let networks: Vec<_> = shares.iter().map(|share| share.network).collect();
+        let reserves: Vec<_> = shares.iter().map(|share| share.network.reserve_key()).collect();
         // This many recent rows are enough to tell whether any share is used up.
         let most = shares.iter().map(|share| share.times.saturating_mul((*per_hour).max(1))).max();
         let most =
             i64::from(most.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
-        let raised: Vec<(i64, Timestamp)> = emergencies::table
-            .filter(emergencies::network.eq_any(networks))
-            .order(emergencies::raised_at.desc())
-            .limit(most)
-            .select((emergencies::network, emergencies::raised_at))
-            .load(conn)
-            .await?;
-        let raised: Vec<(NetworkHash, Timestamp)> =
-            raised.into_iter().map(|(network, at)| (NetworkHash::from_number(network), at)).collect();
+        let raised = [latest(conn, &networks, most).await?, latest(conn, &reserves, most).await?].concat();
         let share = EmergencyShare::after(&raised, shares, *per_hour, *now);
-        if share != EmergencyShare::UsedUp {
-            for share in shares {
-                diesel::insert_into(emergencies::table)
-                    .values((
-                        emergencies::message_id.eq(*message_id),
-                        emergencies::network.eq(share.network.as_number()),
-                        emergencies::raised_at.eq(*now),
-                    ))
-                    .execute(conn)
-                    .await?;
-            }
+        let counted = match share {
+            EmergencyShare::Untouched => [networks, reserves].concat(),
+            EmergencyShare::Begun => networks,
+            EmergencyShare::UsedUp => Vec::new(),
+        };
+        for key in counted {
+            diesel::insert_into(emergencies::table)
+                .values((
+                    emergencies::message_id.eq(*message_id),
+                    emergencies::network.eq(key.as_number()),
+                    emergencies::raised_at.eq(*now),
+                ))
+                .execute(conn)
+                .await?;
         }
         Ok(share)
     })
     .await
+}
+
+async fn latest(
+    conn: &mut Conn,
+    keys: &[NetworkHash],
+    limit: i64,
+) -> QueryResult<Vec<(NetworkHash, Timestamp)>> {
+    let keys: Vec<i64> = keys.iter().map(|key| key.as_number()).collect();
+    let rows: Vec<(i64, Timestamp)> = emergencies::table
+        .filter(emergencies::network.eq_any(keys))
+        .order(emergencies::raised_at.desc())
+        .limit(limit)
+        .select((emergencies::network, emergencies::raised_at))
+        .load(conn)
+        .await?;
+    Ok(rows.into_iter().map(|(key, at)| (NetworkHash::from_number(key), at)).collect())
 }
 
 pub(crate) async fn discount_emergency(conn: &mut Conn, message_id: MessageId) -> QueryResult<usize> {
