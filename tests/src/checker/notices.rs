@@ -98,9 +98,11 @@ pub(super) fn texted(facts: &Facts) -> Vec<Violation> {
     let judged =
         facts.stored.deliveries.iter().filter(|delivery| !is_alert(delivery)).filter_map(|delivery| {
             let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
+            // A text that the carrier failed can be withdrawn before its retry.
+            let failed = usize::from(delivery.resend.as_deref() == Some("after_carrier_failure"));
             match delivery.state.as_str() {
                 _ if texts > 1 && delivery.resend.is_none() => Some(Violation::TextedTwice(id, texts)),
-                "suppressed" | "simulated" if texts > 0 => {
+                "suppressed" | "simulated" if texts > failed => {
                     Some(Violation::TextedInSilence(id, delivery.state.clone()))
                 }
                 "accepted" | "sent" | "delivered" | "undelivered" if texts == 0 => {

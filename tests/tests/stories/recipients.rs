@@ -9,6 +9,7 @@ stories! {
     a_number_that_a_trial_account_may_not_text_holds_nobody_up with with_manager(),
     stop_by_sms_is_obeyed_and_start_takes_it_back,
     start_resends_missed_chats_that_are_still_waiting,
+    failures_count_even_if_the_retry_is_not_needed with Setup::ordinary().with("DESKBELL__NOTIFIER__RETRY_DELAY_MAX_MS", "60000"),
     a_forged_stop_is_refused,
     an_unreachable_phone_keeps_getting_texts_and_recovers,
     health_and_doctor_name_what_twilio_refuses_for,
@@ -168,4 +169,18 @@ async fn start_resends_missed_chats_that_are_still_waiting(deskbell: &mut Deploy
     let texts: Vec<String> = deskbell.phone(OWNER).into_iter().map(|text| text.body).collect();
     let count = |part: &str| texts.iter().filter(|text| text.contains(part)).count();
     assert_eq!([" Ada: I smell gas", " Ben", " Cy", " Dee"].map(count), [1, 1, 1, 0], "{texts:?}");
+}
+
+async fn failures_count_even_if_the_retry_is_not_needed(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let outcome = Outcome { statuses: vec!["undelivered".into()], error_code: Some(30_005) };
+    deskbell.twilio.set_rule(OWNER, Some(RecipientRule { outcome: Some(outcome), callbacks: None }));
+    for _ in 0..4 {
+        let chat = deskbell.website.begin(Opening::saying("Hello")).await;
+        admin.delivery_because(&chat, "carrier_busy").await;
+        admin.post(&format!("/api/v1/conversations/{}/close", chat.id), &serde_json::json!({})).await;
+        deskbell.database().execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
+        admin.delivery_because(&chat, "answered").await;
+    }
+    assert_eq!(admin.recipients().await[0]["texts_fail"], true);
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use deskbell_domain::delivery::{
-    BESIDE_TEXTS, Delivery, DeliveryReason, DeliveryState, Effect, Transition, or_from_main_number,
+    BESIDE_TEXTS, Delivery, DeliveryReason, DeliveryState, Effect, Resend, Transition, or_from_main_number,
 };
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
@@ -135,6 +135,7 @@ impl Consequences {
             (_, Effect::TextsFail) => Fate::HeldUp,
             (_, Effect::DisableRecipient(reason)) => Fate::Failed(Some(reason)),
             (DeliveryState::Failed | DeliveryState::Undelivered, _) => Fate::Failed(None),
+            _ if transition.reason == Some(DeliveryReason::CarrierBusy) => Fate::Failed(None),
             _ => return,
         };
         if let Some(recipient) = delivery.recipient_id.filter(|_| delivery.is_text()) {
@@ -187,7 +188,8 @@ async fn note_fate(conn: &mut Conn, recipient: RecipientId, phone: &str, fate: F
             let disabled = reason.filter(|reason| {
                 reason.failures_needed() == 1 || all(&|(_, known)| known.as_deref() == Some(reason.as_str()))
             });
-            let texts_fail = all(&|(state, _)| matches!(state.as_str(), "undelivered" | "failed"));
+            let texts_fail =
+                all(&|(state, _)| matches!(state.as_str(), "undelivered" | "failed" | "suppressed"));
             if !texts_fail && disabled.is_none() {
                 return Ok(());
             }
@@ -208,10 +210,13 @@ async fn note_fate(conn: &mut Conn, recipient: RecipientId, phone: &str, fate: F
 /// How the last texts to a recipient's number ended, ignoring those never sent.
 async fn last_ends(conn: &mut Conn, recipient: RecipientId, phone: &str) -> QueryResult<Vec<Ended>> {
     let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
+    // It failed, and someone replied before the retry.
+    let was_not_retried =
+        deliveries::state.eq("suppressed").and(deliveries::resend.eq(Resend::AfterCarrierFailure.as_str()));
     deliveries::table
         .filter(deliveries::recipient_id.eq(recipient))
         .filter(deliveries::phone.eq(phone).and(deliveries::provider.ne_all(BESIDE_TEXTS)))
-        .filter(deliveries::state.eq_any(["sent", "delivered", "undelivered", "failed"]))
+        .filter(deliveries::state.eq_any(["sent", "delivered", "undelivered", "failed"]).or(was_not_retried))
         .filter(was_sent)
         .order(deliveries::id.desc())
         .limit(i64::try_from(TEXTS_FAIL_AFTER).unwrap_or(i64::MAX))
