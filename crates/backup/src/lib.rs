@@ -7,6 +7,7 @@ mod files;
 mod lock;
 mod nightly;
 mod restore;
+mod scrub;
 mod snapshot;
 
 pub use files::Gathered;

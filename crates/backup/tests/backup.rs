@@ -240,3 +240,21 @@ fn nightly_backups_share_their_files_and_forget_deleted_ones_in_time() {
     night(4);
     assert_eq!(names_in(nightly.folder()), ["deskbell-2027-01-03.sqlite", "deskbell-2027-01-04.sqlite"]);
 }
+
+#[test]
+fn stale_copies_of_rows_are_removed_once_after_a_deletion() {
+    let (site, mut connection) = Site::running();
+    let (lock, mut handled) = (site.database.lock().unwrap(), 0);
+    connection.batch_execute("CREATE TABLE audit (action, at)").unwrap();
+    for (action, remains) in [("user.update", true), ("customer.delete", false), ("user.update", true)] {
+        let stale_copy = "INSERT INTO notes VALUES ('from Marisol'); DELETE FROM notes WHERE note <> 'early'";
+        connection.batch_execute(&format!("{stale_copy}; INSERT INTO audit VALUES ('{action}', 1)")).unwrap();
+        handled = lock.scrub(handled).unwrap();
+        lock.checkpoint().unwrap();
+        assert_eq!(
+            String::from_utf8_lossy(&fs::read(site.database.path()).unwrap()).contains("Marisol"),
+            remains,
+            "{action}"
+        );
+    }
+}

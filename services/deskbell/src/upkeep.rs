@@ -20,7 +20,13 @@ pub(crate) async fn run(store: &OwnStore, stop: &CancellationToken) {
 }
 
 async fn checkpoints(store: &OwnStore) {
+    let mut scrubbed = 0;
     while let Some(lock) = store.lock.as_ref().map(Arc::clone) {
+        let scrubbing = Arc::clone(&lock);
+        // If the database can't be read, the checkpoint reports it.
+        if let Ok(Ok(latest)) = spawn_blocking(move || scrubbing.scrub(scrubbed)).await {
+            scrubbed = latest;
+        }
         if let Ok(Err(error)) = spawn_blocking(move || lock.checkpoint()).await {
             tracing::warn!(
                 error = format!("{error:#}"),
