@@ -1,11 +1,14 @@
 //! `deskbell import` beside a running server.
 
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use deskbell_domain::{Clock as _, SystemClock};
-use deskbell_e2e::{Deployment, Mode, Opening, SOON, Setup, eventually};
+use deskbell_e2e::{Deployment, Mode, OWNER, Opening, SOON, Setup, eventually};
 use serde_json::json;
 use uuid::Uuid;
+
+use crate::opt_outs::{BORIS, boris_texts};
 
 const MESSAGES: u64 = 6_000;
 const IMPORTED: &str = "messages WHERE body = 'Imported'";
@@ -40,5 +43,32 @@ async fn an_import_yields_to_customers_stops_on_sigterm_and_resumes() {
     assert!(text.matches("unknown field").count() == 1 && text.contains("mood"), "{text}");
     assert!(deskbell.run(&arguments).unwrap().contains("- Webhooks"));
     assert_eq!(database.count(IMPORTED).await, MESSAGES);
+    deskbell.stop();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_text_into_an_imported_urgent_chat_resumes_its_escalation() {
+    let mut deskbell =
+        Deployment::start(Mode::Embedded, Setup::ordinary().without("OWNER_PHONE_NUMBER")).await;
+    let at = SystemClock.now().minus(Duration::from_mins(4));
+    let lines = [
+        json!({ "type": "deskbell", "format": 1 }),
+        json!({
+            "type": "recipient", "id": Uuid::new_v4(), "name": "Owner", "phone": OWNER, "role": "owner", "email_when": "never",
+            "position": 0, "text_after_s": 0, "verified_at": at, "disabled_reason": "bad_number",
+        }),
+        json!({
+            "type": "chat", "id": Uuid::new_v4(), "status": "waiting", "customer_name": "Boris", "urgent_since": at,
+            "contact": { "phone": BORIS, "texted_at": at, "confirmed_at": at },
+            "messages": [{ "at": at, "author": "visitor", "text": "Gas leak", "by_text": true }],
+        }),
+        json!({ "type": "end", "lines": 4 }),
+    ];
+    std::fs::write(deskbell.folder().join("chats.jsonl"), lines.map(|line| line.to_string()).join("\n"))
+        .unwrap();
+    deskbell.run(&["import", "--settings", "chats.jsonl"]).unwrap();
+    boris_texts(&deskbell, "Please hurry").await;
+    let text = deskbell.first_text(OWNER).await.body;
+    assert!(text.contains("URGENT") && text.contains("Boris: Gas leak / Please hurry"), "{text}");
     deskbell.stop();
 }

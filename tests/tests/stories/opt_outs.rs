@@ -7,13 +7,13 @@ use serde_json::json;
 
 use crate::reaching::with_terms;
 
-const BORIS: &str = "+14155550101";
+pub const BORIS: &str = "+14155550101";
 
 stories! {
     an_opt_out_in_plain_words_is_honored_and_staff_are_notified,
 }
 
-async fn boris_texts(deskbell: &Deployment, words: &str) {
+pub async fn boris_texts(deskbell: &Deployment, words: &str) {
     let text = NewInbound {
         from: BORIS.into(),
         to: Some(SENDER.into()),

@@ -36,6 +36,11 @@ pub(super) async fn execute(
     say(if command.dry_run { "The file is whole. Nothing was changed." } else { "Imported." })?;
     say(format_args!("New chats: {chats}. Here already: {passed_over}. New users: {users}."))?;
     say(format_args!("Opt-outs and blocked numbers in the file: {opt_outs}."))?;
+    if opt_outs == 0 {
+        say(
+            "Exports from older releases don't include those. If any customer has opted out, upgrade the old server and export again.",
+        )?;
+    }
     if command.settings {
         say(format_args!("New recipients: {recipients}. Changed parts of the settings: {sections}."))?;
         if passed_over > 0 {

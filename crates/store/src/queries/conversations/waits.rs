@@ -9,6 +9,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::connections::extras;
 use super::notices::due;
 use super::{Conn, auto_answers, events};
 use crate::model::conversation::{
@@ -166,7 +167,13 @@ pub(crate) async fn look_at_added(
             let added =
                 AddedMessages { waiting, told_seq, told_unread, is_reminder_due: reminder_at.is_some() };
             let (event, look) = plan(&added);
-            let reminder_at = [reminder_at, look.remind_at].into_iter().flatten().min();
+            // An imported chat has no reminders until its customer writes here.
+            let resumes = told_seq == 0
+                && event.is_none()
+                && look.again_at.is_none()
+                && extras::of_one(conn, id).await?.imported_at.is_some();
+            let reminder_at =
+                [reminder_at, look.remind_at, resumes.then_some(now)].into_iter().flatten().min();
             diesel::update(conversations::table.filter(conversations::id.eq(id)))
                 .set((
                     conversations::added_due_at.eq(look.again_at),

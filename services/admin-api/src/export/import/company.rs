@@ -135,8 +135,9 @@ impl<'a> People<'a> {
             quiet_hours: line.quiet_hours,
             position: line.position,
             verified_at: line.verified_at,
-            disabled_reason: line.disabled_reason,
-            texts_fail: false,
+            // Earlier releases also disabled phones that were merely off. A bad number is soon disabled again.
+            disabled_reason: line.disabled_reason.filter(|reason| *reason == DisabledReason::OptedOut),
+            texts_fail: line.disabled_reason == Some(DisabledReason::BadNumber),
             has_device: false,
             text_after_s: line.text_after_s.into(),
             absences: Vec::new(),
