@@ -217,7 +217,7 @@ async fn backups_and_the_move_take_files_along() {
     let target = shared::database();
     let said = deskbell.run(&["move", "--to", target.url()]).unwrap();
     deskbell.use_database(target.url());
-    assert!(deskbell.run(&["doctor"]).unwrap().contains("no place for photos"));
+    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("no file store is set"));
     deskbell.set(
         "DESKBELL__FILES__STORE",
         said.split_once("DESKBELL__FILES__STORE=").unwrap().1.lines().next().unwrap(),
