@@ -40,6 +40,15 @@ async fn an_opt_out_in_plain_words_is_honored_and_staff_are_notified(deskbell: &
     let text = deskbell.first_text(OWNER).await.body;
     assert!(text.contains("(Opted out of texts) Don't text me"), "{text}");
     assert_boris_is_not_texted(deskbell).await;
+
+    // The notification about the undelivered reply normally waits 15 minutes.
+    let database = deskbell.database();
+    eventually("it's planned", SOON, async || {
+        (database.count("deliveries WHERE kind = 'customer_unreached'").await > 0).then_some(())
+    })
+    .await;
+    database.execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
+    assert!(deskbell.texts(OWNER, 3).await.iter().any(|text| text.body.contains("has not reached")));
 }
 
 #[tokio::test(flavor = "multi_thread")]
