@@ -22,6 +22,8 @@ pub async fn run_services(
     clock: Arc<dyn Clock>,
     shutdown: CancellationToken,
 ) -> anyhow::Result<()> {
+    // This takes the write lock, so it goes before the services and their first writes.
+    let scrubbed = upkeep::checkpoint(&store, 0).await;
     let bus = open_bus(settings, "deskbell", Role::Consumer)?;
     // admin-api goes first: it seeds an empty database with the settings that the others read.
     let admin = deskbell_admin_api::Application::build(
@@ -59,7 +61,7 @@ pub async fn run_services(
         settings.public.admin_url,
     );
     let (result, ()) =
-        tokio::join!(run_all(chat, admin, notifier, &shutdown), upkeep::run(&store, &shutdown));
+        tokio::join!(run_all(chat, admin, notifier, &shutdown), upkeep::run(&store, scrubbed, &shutdown));
     bus.close().await;
     // Releases the lock file; only now may another process use the database.
     drop(store);

@@ -15,26 +15,32 @@ use crate::OwnStore;
 const INTERVAL: Duration = Duration::from_secs(15);
 const AFTER_FAILED_BACKUP: Duration = Duration::from_secs(15 * 60);
 
-pub(crate) async fn run(store: &OwnStore, stop: &CancellationToken) {
-    stop.run_until_cancelled(async { tokio::join!(checkpoints(store), backups(store)) }).await;
+/// `scrubbed` comes from the first [`checkpoint`].
+pub(crate) async fn run(store: &OwnStore, mut scrubbed: i64, stop: &CancellationToken) {
+    let checkpoints = async {
+        while store.lock.is_some() {
+            sleep(INTERVAL).await;
+            scrubbed = checkpoint(store, scrubbed).await;
+        }
+    };
+    stop.run_until_cancelled(async { tokio::join!(checkpoints, backups(store)) }).await;
 }
 
-async fn checkpoints(store: &OwnStore) {
-    let mut scrubbed = 0;
-    while let Some(lock) = store.lock.as_ref().map(Arc::clone) {
-        let scrubbing = Arc::clone(&lock);
+/// Scrubs deleted chats and empties the log. Takes and returns the latest deletion that was scrubbed.
+pub(crate) async fn checkpoint(store: &OwnStore, scrubbed: i64) -> i64 {
+    let Some(lock) = store.lock.as_ref().map(Arc::clone) else { return scrubbed };
+    let work = move || {
         // If the database can't be read, the checkpoint reports it.
-        if let Ok(Ok(latest)) = spawn_blocking(move || scrubbing.scrub(scrubbed)).await {
-            scrubbed = latest;
-        }
-        if let Ok(Err(error)) = spawn_blocking(move || lock.checkpoint()).await {
+        let latest = lock.scrub(scrubbed).unwrap_or(scrubbed);
+        if let Err(error) = lock.checkpoint() {
             tracing::warn!(
                 error = format!("{error:#}"),
                 "the database's log was not moved into its file, trying again"
             );
         }
-        sleep(INTERVAL).await;
-    }
+        latest
+    };
+    spawn_blocking(work).await.unwrap_or(scrubbed)
 }
 
 async fn backups(store: &OwnStore) {
