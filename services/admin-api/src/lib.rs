@@ -28,6 +28,7 @@ mod view;
 
 pub use access::Access;
 pub use application::Application;
+pub use background::sms_answers::settle_sms_reply;
 pub use bootstrap::{create_admin, generated_password};
 pub use export::coverage::LEFT_OUT;
 pub use export::import::{ImportOptions, Imported, import};

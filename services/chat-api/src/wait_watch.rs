@@ -89,7 +89,7 @@ pub fn look_at(
 }
 
 /// Like `look_at`, for messages added since the last notice.
-fn look_at_added(
+pub fn look_at_added(
     AddedMessages { waiting, told_unread, is_reminder_due, .. }: &AddedMessages,
     settings: &NotificationSettings,
     clock: &dyn Clock,

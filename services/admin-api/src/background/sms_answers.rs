@@ -5,18 +5,19 @@ mod receipt;
 
 use std::sync::Arc;
 
-use deskbell_domain::EventId;
 use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::conversations::Author;
+use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, EventId, Timestamp};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::polling::poll;
-use deskbell_store::StoreResult;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer};
+use deskbell_store::{Store, StoreResult};
 use serde_json::json;
 
 use crate::audit::Actor;
@@ -67,17 +68,23 @@ async fn tell_of_missed_picture(state: &AppState) -> StoreResult<()> {
     state.store.settle_missed_mms(id, seq).await.map(drop)
 }
 
+/// Acts on a staff text and writes its receipt, in one transaction. `None` if another process already has.
+pub async fn settle_sms_reply(
+    store: &Store,
+    clock: &dyn Clock,
+    default_country: Country,
+    lease_until: Timestamp,
+    sid: &str,
+) -> StoreResult<Option<(SmsAnswer, Option<OutboxEvent>)>> {
+    let names = Names::look_up(store).await?;
+    let local = store.settings().await?.settings.clock(default_country, clock.now());
+    let describe = &|answer: &SmsAnswer| describe(clock, &names, &local, answer);
+    store.settle_sms_answer(sid, &SettleAnswer { clock, default_country, lease_until, describe }).await
+}
+
 async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
-    let names = Names::look_up(&state.store).await?;
-    let settings = state.store.settings().await?.settings;
-    let clock = settings.clock(state.site.default_country, state.now());
-    let how = SettleAnswer {
-        clock: &*state.clock,
-        default_country: state.site.default_country,
-        lease_until: state.lease_until(),
-        describe: &|answer| describe(state, &names, &clock, answer),
-    };
-    let settled = state.store.settle_sms_answer(sid, &how).await?;
+    let country = state.site.default_country;
+    let settled = settle_sms_reply(&state.store, &*state.clock, country, state.lease_until(), sid).await?;
     let Some((answer, event)) = settled else { return Ok(()) };
     if let Some(event) = event {
         state.publish(event);
@@ -98,16 +105,16 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
 }
 
 fn describe(
-    state: &AppState,
+    clock: &dyn Clock,
     names: &Names,
-    clock: &CompanyClock,
+    local: &CompanyClock,
     answer: &SmsAnswer,
 ) -> (Option<OutboxEvent>, Option<AuditEntry>) {
-    let receipt = receipt::of(answer, names, clock);
+    let receipt = receipt::of(answer, names, local);
     let event = receipt.map(|(chat, receipt)| {
         events::answer_receipt(
-            &*state.clock,
-            EventId::mint(&*state.clock),
+            clock,
+            EventId::mint(clock),
             answer.sender.id,
             chat.map(|chat| chat.id),
             receipt,
@@ -119,13 +126,7 @@ fn describe(
             let name = &answer.sender.name;
             let actor = if answer.is_key { Actor::called(name) } else { Actor::sms_sender(name) };
             let change = ConversationChange::ClaimByLink(answer.sender.id);
-            Some(audit::conversation_entry(
-                &*state.clock,
-                &actor,
-                customer.conversation.id,
-                change,
-                json!({}),
-            ))
+            Some(audit::conversation_entry(clock, &actor, customer.conversation.id, change, json!({})))
         }
         _ => None,
     };
