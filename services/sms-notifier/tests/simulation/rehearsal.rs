@@ -196,7 +196,7 @@ async fn happened(
     all.lock().unwrap().clone()
 }
 
-async fn send_what_is_due(engine: &Engine) {
+pub async fn send_what_is_due(engine: &Engine) {
     let mut ended = Vec::new();
     for attempt in engine.claim(100, false).await.unwrap().attempts {
         ended.push(engine.send(&attempt).await.unwrap());

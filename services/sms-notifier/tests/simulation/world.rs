@@ -1,6 +1,6 @@
 //! One seed's simulated world: its recipients, events and their order.
 
-mod apps;
+pub mod apps;
 mod company;
 pub mod setup;
 mod turns;

@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use deskbell_domain::people::device::Device;
 use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::people::token::SessionToken;
+use deskbell_domain::people::token::{SessionToken, TokenHash};
 use deskbell_domain::people::user::UserRole;
-use deskbell_domain::{Clock as _, DeviceId, UserId};
+use deskbell_domain::{Clock as _, DeviceId, ManualClock, UserId};
+use deskbell_store::Store;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::Assignee;
 use deskbell_store::model::user::{Session, User};
@@ -17,7 +18,10 @@ impl World {
     pub(super) async fn install_apps(&mut self) {
         self.engine.ensure_push_key().await.unwrap();
         for place in 0..self.recipients.len() {
-            let user = self.user_with_device().await;
+            let token = SessionToken::generate(&mut *self.rng.lock().unwrap()).hash();
+            let user =
+                user_with_device(&self.store, &self.clock, token, &self.recipients[place].id.to_string())
+                    .await;
             let (clock, text_after_s) =
                 (&*self.clock, [0, 30, 60, 300][usize::try_from(self.draw(4)).unwrap()]);
             // Twice, because a new link resets the choice.
@@ -32,32 +36,6 @@ impl World {
         self.recipients = self.store.recipients().await.unwrap();
     }
 
-    async fn user_with_device(&self) -> UserId {
-        let (clock, now) = (&*self.clock, self.clock.now());
-        let (id, entry) = (UserId::mint(clock), || AuditEntry::new(clock, "owner", "user.add"));
-        let (email, name, role) = (format!("{id}@acme.example"), "Sam".to_owned(), UserRole::Agent);
-        let user =
-            User { id, email, name, role, password_hash: String::new(), created_at: now, disabled_at: None };
-        self.store.add_user(&user, &entry()).await.unwrap();
-        let token = SessionToken::generate(&mut *self.rng.lock().unwrap()).hash();
-        let expires_at = now.plus(Duration::from_secs(14 * 86_400));
-        let session = Session { user_id: id, created_at: now, expires_at, confirmed_at: None };
-        self.store.add_session(token, &session, &entry()).await.unwrap();
-        let device = Device {
-            id: DeviceId::mint(clock),
-            session: token.as_bytes().to_vec(),
-            endpoint: id.to_string(),
-            p256dh: Vec::new(),
-            auth: Vec::new(),
-            name: "iPhone".to_owned(),
-            created_at: now,
-            shown_at: None,
-            failing_since: None,
-        };
-        self.store.save_device(id, &device, &entry()).await.unwrap();
-        id
-    }
-
     pub(super) async fn look_at_a_chat(&mut self) {
         let any = |count: usize| usize::try_from(self.draw(1_000)).unwrap() % count.max(1);
         let Some(chat) = self.started.get(any(self.started.len())).map(|chat| chat.conversation_id) else {
@@ -67,4 +45,34 @@ impl World {
         self.store.note_looked(chat, Assignee::Recipient(person), 1, self.clock.now()).await.unwrap();
         self.looks.push((chat, person, self.clock.now()));
     }
+}
+
+pub async fn user_with_device(
+    store: &Store,
+    clock: &ManualClock,
+    token: TokenHash,
+    endpoint: &str,
+) -> UserId {
+    let now = clock.now();
+    let (id, entry) = (UserId::mint(clock), || AuditEntry::new(clock, "owner", "user.add"));
+    let (email, name, role) = (format!("{id}@acme.example"), "Sam".to_owned(), UserRole::Agent);
+    let user =
+        User { id, email, name, role, password_hash: String::new(), created_at: now, disabled_at: None };
+    store.add_user(&user, &entry()).await.unwrap();
+    let expires_at = now.plus(Duration::from_secs(14 * 86_400));
+    let session = Session { user_id: id, created_at: now, expires_at, confirmed_at: None };
+    store.add_session(token, &session, &entry()).await.unwrap();
+    let device = Device {
+        id: DeviceId::mint(clock),
+        session: token.as_bytes().to_vec(),
+        endpoint: endpoint.to_owned(),
+        p256dh: Vec::new(),
+        auth: Vec::new(),
+        name: "iPhone".to_owned(),
+        created_at: now,
+        shown_at: None,
+        failing_since: None,
+    };
+    store.save_device(id, &device, &entry()).await.unwrap();
+    id
 }

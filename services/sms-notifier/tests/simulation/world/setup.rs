@@ -40,27 +40,32 @@ pub async fn replace_recipients(store: &Store, clock: &ManualClock, rng: &Mutex<
     let count = rng.lock().unwrap().random_range(1..4);
     let mut recipients = Vec::new();
     for number in 0..count {
-        let recipient = Recipient {
-            id: RecipientId::mint(clock),
-            name: format!("Person {number}"),
-            phone: PhoneNumber::from_e164_stored(&format!("+1415555267{number}")).unwrap(),
-            role: if number == 0 { RecipientRole::Owner } else { RecipientRole::Manager },
-            types: None,
-            quiet_hours: None,
-            position: number,
-            verified_at: Some(clock.now()),
-            disabled_reason: None,
-            email: Some(format!("person{number}@acme.example")),
-            email_when: [MailWhen::IfTextFails, MailWhen::AtOnce, MailWhen::Never][recipients.len()],
-            texts_fail: false,
-            has_device: false,
-            text_after_s: 0,
-            absences: Vec::new(),
-            user_id: None,
-            created_at: clock.now(),
-        };
+        let recipient = recipient(clock, number);
         store.add_recipient(&recipient, &AuditEntry::new(clock, "owner", "recipient.add")).await.unwrap();
         recipients.push(recipient);
     }
     recipients
+}
+
+pub fn recipient(clock: &ManualClock, number: i32) -> Recipient {
+    Recipient {
+        id: RecipientId::mint(clock),
+        name: format!("Person {number}"),
+        phone: PhoneNumber::from_e164_stored(&format!("+1415555267{number}")).unwrap(),
+        role: if number == 0 { RecipientRole::Owner } else { RecipientRole::Manager },
+        types: None,
+        quiet_hours: None,
+        position: number,
+        verified_at: Some(clock.now()),
+        disabled_reason: None,
+        email: Some(format!("person{number}@acme.example")),
+        email_when: [MailWhen::IfTextFails, MailWhen::AtOnce, MailWhen::Never]
+            [usize::try_from(number).unwrap()],
+        texts_fail: false,
+        has_device: false,
+        text_after_s: 0,
+        absences: Vec::new(),
+        user_id: None,
+        created_at: clock.now(),
+    }
 }
