@@ -18,6 +18,7 @@ mod choices;
 mod label;
 mod meaning;
 mod names;
+mod reactions;
 
 use crate::ids::ConversationId;
 use crate::time::Timestamp;

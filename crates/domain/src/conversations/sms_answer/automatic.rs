@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::reactions::{self, QUOTES, Reaction};
 use crate::notices::first_message::urgency_of;
 use crate::settings::NotificationSettings;
 
@@ -11,12 +12,6 @@ use crate::text::simplify::simplify;
 
 /// Characters of the company's name that identify a quote of one of our texts.
 const TELLING_CHARS: usize = 12;
-/// Prefixes that English-language phones put before a text that someone reacts to.
-const REACTIONS: [&str; 7] =
-    ["Liked ", "Loved ", "Disliked ", "Laughed at ", "Emphasized ", "Emphasised ", "Questioned "];
-const OBJECTIONS: [&str; 4] = ["Disliked ", "Questioned ", "👎", "Reacted 👎"];
-
-const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '‘', '’', '\''];
 /// iPhone auto-replies for Driving Focus and Do Not Disturb; no person writes these.
 const CERTAIN: [&str; 3] = [
     "with Driving Focus turned on",
@@ -56,16 +51,18 @@ const AT_ONCE: Duration = Duration::from_secs(20);
 /// Whether a customer's phone generated this reply; `after` is the time since our text. False when in doubt: a
 /// needless notice costs less than a missed one. A negative reaction needs an answer, so it is false too.
 pub fn is_automatic(words: &str, settings: &NotificationSettings, after: Duration) -> bool {
-    if is_reaction(words, &settings.business_name) {
+    if let Some(reaction) = reactions::parse(words) {
+        return reaction == Reaction::Neutral;
+    }
+    if quotes_our_text(words, &settings.business_name) {
         let own = around_quotation(words);
         // Phones quote our whole text or mark the cut; people quote only the part they mean.
-        let is_whole = ["/c/", "STOP", "…", "..."].iter().any(|end| words.contains(end))
-            || REACTIONS.iter().any(|reaction| words.starts_with(reaction));
+        let is_whole = ["/c/", "STOP", "…", "..."].iter().any(|end| words.contains(end));
         return is_whole
             && urgency_of(&own, false, settings).is_none()
             && !own.trim_end_matches('.').contains(['.', ',', '!', ':', '?', '؟'])
             && own.split_whitespace().count() <= REACTION_WORDS_MAX
-            && !OBJECTIONS.iter().any(|objection| words.starts_with(objection));
+            && !own.contains('👎');
     }
     is_certain(words) || (after <= AT_ONCE && says(words, LIKELY) && says_no_more(words))
 }
@@ -84,7 +81,7 @@ fn around_quotation(words: &str) -> String {
 }
 
 pub(super) fn is_nothing(words: &str, company: &str) -> bool {
-    is_certain(words) || is_reaction(words, company)
+    is_certain(words) || reactions::parse(words).is_some() || quotes_our_text(words, company)
 }
 
 fn is_certain(words: &str) -> bool {
@@ -103,11 +100,7 @@ fn says(words: &str, phrases: &[&str]) -> bool {
 
 /// In every language, a reaction contains one of our texts in quotation marks. Our texts begin with the
 /// company's name and a colon; without a name they at least contain a link.
-fn is_reaction(words: &str, company: &str) -> bool {
-    let mut quoted = REACTIONS.iter().filter_map(|reaction| words.strip_prefix(reaction));
-    if quoted.any(|quoted| quoted.starts_with(QUOTES) && quoted.ends_with(QUOTES)) {
-        return true;
-    }
+fn quotes_our_text(words: &str, company: &str) -> bool {
     let companies = as_sent(company).map(|name| name.chars().take(TELLING_CHARS).collect::<String>());
     let telling = if companies[0].is_empty() { "://" } else { ": " };
     // Single-segment texts omit a company name that cannot be transliterated.
