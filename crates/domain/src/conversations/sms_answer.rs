@@ -1,6 +1,6 @@
 //! Decides which customer, if any, a recipient's SMS reply is for.
 //!
-//! A reply goes straight to a customer only if it is unambiguous: exactly one customer announced to the phone in
+//! A reply goes straight to a customer only if [`Context`] allows it, no other customer announced to the phone in
 //! the last two hours is still waiting, and no other was announced or answered in the last 15 minutes. Otherwise
 //! it is held for two hours and one text asks who it is for. A number or name routes the held replies, not later
 //! ones; `0` or "no" drops them, and a lone `0` is never forwarded. Further replies are held too, unless they only
@@ -15,6 +15,7 @@
 
 mod automatic;
 mod choices;
+mod context;
 mod label;
 mod meaning;
 mod names;
@@ -24,6 +25,7 @@ use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
 pub use automatic::is_automatic;
+pub use context::{Activity, ActivityKind, Context};
 pub use label::{label, quoted, same_beginning};
 pub use meaning::Phone;
 
@@ -76,7 +78,7 @@ pub enum Thread {
     Own,
     /// Under another number and partly here: a candidate alongside the shared ones, never instead of them.
     Both,
-    /// Under another number: it can only be addressed by name.
+    /// Under another number, or on another channel: it can only be addressed by name.
     Elsewhere,
 }
 

@@ -2,6 +2,7 @@
 
 use super::*;
 
+mod activity;
 pub(crate) mod budgets;
 pub(crate) mod calls;
 pub(crate) mod chat_numbers;
@@ -9,6 +10,7 @@ pub(crate) mod claim;
 pub(crate) mod deliveries;
 pub(crate) mod dispatch_rows;
 pub(crate) mod due;
+mod forwarding;
 pub(crate) mod inbound_sms;
 pub(crate) mod known_chats;
 pub(crate) mod mail;

@@ -46,6 +46,7 @@ async fn text(db: &Db, to: &Recipient, chat: &StartConversation, kind: NoticeKin
     let notice = delivery(db, EventId::mint(&db.clock), to, kind);
     planned(db, vec![NewDelivery { conversation_id: Some(chat.conversation_id), ..notice }]).await;
     assert_eq!(claimed(db).await.len(), 1);
+    db.execute("UPDATE deliveries SET state = 'sent', next_at = NULL WHERE state = 'sending'").await;
     // An immediate reply would be treated as an auto-reply.
     db.advance_s(60);
 }

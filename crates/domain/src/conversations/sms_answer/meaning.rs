@@ -1,9 +1,11 @@
 //! Works out which customer a reply can be meant for.
 
+mod number;
+
 use std::cmp::Reverse;
 use std::time::Duration;
 
-use super::{Choice, KnownChat, Meaning, Question, Said, Thread, automatic, choices, names};
+use super::{Choice, Context, KnownChat, Meaning, Question, Said, Thread, automatic, choices, names};
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -28,6 +30,8 @@ pub struct Phone<'a> {
     pub known: &'a [KnownChat],
     /// Its conversations in any SMS thread, whether or not they can be answered from this one.
     pub others: &'a [KnownChat],
+    /// `None` for a text to a chat's own number.
+    pub context: Option<&'a Context>,
     /// The latest question that it was asked.
     pub choice: Option<&'a Choice>,
     /// Earlier replies that are held until a customer is chosen.
@@ -67,7 +71,9 @@ impl Phone<'_> {
                     && !self.is_for_another(words, *id)
                     && !(is_doubtful && self.waiting.iter().any(|other| !self.is_doubtful(other)))
             }
-            Meaning::Ask(Question { words: Some(_), wants_number_alone: false, .. }) => age < JUST_NOW,
+            Meaning::Ask(Question { words: Some(_), wants_number_alone: false, .. }) => {
+                age < JUST_NOW && !self.has_other_topic()
+            }
             Meaning::Ask(_) => age < IN_MIND,
             Meaning::For { .. } | Meaning::NoChat | Meaning::Refused | Meaning::Take(_) => false,
         }
@@ -76,50 +82,6 @@ impl Phone<'_> {
     /// Whether the words may be automatic, or are a question to a colleague.
     fn is_doubtful(&self, words: &str) -> bool {
         automatic::is_likely(words) || self.colleagues.iter().any(|name| names::is_asked(words, name))
-    }
-
-    /// `None` if the number cannot be a choice and so is an answer.
-    fn chosen_by<'w>(&self, number: usize) -> Option<Meaning<'w>> {
-        let asked = self.choice().filter(|choice| !choice.offered.is_empty());
-        let is_open = asked.is_some_and(|asked| asked.chosen.is_none());
-        let emergency =
-            self.in_conversation().filter(|chat| chat.is_new_emergency && number == 1 && !is_open);
-        if let Some(chat) = emergency {
-            return Some(Meaning::Take(chat.id));
-        }
-        let is_talking = self.in_conversation().is_some_and(|chat| chat.is_own)
-            || self
-                .known
-                .iter()
-                .any(|chat| chat.thread == Thread::Own && chat.is_own && chat.answered_at.is_some());
-        if !is_open && (is_talking || self.was_told_of_nobody()) {
-            return None;
-        }
-        let Some(asked) = asked.filter(|asked| self.now.since(asked.at) < IN_MIND) else {
-            return (number == 1 || is_open).then(|| self.take());
-        };
-        let known: Vec<_> = asked.offered.iter().copied().filter(|id| self.chat(*id).is_some()).collect();
-        // Once the question is settled, a number could also be a reply to a later notice.
-        let fits = |id: &ConversationId| {
-            if is_open { asked.offered.contains(id) } else { asked.offered.get(number - 1) == Some(id) }
-        };
-        let is_told_of_others = self.here().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
-        Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
-            Some(chosen) if is_told_of_others && is_open => self.ask(&[*chosen], None),
-            _ if is_told_of_others => self.ask(&[], None),
-            Some(chosen) => Meaning::Chosen(*chosen),
-            // A reply meant for a customer who is gone must not go to another one.
-            None if known.is_empty() => Meaning::NoChat,
-            None => self.ask(&known, None),
-        })
-    }
-
-    fn take<'w>(&self) -> Meaning<'w> {
-        match &self.meant()[..] {
-            [] => Meaning::NoChat,
-            [one] => Meaning::Take(one.id),
-            _ => self.ask(&[], None),
-        }
     }
 
     /// Handles a reply that starts with a customer's name and a colon, or is only a name.
@@ -207,13 +169,15 @@ impl Phone<'_> {
                 one.answered_at.is_none() && !self.has_just_chosen(one.id) && self.is_too_fast(words)
             });
         let named: Vec<_> = self.named_in(words);
+        let has_no_candidate = meant.is_empty() && self.topics().next().is_none();
         match one {
             // "Yes" is also the keyword for opting back in to texts.
             _ if meant.is_empty() && words.eq_ignore_ascii_case("yes") => Meaning::Nothing,
-            _ if meant.is_empty() && self.was_told_of_nobody() => Meaning::Nothing,
-            _ if meant.is_empty() => Meaning::NoChat,
+            _ if has_no_candidate && self.was_told_of_nobody() => Meaning::Nothing,
+            _ if has_no_candidate => Meaning::NoChat,
             Some(one)
-                if !one.is_over
+                if self.context.is_none_or(|context| context.allows_forwarding_to(one.id))
+                    && !one.is_over
                     && !is_automatic
                     && named.iter().all(|id| *id == one.id)
                     && !self.names_another(words, one) =>
@@ -228,6 +192,8 @@ impl Phone<'_> {
                 match asked {
                     None => Meaning::Ask(question),
                     Some(asked) if is_automatic || self.now.since(asked.at) < UNREAD => Meaning::Wait(words),
+                    // The held text was probably about the other topic, so this one replaces it.
+                    Some(_) if self.has_other_topic() => Meaning::Ask(question),
                     Some(_) => {
                         let has_name =
                             !named.is_empty() || self.colleagues.iter().any(|name| names::is_in(words, name));
@@ -270,7 +236,8 @@ impl Phone<'_> {
         let before = before.map(|choice| choice.offered.clone()).unwrap_or_default();
         let meant: Vec<_> = self.meant().iter().map(|chat| chat.id).collect();
         let mut shown: Vec<_> = self.latest_first().iter().map(|chat| chat.id).collect();
-        shown.retain(|id| first.contains(id) || meant.contains(id));
+        shown
+            .retain(|id| first.contains(id) || meant.contains(id) || self.topics().any(|topic| topic == *id));
         shown.sort_by_key(|id| (!first.contains(id), before.iter().position(|known| known == id)));
         shown.truncate(CHOICES_MAX);
         let offered = choices::give(before, &shown);
@@ -290,6 +257,19 @@ impl Phone<'_> {
             }
         }
         meant
+    }
+
+    /// The known chats in the [`Context`].
+    fn topics(&self) -> impl Iterator<Item = ConversationId> {
+        self.context
+            .into_iter()
+            .flat_map(|context| &context.chats)
+            .copied()
+            .filter(|id| self.chat(*id).is_some())
+    }
+
+    fn has_other_topic(&self) -> bool {
+        self.context.is_some_and(|context| context.has_other_topic)
     }
 
     fn here(&self) -> impl Iterator<Item = &KnownChat> {

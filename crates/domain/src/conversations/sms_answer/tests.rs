@@ -87,6 +87,7 @@ impl Road {
         let (known, choice) = (&self.known[..], self.choice.as_ref());
         Phone {
             others: &[],
+            context: None,
             known,
             choice,
             waiting: &self.waiting,

@@ -3,10 +3,11 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_domain::conversations::sms_answer::{KnownChat, Thread};
+use deskbell_domain::conversations::sms_answer::{Activity, ActivityKind, KnownChat, Thread};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::MAIL;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -17,7 +18,7 @@ use super::people::recipients;
 use super::{Conn, chat_numbers};
 use crate::model::conversation::Assignee;
 use crate::model::sms_answer::TextedCustomer;
-use crate::schema::{attempts, deliveries, link_chats, links, messages};
+use crate::schema::{attempts, conversations, deliveries, link_chats, links, messages};
 use crate::sql::SqlJson;
 
 /// A recipient who answered within this time is still in the chat, even if a colleague has it.
@@ -30,36 +31,73 @@ const TEXTS_MAX: i64 = 200;
 /// The chat behind `chat_number` on this phone, or else the chats that its links open, as of `at`.
 pub(crate) async fn of(
     conn: &mut Conn,
-    phone: RecipientId,
+    person: &Recipient,
     chat_number: Option<&str>,
     at: Timestamp,
 ) -> QueryResult<Vec<KnownChat>> {
     let told = match chat_number {
-        Some(number) => told_in_thread(conn, phone, number, at).await?,
-        None => told_chats(conn, phone, at, false).await?,
+        Some(number) => told_in_thread(conn, person.id, number, at).await?,
+        None => told_chats(conn, person.id, at, false).await?,
     };
-    describe(conn, phone, &told, at).await
+    describe(conn, person, &told, at).await
+}
+
+/// Chats that the recipient knows only from other channels. Revoking a chat's links also ends this access.
+pub(super) async fn from_other_channels(
+    conn: &mut Conn,
+    person: &Recipient,
+    history: &[Activity],
+    known: &[KnownChat],
+    at: Timestamp,
+) -> QueryResult<Vec<KnownChat>> {
+    let mut told: HashMap<ConversationId, Told> = HashMap::new();
+    let mut history = history.to_vec();
+    history.sort_by_key(|activity| activity.at);
+    for Activity { at, chat, kind } in history {
+        let Some(id) = chat.filter(|id| known.iter().all(|chat| chat.id != *id)) else { continue };
+        let told = told.entry(id).or_insert(Told {
+            first_at: at,
+            last_at: at,
+            is_taken: false,
+            thread: Thread::Elsewhere,
+        });
+        if matches!(kind, ActivityKind::Text | ActivityKind::Other) {
+            told.last_at = at;
+        }
+    }
+    if told.is_empty() {
+        return Ok(Vec::new());
+    }
+    let ended: Vec<ConversationId> = links::table
+        .filter(links::conversation_id.eq_any(told.keys().copied()).and(links::recipient_id.eq(person.id)))
+        .filter(links::revoked_at.is_not_null().or(links::expires_at.le(at)))
+        .select(links::conversation_id)
+        .load(conn)
+        .await?;
+    told.retain(|id, _| !ended.contains(id));
+    describe(conn, person, &told, at).await
 }
 
 /// Includes chats whose links were revoked: the phone still shows their names.
 pub(crate) async fn shown_on(
     conn: &mut Conn,
-    phone: RecipientId,
+    person: &Recipient,
     at: Timestamp,
 ) -> QueryResult<Vec<KnownChat>> {
-    let told = told_chats(conn, phone, at, true).await?;
-    describe(conn, phone, &told, at).await
+    let told = told_chats(conn, person.id, at, true).await?;
+    describe(conn, person, &told, at).await
 }
 
 async fn describe(
     conn: &mut Conn,
-    phone: RecipientId,
+    person: &Recipient,
     told: &HashMap<ConversationId, Told>,
     at: Timestamp,
 ) -> QueryResult<Vec<KnownChat>> {
+    let phone = person.id;
     let answered: Vec<(ConversationId, Option<Timestamp>)> = messages::table
         .filter(messages::conversation_id.eq_any(told.keys().copied()))
-        .filter(messages::recipient_id.eq(phone))
+        .filter(messages::recipient_id.eq(phone).or(messages::author_id.eq(person.user_id)))
         .group_by(messages::conversation_id)
         .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
         .load(conn)
@@ -249,4 +287,14 @@ pub(crate) async fn latest(
 ) -> QueryResult<Option<TextedCustomer>> {
     let Some(latest) = known.iter().max_by_key(|chat| chat.told_at) else { return Ok(None) };
     customer(conn, known, latest.id, phone).await
+}
+
+pub(super) async fn open_names(conn: &mut Conn) -> QueryResult<Vec<String>> {
+    conversations::table
+        .filter(conversations::status.eq_any(["waiting", "open"]).and(conversations::name.is_not_null()))
+        .order(conversations::last_message_at.desc())
+        .limit(TEXTS_MAX)
+        .select(conversations::name.assume_not_null())
+        .load(conn)
+        .await
 }

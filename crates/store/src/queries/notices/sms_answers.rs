@@ -2,26 +2,23 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::body::MessageBody;
-use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::conversations::sms_answer::{Choice, KnownChat, Meaning, Phone, Question, Said, read};
+use deskbell_domain::conversations::sms_answer::{
+    Choice, Context, KnownChat, Meaning, Phone, Question, Said, read,
+};
 use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::company::settings;
-use super::conversations::{conversation, waits};
+use super::forwarding::send;
 use super::people::recipients;
-use super::reaching::unseen_answers;
 use super::taking::{take, take_unless_closed};
-use super::{Conn, audit, events, files, known_chats};
-use crate::model::conversation::{Message, NewReply};
+use super::{Conn, activity, audit, events, known_chats};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer, SmsAnswerRow};
-use crate::schema::{messages, sms_answers, sms_choices};
+use crate::schema::{sms_answers, sms_choices};
 use crate::sql::SqlJson;
 
 /// The sender is told only once within this time that attachments are not delivered.
@@ -104,18 +101,19 @@ async fn act(
 ) -> QueryResult<SmsAnswer> {
     let now = sms.received_at;
     let company = settings::settings(conn).await?.settings.business_name;
-    let known = known_chats::of(conn, sender.id, sms.chat_number.as_deref(), now).await?;
     let waiting = waiting(conn, sms).await?;
-    let choice = choice(conn, sms, &known, &waiting).await?;
+    let (known, choice, context) = thread_state(conn, &sender, sms, &waiting).await?;
     let words: Vec<&str> = waiting.iter().map(|waiting| &*waiting.body).collect();
     let colleagues = colleagues(conn, sender.id).await?;
-    let others = known_chats::shown_on(conn, sender.id, now).await?;
+    let others = known_chats::shown_on(conn, &sender, now).await?;
     let phone = Phone {
         known: &known,
         others: &others,
+        context: context.as_ref(),
         choice: choice.as_ref(),
         waiting: &words,
         colleagues: &colleagues,
+        customers: &known_chats::open_names(conn).await?,
         now,
     };
     let meaning = phone.meaning(said(sms, &company));
@@ -166,6 +164,25 @@ async fn act(
     })
 }
 
+/// The chats that the text can be for, the last question, and what the sender may be responding to.
+async fn thread_state(
+    conn: &mut Conn,
+    sender: &Recipient,
+    sms: &SmsAnswerRow,
+    waiting: &[SmsAnswerRow],
+) -> QueryResult<(Vec<KnownChat>, Option<Choice>, Option<Context>)> {
+    let mut known = known_chats::of(conn, sender, sms.chat_number.as_deref(), sms.received_at).await?;
+    let choice = choice(conn, sms, &known, waiting).await?;
+    if sms.chat_number.is_some() {
+        return Ok((known, choice, None));
+    }
+    let history = activity::until(conn, sender, sms.received_at).await?;
+    known.extend(known_chats::from_other_channels(conn, sender, &history, &known, sms.received_at).await?);
+    let context =
+        Context::of(&history, choice.as_ref().filter(|choice| !choice.at.is_ahead_of(sms.received_at)));
+    Ok((known, choice, Some(context)))
+}
+
 /// Unlike a "1" by SMS, it passes on no text that is held for a choice.
 async fn take_by_key(
     conn: &mut Conn,
@@ -174,7 +191,7 @@ async fn take_by_key(
     chat: ConversationId,
     now: Timestamp,
 ) -> QueryResult<SmsAnswer> {
-    let known = known_chats::of(conn, sender.id, None, key.received_at).await?;
+    let known = known_chats::of(conn, &sender, None, key.received_at).await?;
     settled(conn, &[key]).await?;
     choose(conn, key, &Choice { offered: vec![chat], chosen: Some(chat), at: key.received_at }).await?;
     let settled = take_unless_closed(conn, &known, chat, sender.id, now).await?;
@@ -235,71 +252,6 @@ async fn is_one_of_several(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<b
         .filter(sms_answers::received_at.le(sms.received_at))
         .filter(sms_answers::received_at.gt(sms.received_at.minus(ATTACHMENTS_IN_A_ROW)));
     diesel::select(diesel::dsl::exists(before)).get_result(conn).await
-}
-
-/// Adds the sender's texts to the chat as answers.
-async fn send(
-    conn: &mut Conn,
-    known: &[KnownChat],
-    id: ConversationId,
-    (sender, texts): (RecipientId, &[(&str, &Attachments)]),
-    how: &SettleAnswer<'_>,
-    is_confirmed: bool,
-) -> QueryResult<SettledAnswer> {
-    let last_answer = last_answer(conn, id).await?;
-    let told_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.told_at);
-    let unknown = match (conversation::find(conn, id).await?, told_at) {
-        (Some(chat), Some(told_at)) => waits::unknown_to_phone(conn, &chat, told_at).await?,
-        _ => None,
-    };
-    let mut messages = Vec::with_capacity(texts.len());
-    for (words, files) in texts {
-        let Ok(body) = MessageBody::beside(words, files) else { continue };
-        let reply = NewReply {
-            conversation_id: id,
-            id: MessageId::mint(how.clock),
-            client_message_id: ClientMessageId::mint(how.clock),
-            author_id: None,
-            recipient_id: Some(sender),
-            body: body.into_string(),
-            files: (*files).clone(),
-            last_seen_seq: None,
-            now: how.clock.now(),
-        };
-        if let Some(message) = conversation::add_reply(conn, &reply).await? {
-            files::mms::attach(conn, &message, reply.now).await?;
-            messages.push(message);
-        }
-    }
-    files::fill(conn, &mut messages).await?;
-    if let Some(unknown) = &unknown {
-        waits::go_on(conn, unknown, how.clock.now()).await?;
-    }
-
-    let Some(customer) = known_chats::customer(conn, known, id, sender).await? else {
-        return Ok(SettledAnswer::NoChat);
-    };
-    let (chat, now) = (&customer.conversation, how.clock.now());
-    let goes_on = last_answer
-        .as_ref()
-        .is_some_and(|last| last.recipient_id == Some(sender) && now.since(last.created_at) < LATELY);
-    let held_until =
-        if goes_on { None } else { unseen_answers::held_until(conn, chat, now, how.default_country).await? };
-    let before = last_answer.filter(|last| last.recipient_id != Some(sender));
-    Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, held_until })
-}
-
-/// The last answer, unless the customer has written since.
-async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
-    let last: Option<Message> = messages::table
-        .filter(messages::conversation_id.eq(id))
-        .filter(messages::auto.is_null())
-        .order(messages::seq.desc())
-        .select(Message::as_select())
-        .first(conn)
-        .await
-        .optional()?;
-    Ok(last.filter(|last| last.author == Author::Agent))
 }
 
 async fn ask(

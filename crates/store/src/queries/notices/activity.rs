@@ -1,0 +1,97 @@
+//! What a recipient was recently sent on any channel, and who they replied to.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::sms_answer::{Activity, ActivityKind};
+use deskbell_domain::delivery::{BESIDE_TEXTS, CALL, DeliveryState, MAIL};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use crate::schema::{attempts, conversations, deliveries, messages};
+
+const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
+const ROWS_MAX: i64 = 200;
+
+#[derive(Queryable)]
+struct Sent {
+    id: DeliveryId,
+    chat: Option<ConversationId>,
+    provider: String,
+    kind: String,
+    state: DeliveryState,
+    at: Timestamp,
+    chat_number: Option<String>,
+}
+
+impl Sent {
+    fn activity(&self, chat: Option<ConversationId>) -> Activity {
+        let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
+        let is_in_thread =
+            !is_uncertain && self.chat_number.is_none() && !BESIDE_TEXTS.contains(&&*self.provider);
+        let kind = match (self.kind == NoticeKind::AnswerReceipt.as_str(), is_in_thread) {
+            (false, true) => ActivityKind::Text,
+            (false, false) => ActivityKind::Other,
+            (true, true) => ActivityKind::Receipt,
+            (true, false) => ActivityKind::Reply,
+        };
+        Activity { at: self.at, kind, chat }
+    }
+}
+
+pub(super) async fn until(conn: &mut Conn, person: &Recipient, at: Timestamp) -> QueryResult<Vec<Activity>> {
+    // A call counts as undelivered unless they pressed 1, but they may have heard it.
+    let may_have_arrived = deliveries::state.ne("undelivered").or(deliveries::provider.eq(CALL));
+    let sent: Vec<Sent> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(deliveries::recipient_id.eq(person.id))
+        .filter(deliveries::phone.eq(person.phone.as_e164()).or(deliveries::provider.eq(MAIL)))
+        .filter(deliveries::state.ne_all(["ready", "failed", "suppressed"]).and(may_have_arrived))
+        .filter(attempts::number.eq(deliveries::attempts))
+        .filter(attempts::started_at.between(at.minus(LOOK_BACK), at))
+        .order(attempts::started_at.desc())
+        .limit(ROWS_MAX)
+        .select((
+            deliveries::id,
+            deliveries::conversation_id,
+            deliveries::provider,
+            deliveries::kind,
+            deliveries::state,
+            attempts::started_at,
+            attempts::chat_number,
+        ))
+        .load(conn)
+        .await?;
+    let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>)> = deliveries::table
+        .filter(deliveries::told_with.eq_any(sent.iter().map(|sent| sent.id).collect::<Vec<_>>()))
+        .select((deliveries::told_with, deliveries::conversation_id))
+        .load(conn)
+        .await?;
+    let mut history = replies(conn, person, at).await?;
+    for sent in &sent {
+        let others = bundled.iter().filter(|(bundle, _)| *bundle == Some(sent.id)).map(|(_, chat)| *chat);
+        history.extend(others.chain([sent.chat]).map(|chat| sent.activity(chat)));
+    }
+    Ok(history)
+}
+
+async fn replies(conn: &mut Conn, person: &Recipient, at: Timestamp) -> QueryResult<Vec<Activity>> {
+    let active = conversations::table.filter(conversations::last_message_at.ge(at.minus(LOOK_BACK)));
+    let replies: Vec<(ConversationId, Timestamp)> = messages::table
+        .filter(messages::conversation_id.eq_any(active.select(conversations::id)))
+        .filter(messages::recipient_id.eq(person.id).or(messages::author_id.eq(person.user_id)))
+        .filter(messages::created_at.between(at.minus(LOOK_BACK), at))
+        .order(messages::created_at.desc())
+        .limit(ROWS_MAX)
+        .select((messages::conversation_id, messages::created_at))
+        .load(conn)
+        .await?;
+    Ok(replies
+        .into_iter()
+        .map(|(chat, at)| Activity { at, kind: ActivityKind::Reply, chat: Some(chat) })
+        .collect())
+}
