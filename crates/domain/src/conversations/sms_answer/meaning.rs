@@ -38,6 +38,8 @@ pub struct Phone<'a> {
     pub waiting: &'a [&'a str],
     /// The other recipients' names: people forget that their reply goes to a customer.
     pub colleagues: &'a [String],
+    /// The names in all open chats, which the sender may know from the admin panel.
+    pub customers: &'a [String],
     /// When the message came in.
     pub now: Timestamp,
 }
@@ -47,7 +49,9 @@ impl Phone<'_> {
         match said {
             Said::Nothing => Meaning::Nothing,
             Said::Attachment => Meaning::Attachment,
-            Said::Number(number, words) => self.chosen_by(number).unwrap_or_else(|| self.of_words(words)),
+            Said::Number(number, words) => {
+                self.chosen_by(number, words).unwrap_or_else(|| self.of_words(words))
+            }
             Said::Words(words) if choices::is_zero(words) => Meaning::Refused,
             Said::Words(words) => self
                 .addressed(words)
@@ -206,6 +210,12 @@ impl Phone<'_> {
     }
 
     fn names_another(&self, words: &str, own: &KnownChat) -> bool {
+        let is_addressed = |name: &String| names::may_be_addressed(words, name);
+        if !own.name.iter().any(is_addressed)
+            && self.customers.iter().chain(self.colleagues).any(is_addressed)
+        {
+            return true;
+        }
         let named = Phone { known: self.others, ..*self }.named_in(words);
         let is_namesake = |other: &KnownChat| own.name.as_deref().is_some_and(|name| other.is_called(name));
         self.others.iter().any(|other| other.id != own.id && named.contains(&other.id) && !is_namesake(other))

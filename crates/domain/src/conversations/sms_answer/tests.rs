@@ -88,6 +88,7 @@ impl Road {
         Phone {
             others: &[],
             context: None,
+            customers: &[],
             known,
             choice,
             waiting: &self.waiting,
@@ -610,7 +611,7 @@ fn a_one_is_about_the_latest_text() {
     road.answered(anna);
     road.told_again(boris);
     assert_eq!(road.offers("1"), [(1, anna), (2, boris)]);
-    assert_eq!(road.writes("2"), Meaning::Chosen(boris));
+    assert!(matches!(road.writes("2"), Meaning::Ask(Question { words: Some("2"), .. })));
 
     road.answered(boris);
     road.told_again(boris);
@@ -644,4 +645,26 @@ fn an_open_question_outlasts_the_texts_that_come_after_it() {
     road.chat(anna).thread = Thread::Elsewhere;
     let carl = road.told_of("Carl");
     assert_eq!(road.offers("1"), [(1, anna), (2, dan), (3, carl)]);
+}
+
+#[test]
+fn a_digit_after_an_earlier_question_can_be_a_reply() {
+    for (digit, is_settled, minutes) in
+        [("2", true, 1), ("1", true, 1), ("5", true, 1), ("2", false, 1), ("2", false, 200)]
+    {
+        let (mut road, [ada, ben]) = Road::of(["Ada", "Ben"]);
+        road.asked(&[ada, ben]);
+        if is_settled {
+            road.chose(ben);
+        }
+        road.answered(ben);
+        road.clock.advance(MINUTE * minutes);
+        road.told_again(ben);
+        let kept = match road.writes(digit) {
+            Meaning::Ask(question) => question.words,
+            Meaning::For { chat, words, .. } if chat == ben => Some(words),
+            _ => None,
+        };
+        assert_eq!(kept, Some(digit), "{is_settled} {minutes}");
+    }
 }

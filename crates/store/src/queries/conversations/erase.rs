@@ -264,6 +264,7 @@ async fn hand_over_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryRes
 fn offers(question: &str, label: &str) -> bool {
     question.match_indices(label).any(|(at, _)| {
         let (before, behind) = (&question[..at], &question[at + label.len()..]);
+        let behind = behind.strip_prefix(" (URGENT)").unwrap_or(behind);
         let is_numbered =
             before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
         // The label must be followed by the next choice, another sentence or a time.

@@ -162,7 +162,10 @@ fn choices(offered: &[(usize, TextedCustomer)], clock: &CompanyClock) -> Vec<(us
     let choices = offered.iter().zip(&labels).map(|((number, customer), own)| {
         let is_shared = labels.iter().filter(|label| *label == own).count() > 1;
         let wrote_at = customer.last_words.as_ref().map(|(_, at)| clock.since(*at)).filter(|_| is_shared);
-        (*number, wrote_at.map_or_else(|| own.clone(), |at| format!("{own} {at}")))
+        let chat = &customer.conversation;
+        let urgent =
+            if chat.urgent_since.and(chat.needs_answer_since()).is_some() { " (URGENT)" } else { "" };
+        (*number, wrote_at.map_or_else(|| own.clone(), |at| format!("{own} {at}")) + urgent)
     });
     choices.collect()
 }

@@ -5,7 +5,7 @@ use crate::ids::ConversationId;
 
 impl Phone<'_> {
     /// `None` if the number cannot be a choice and so is an answer.
-    pub(super) fn chosen_by<'w>(&self, number: usize) -> Option<Meaning<'w>> {
+    pub(super) fn chosen_by<'w>(&self, number: usize, words: &'w str) -> Option<Meaning<'w>> {
         let asked = self.choice().filter(|choice| !choice.offered.is_empty());
         let is_open = asked.is_some_and(|asked| asked.chosen.is_none());
         let emergency = self.in_conversation().filter(|chat| {
@@ -19,7 +19,7 @@ impl Phone<'_> {
                 .known
                 .iter()
                 .any(|chat| chat.thread == Thread::Own && chat.is_own && chat.answered_at.is_some());
-        if !is_open && (is_talking || self.was_told_of_nobody()) {
+        if self.replies_to_customer(number) || (!is_open && (is_talking || self.was_told_of_nobody())) {
             return None;
         }
         let Some(asked) = asked.filter(|asked| self.now.since(asked.at) < IN_MIND) else {
@@ -34,11 +34,27 @@ impl Phone<'_> {
         Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
             Some(chosen) if is_told_of_others && is_open => self.ask(&[*chosen], None),
             _ if is_told_of_others => self.ask(&[], None),
+            // There is nothing to send or claim, so it's either a repeated choice or a reply.
+            Some(chosen) if !is_open && number != 1 && self.chat(*chosen).is_some_and(|chat| chat.is_own) => {
+                self.ask(&[*chosen], Some(words))
+            }
             Some(chosen) => Meaning::Chosen(*chosen),
             // A reply meant for a customer who is gone must not go to another one.
             None if known.is_empty() => Meaning::NoChat,
-            None => self.ask(&known, None),
+            None => self.ask(&known, (!is_open).then_some(words)),
         })
+    }
+
+    /// Whether a customer has written since the last question, and the number isn't expected as a choice or a claim.
+    fn replies_to_customer(&self, number: usize) -> bool {
+        let Some((asked, latest)) = self.choice().zip(self.known.iter().max_by_key(|chat| chat.told_at))
+        else {
+            return false;
+        };
+        let is_choosing = !self.waiting.is_empty()
+            || (self.open_question(IN_MIND).is_some() && latest.answered_at.is_none());
+        let may_claim = latest.is_new_emergency || (number == 1 && !latest.is_own);
+        latest.told_at > asked.at && !is_choosing && !may_claim
     }
 
     fn take<'w>(&self) -> Meaning<'w> {
