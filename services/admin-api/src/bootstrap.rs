@@ -14,10 +14,11 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, RecipientId, UserId};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{FirstRecipients, FirstStartSettings};
-use deskbell_store::Store;
 use deskbell_store::model::user::User;
+use deskbell_store::{Store, StoreResult};
 use rand::seq::IndexedRandom as _;
 use secrecy::SecretString;
+use serde_json::json;
 
 use crate::audit;
 use crate::audit::Actor;
@@ -55,7 +56,9 @@ pub async fn create_admin(
 ) -> anyhow::Result<()> {
     let email = MailAddress::parse(email).with_context(|| format!("{email:?} is not a mail address"))?;
     let password = NewPassword::try_from(password).context("the password")?;
-    if !add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password")).await?
+    if add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password"))
+        .await?
+        .is_none()
     {
         bail!(
             "there is a user {0} already: `deskbell admin reset {0}` gives them a new password",
@@ -81,12 +84,37 @@ async fn first_user(
     let password = NewPassword::try_from(password.clone()).context("ADMIN_PASSWORD")?;
     let email = settings.admin.email.as_deref().unwrap_or(DEFAULT_EMAIL);
     let email = MailAddress::parse(email).context("ADMIN_EMAIL")?;
-    if add_admin(store, clock, passwords, &email, password, ("first start", "ADMIN_PASSWORD")).await? {
+    if let Some(admin) =
+        add_admin(store, clock, passwords, &email, password, ("first start", "ADMIN_PASSWORD")).await?
+    {
+        link_owner_phone(store, clock, admin).await?;
         tracing::info!(
             user.email = email.as_str(),
             "the first user was added, with the password in ADMIN_PASSWORD"
         );
     }
+    Ok(())
+}
+
+/// Makes the first admin and the owner's phone one person.
+pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: UserId) -> StoreResult<()> {
+    let is_unlinked_owner =
+        |person: &Recipient| person.role == RecipientRole::Owner && person.user_id.is_none();
+    let Some(owner) = store.recipients().await?.into_iter().find(is_unlinked_owner) else { return Ok(()) };
+    let link = |person: &mut Recipient| {
+        let detail = json!({ "user_id": { "from": person.user_id.replace(admin), "to": admin } });
+        audit::entry(
+            clock,
+            &Actor::system("first start"),
+            "recipient.update",
+            format!("recipient:{}", person.id),
+            detail,
+        )
+    };
+    store.edit_recipient(owner.id, &link, clock.now()).await?;
+    tracing::info!(
+        "linked the owner's phone to the first admin; to undo this, edit the recipient under Mobile Notifications"
+    );
     Ok(())
 }
 
@@ -111,7 +139,7 @@ async fn add_admin(
     email: &MailAddress,
     password: NewPassword,
     (by, field): (&str, &'static str),
-) -> anyhow::Result<bool> {
+) -> anyhow::Result<Option<UserId>> {
     let user = User {
         id: UserId::mint(clock),
         email: email.as_str().to_owned(),
@@ -123,7 +151,7 @@ async fn add_admin(
     };
     let (target, detail) = (audit::of_user(user.id), audit::about_user(&user));
     let entry = audit::entry(clock, &Actor::system(by), "user.create", target, detail);
-    Ok(store.add_user(&user, &entry).await?)
+    Ok(store.add_user(&user, &entry).await?.then_some(user.id))
 }
 
 pub fn generated_password() -> String {

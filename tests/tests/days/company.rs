@@ -104,7 +104,10 @@ impl Company {
         for (recipient, (name, _)) in admin.recipients().await.iter().zip(PEOPLE) {
             let id = recipient["id"].as_str().expect("a recipient has an id");
             let path = format!("/api/v1/notifications/recipients/{id}");
-            admin.send(Method::PATCH, &path, Some(&json!({ "name": name }))).await.succeeded();
+            admin
+                .send(Method::PATCH, &path, Some(&json!({ "name": name, "user_id": null })))
+                .await
+                .succeeded();
         }
         admin
             .change_settings(|settings| {

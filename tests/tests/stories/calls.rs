@@ -53,9 +53,10 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
     assert!(replies[0].contains("It smells of gas") && replies[1].starts_with("Thank you"), "{replies:?}");
     call_in(deskbell, &second, "delivered").await;
     assert!(deskbell.texts(OWNER, 3).await[2].body.contains("/r/"), "the chat comes as a text");
-    let taker =
-        async |chat: &Chat| admin.get(&format!("/api/v1/conversations/{}", chat.id)).await["taker"].take();
-    assert_eq!((taker(&first).await, taker(&second).await), (json!(null), json!("Owner")));
+    let taker = async |chat: &Chat| {
+        admin.get(&format!("/api/v1/conversations/{}", chat.id)).await["assignee"].is_object()
+    };
+    assert_eq!((taker(&first).await, taker(&second).await), (false, true));
 
     let third = emergency(deskbell, "The cellar is flooded").await;
     call_in(deskbell, &third, "ready").await;

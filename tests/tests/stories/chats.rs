@@ -153,11 +153,10 @@ async fn an_urgent_chat_rings_again_until_somebody_has_it(deskbell: &mut Deploym
     deskbell.texts(MANAGER, 2).await;
 
     answer(deskbell, &chat, "On our way").await;
-    for phone in [OWNER, MANAGER] {
-        let texts = deskbell.texts(phone, 3).await;
-        assert!(texts[2].body.contains("Urgent chat with Maria: "), "{}", texts[2].body);
-        assert!(texts[2].body.contains(" has it "), "{}", texts[2].body);
-    }
+    let claimed = deskbell.texts(MANAGER, 3).await.remove(2).body;
+    assert!(claimed.contains("Urgent chat with Maria: ") && claimed.contains(" has it "), "{claimed}");
+    deskbell.settled().await;
+    assert_eq!(deskbell.phone(OWNER).len(), 2, "the owner is the admin who replied");
 }
 
 /// Chats with a scheduled reminder.

@@ -29,6 +29,7 @@ async fn the_link_in_the_log_makes_the_first_account_once(deskbell: &mut Deploym
     assert_eq!(wrong.json()["code"], "wrong_setup_code");
     let owner = Admin::set_up(&older).await.expect("whichever log somebody looks into, its link works");
     assert_eq!(owner.get("/api/v1/me").await["role"], "admin");
+    assert_eq!(owner.recipients().await[0]["user_id"], owner.get("/api/v1/me").await["id"]);
     let late = Admin::set_up(&newer).await.expect_err("once");
     assert_eq!(late.json()["code"], "setup_done");
 

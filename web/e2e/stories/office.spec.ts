@@ -11,7 +11,7 @@ test("a chat is found by its note and handed to a phone, which is translated and
 }) => {
   const [mark, question] = [sign(), `${sign()} No hot water`];
   const [visitorsContext, visitor] = await writes(browser, stage, question);
-  await logIn(page, stage);
+  await logIn(page, stage, (await stage.colleague(`Office ${mark}`)).email);
   await page.getByRole("link", { name: question }).click();
   await noteButton(page).click();
   await page.keyboard.type(`José ${mark} knows the house\n`);

@@ -26,7 +26,7 @@ use crate::login::sessions;
 use crate::login::sessions::Proof;
 use crate::problems::store_problem;
 use crate::state::AppState;
-use crate::{audit, events};
+use crate::{audit, bootstrap, events};
 
 /// The first user and the business.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -110,6 +110,7 @@ pub(crate) async fn handle(
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
     tracing::info!("the first user was made");
+    bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await.map_err(store_problem)?;
     sessions::begin(&state, &request, client, &user, Proof::Link).await
 }
 
