@@ -15,6 +15,8 @@ pub use group::{Group, GroupWords};
 
 use crate::ids::{GroupId, RecipientId};
 use crate::people::recipient::Recipient;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
 
 const GROUPS_MAX: usize = 10;
 /// The minutes at which an emergency rings anyway.
@@ -95,6 +97,22 @@ impl Routing {
         by_page
             .or_else(|| self.groups.iter().find(|group| group.words.are_in(message)))
             .or(self.groups.first())
+    }
+
+    /// Keeps the same people on call where only the members differ from `before`, which had these `recipients`.
+    pub fn keep_current_shifts(
+        &mut self,
+        before: &NotificationSettings,
+        recipients: &[Recipient],
+        now: Timestamp,
+    ) {
+        for group in &mut self.groups {
+            let same =
+                before.routing.groups.iter().find(|old| old.id == group.id && old.turns == group.turns);
+            let members: Vec<_> =
+                same.iter().flat_map(|old| old.members_among(recipients)).map(|person| person.id).collect();
+            group.keep_current_shift(&members, &before.local_time_zone(), now);
+        }
     }
 
     /// Checks what an admin has typed, and tidies it.

@@ -48,9 +48,13 @@ impl Turns {
         (2000..2100).contains(&self.since.year())
     }
 
+    fn days(self) -> i64 {
+        if self.every == Every::Week { 7 } else { 1 }
+    }
+
     /// The number of the turn, counted from `since`, and its end. `None` outside the calendar.
     fn at(self, now: Timestamp, zone: &TimeZone) -> Option<(i64, Timestamp)> {
-        let length = if self.every == Every::Week { 7 } else { 1 };
+        let length = self.days();
         let start = |turn: i64| {
             let day = self.since.checked_add(jiff::Span::new().try_days(turn * length).ok()?).ok()?;
             Some(Timestamp::from_micros(zone.to_timestamp(day.to_datetime(self.at)).ok()?.as_microsecond()))
@@ -59,6 +63,26 @@ impl Turns {
         let of_today = (CompanyDay::at(now, zone).number - first_day).div_euclid(length);
         let turn = of_today - i64::from(start(of_today)? > now);
         Some((turn, start(turn + 1)?))
+    }
+}
+
+impl Group {
+    /// Moves the rotation's start so that whoever had the current shift among the members `before` keeps it. If they
+    /// have left, it goes to the next member.
+    pub(super) fn keep_current_shift(&mut self, before: &[RecipientId], zone: &TimeZone, now: Timestamp) {
+        let shifted = || {
+            let turns = self.turns?;
+            let (turn, _) = turns.at(now, zone)?;
+            let place = |members: &[RecipientId]| turn.checked_rem_euclid(members.len().try_into().ok()?);
+            let mut in_order = before.iter().cycle().skip(place(before)?.try_into().ok()?).take(before.len());
+            let wanted = in_order.find_map(|id| self.members.iter().position(|member| member == id))?;
+            let days = (place(&self.members)? - i64::try_from(wanted).ok()?) * turns.days();
+            Some(Turns {
+                since: turns.since.checked_add(jiff::Span::new().try_days(days).ok()?).ok()?,
+                ..turns
+            })
+        };
+        self.turns = shifted().or(self.turns);
     }
 }
 

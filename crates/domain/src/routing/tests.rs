@@ -255,3 +255,18 @@ fn chats_go_to_the_emptiest_desk_and_on_to_the_next_but_never_back() {
     assert_eq!(after(2, &[ana, ben]), "BBA-A");
     assert_eq!(after(4, &[ana, ben]), "---B-");
 }
+
+#[test]
+fn editing_the_members_keeps_the_current_shift() {
+    let (before, people) = company();
+    // In Ana's second week.
+    let now = at("2027-01-20T12:00:00Z");
+    for (members, on_call) in [(&[0, 2][..], "Ana"), (&[1, 0], "Ana"), (&[2, 1, 0], "Ana"), (&[1, 2], "Ben")]
+    {
+        let mut routing = before.routing.clone();
+        routing.groups[0].members = members.iter().map(|index: &usize| people[*index].id).collect();
+        routing.keep_current_shifts(&before, &people, now);
+        let shift = Rota::of(&routing.groups[0], &people, before.local_time_zone()).unwrap().at(now);
+        assert_eq!((&*shift.recipient.unwrap().name, shift.until), (on_call, at("2027-01-25T07:00:00Z")));
+    }
+}

@@ -14,6 +14,7 @@ use crate::live::heard;
 const PATIENCE: Duration = Duration::from_secs(15);
 
 on_each_database![
+    changing_the_members_keeps_the_person_on_call,
     wrong_routing_is_refused_at_its_field_and_other_settings_leave_it_alone,
     an_absence_shows_what_it_changes_and_taking_over_ends_ones_own,
     chats_are_offered_at_desks_and_go_on_when_a_panel_closes,
@@ -204,4 +205,26 @@ async fn nothing_is_offered_to_other_groups_or_to_somebody_on_holiday(app: TestA
         Vec::from_iter(app.store.open_offers().await.unwrap().values().map(|offer| offer.0)),
         [desks[0]]
     );
+}
+
+async fn changing_the_members_keeps_the_person_on_call(app: TestApp) {
+    let admin = app.admin().await;
+    let mut members = Vec::new();
+    for (digit, name) in (1..).zip(["Al", "Bo", "Cy"]) {
+        members.push(recipient(&admin, name, digit, Value::Null).await);
+    }
+    let since = app.clock.now().minus(Duration::from_secs(9 * 86_400)).to_string();
+    let turns = json!({ "every": "week", "since": since[..10], "at": "00:00" });
+    let groups = json!([{ "id": Uuid::new_v4(), "name": "Plumbers", "members": members, "turns": turns }]);
+    admin.put(ROUTING, with(&admin, "groups", groups).await).await.ok(200);
+    let on_call = async || {
+        let mut preview = admin.post("/api/v1/routing/rehearse", json!({ "message": "Hello" })).await.ok(200);
+        preview["steps"][0]["told"][0]["recipient"]["name"].take()
+    };
+    admin.delete(&format!("/api/v1/notifications/recipients/{}", members[0].as_str().unwrap())).await.ok(204);
+    assert_eq!(on_call().await, "Bo");
+    let mut groups = admin.get(ROUTING).await.ok(200)["routing"]["groups"].take();
+    groups[0]["members"] = json!([members[2], members[1]]);
+    admin.put(ROUTING, with(&admin, "groups", groups).await).await.ok(200);
+    assert_eq!(on_call().await, "Bo");
 }

@@ -320,9 +320,11 @@ pub(crate) async fn remove_recipient(
     entry: &AuditEntry,
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        if !delete(conn, id).await? {
+        if lock(conn, id).await?.is_none() {
             return Ok(false);
         }
+        super::routing::groups::leave_rotations(conn, id, entry.at).await?;
+        delete(conn, id).await?;
         settings::note_change(conn, entry.at).await?;
         links::revoke_of_recipient(conn, id, entry.at).await?;
         change::release_all(conn, Assignee::Recipient(id), entry.at).await?;

@@ -1,9 +1,11 @@
-use deskbell_domain::{ConversationId, GroupId, Timestamp};
+use deskbell_domain::{ConversationId, GroupId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::company::settings;
 use super::conversations::{change, waits};
+use super::people::recipients;
 use super::{Conn, audit, events, offers};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Changed, Conversation, ConversationChange};
@@ -34,4 +36,19 @@ pub(crate) async fn pass_on(
         Ok(Some(*chat))
     })
     .await
+}
+
+/// Takes a recipient who is about to be deleted out of all rotations.
+pub(crate) async fn leave_rotations(conn: &mut Conn, id: RecipientId, now: Timestamp) -> QueryResult<()> {
+    settings::lock(conn).await?;
+    let (stored, people) = (settings::settings(conn).await?, recipients::list(conn).await?);
+    let mut changed = stored.settings.clone();
+    for group in changed.routing.groups.iter_mut().filter(|group| group.turns.is_some()) {
+        group.members.retain(|member| *member != id && people.iter().any(|person| person.id == *member));
+    }
+    changed.routing.keep_current_shifts(&stored.settings, &people, now);
+    if changed.routing != stored.settings.routing {
+        settings::save_settings(conn, &changed, stored.version, now).await?;
+    }
+    Ok(())
 }

@@ -20,6 +20,9 @@ pub(crate) struct SaveRouting {
     /// As it was read; 409 if somebody was faster.
     version: i64,
     routing: RoutingBody,
+    /// Unless false, changing a group's `members` without its `turns` adjusts `turns.since` to keep the current shift.
+    #[schema(nullable = false)]
+    keep_current_shift: Option<bool>,
 }
 
 /// Change who is told of a chat
@@ -32,8 +35,12 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     JsonBody(body): JsonBody<SaveRouting>,
 ) -> Result<Json<StoredRouting>, Problem> {
-    let routing = body.routing.checked(&state, "/routing").await?;
+    let mut routing = body.routing.checked(&state, "/routing").await?;
     let before = state.store.settings().await.map_err(store_problem)?;
+    if body.keep_current_shift != Some(false) {
+        let recipients = state.store.recipients().await.map_err(store_problem)?;
+        routing.keep_current_shifts(&before.settings, &recipients, state.now());
+    }
     let settings = NotificationSettings { routing, ..before.settings.clone() };
     change_settings(&state, (&admin, trace), "routing.update", &before, (&settings, body.version)).await?;
     hint::publish_people_changed(&state.bus);

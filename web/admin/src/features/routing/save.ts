@@ -24,7 +24,12 @@ export async function save(edit: Edit, known: StoredRouting): Promise<StoredRout
     const fields = clashes(edit, routing);
     if (fields.length > 0) throw new Clash(onto, fields);
     try {
-      const body = { version, routing: { ...routing, ...rebased(edit, routing, "mine").change } };
+      // The form has already decided who is on call.
+      const body = {
+        version,
+        keep_current_shift: false,
+        routing: { ...routing, ...rebased(edit, routing, "mine").change },
+      };
       return await the<StoredRouting>(api.PUT("/api/v1/routing", { body }));
     } catch (error) {
       if (!Problem.is(error) || error.status !== 409 || tries === TRIES_MAX) throw error;
