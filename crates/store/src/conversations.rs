@@ -109,6 +109,8 @@ methods! {
 
     /// `None` unless the token opens the conversation.
     pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> = open_windows::opened_by;
+    /// The message that introduces a chat to a teammate: the urgent one, or else the first.
+    pub read topic(chat: &Conversation) -> Option<Message> = conversation::topic;
     /// Returns false if the message was already seen or does not exist.
     pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool = open_windows::mark_seen;
     /// Newest first.

@@ -18,6 +18,7 @@ use deskbell_store::{PendingEvent, Visitor};
 use prost::Message as _;
 
 pub(crate) const PREVIEW_MAX_CHARS: usize = 200;
+const CAUSE_MAX_CHARS: usize = 120;
 const FIRST_SEQ: u64 = 1;
 
 #[derive(Clone, Copy)]
@@ -67,7 +68,7 @@ pub(crate) fn urgent_message(context: EventContext<'_>, urgency: Urgency, chat: 
 /// The event for a wait that began with the message `first`.
 pub(crate) fn waiting(
     clock: &dyn Clock,
-    WaitingCustomer { conversation, unanswered, .. }: &WaitingCustomer,
+    WaitingCustomer { conversation, unanswered, urgent_message, .. }: &WaitingCustomer,
     first: &Message,
     notice: WaitNotice,
     urgent_words: &UrgentWords,
@@ -76,10 +77,15 @@ pub(crate) fn waiting(
     let id = EventId::mint(clock);
     let said: Vec<String> = unanswered.iter().map(Message::marked).collect();
     let said: Vec<&str> = said.iter().map(String::as_str).collect();
+    let latest = in_short(&said);
+    let cause = urgent_message.as_ref().map(|message| preview(&message.marked(), CAUSE_MAX_CHARS));
     let chat = ChatEvent {
         seq: first.seq.unsigned_abs(),
+        urgent_preview: cause
+            .filter(|cause| !latest.contains(cause.trim_end_matches(['…', '.'])))
+            .unwrap_or_default(),
         only_recipient_id: notice.only.map(|id| id.to_string()).unwrap_or_default(),
-        ..chat_event(conversation, first.id, in_short(&said))
+        ..chat_event(conversation, first.id, latest)
     };
     let is_reminder = notice.kind == NoticeType::UnassignedChat;
     let chat = if is_reminder {

@@ -115,6 +115,7 @@ fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField>
     let facts = NoticeFacts {
         customer_name: name(&chat.customer_name),
         preview: kept(&chat.preview),
+        urgent_preview: name(&chat.urgent_preview),
         waiting_s: chat.waiting_seconds,
         is_only_marked: chat.urgent_reason() == UrgentReason::Visitor,
         is_in_conversation: only.is_some(),

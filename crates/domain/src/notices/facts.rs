@@ -5,7 +5,9 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::network::{EmergencyShare, NetworkHash};
+use super::recipients::Notice;
 use crate::connections::hook::HookEvent;
+use crate::people::recipient::Recipient;
 
 /// Stored with the delivery, so that composing the text does not read the conversation again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,6 +43,12 @@ pub struct NoticeFacts {
     /// For an emergency: the customer's language, in which a call reads their words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locale: Option<String>,
+    /// What made the chat urgent, if the preview lacks it and the recipient may not know.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub urgent_preview: Option<String>,
+    /// The teammate who has the urgent chat, unless that's the recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub claimed_by: Option<String>,
     /// What other programs are told when it is planned. Not stored.
     #[serde(skip)]
     pub hook_event: Option<HookEvent>,
@@ -64,6 +72,21 @@ pub struct AnswerFacts {
 }
 
 impl NoticeFacts {
+    /// Adds what made the chat urgent and who has it, unless the recipient is the one handling it.
+    pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
+        if notice.is_assigned_to(to) || notice.only == Some(to.id) {
+            self.urgent_preview = None;
+            return;
+        }
+        if let Some(cause) = &self.urgent_preview {
+            self.preview = format!("{cause} / {}", self.preview);
+        }
+        if notice.assignee.is_some() && (notice.kind.is_urgent() || self.urgent_preview.is_some()) {
+            let assignee = recipients.iter().find(|person| notice.is_assigned_to(person));
+            self.claimed_by = Some(assignee.map_or("a teammate", |person| &person.name).to_owned());
+        }
+    }
+
     /// Whether the customer had been waiting for a while when this was planned: it is a reminder, or late.
     pub const fn is_overdue(&self) -> bool {
         self.waiting_s > 0

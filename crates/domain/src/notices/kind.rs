@@ -246,7 +246,9 @@ impl NoticeKind {
 
     /// How long its text may be. A recipient in mid-conversation may be reading only the texts, and gets more.
     pub const fn segments(self, facts: &NoticeFacts) -> u32 {
-        if matches!(self, Self::Chat(_)) && facts.is_in_conversation { 3 } else { self.rules().segments }
+        let needs_room =
+            facts.is_in_conversation || facts.urgent_preview.is_some() || facts.claimed_by.is_some();
+        if matches!(self, Self::Chat(_)) && needs_room { 3 } else { self.rules().segments }
     }
 }
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use super::quiet_hours;
 use crate::company::opening_hours::is_open;
 use crate::delivery::DeliveryReason;
-use crate::ids::{GroupId, RecipientId};
+use crate::ids::{GroupId, RecipientId, UserId};
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::people::recipient::{DisabledReason, Recipient};
@@ -38,6 +38,11 @@ pub struct Notice {
 impl Notice {
     pub const fn of(kind: NoticeKind) -> Self {
         Self { kind, in_place_of: None, only: None, group: None, assignee: None, waited_s: 0 }
+    }
+
+    pub(crate) fn is_assigned_to(&self, person: &Recipient) -> bool {
+        self.assignee
+            .is_some_and(|id| id == person.id.as_uuid() || Some(id) == person.user_id.map(UserId::as_uuid))
     }
 }
 

@@ -34,6 +34,7 @@ pub use mail::MailText;
 pub use push::PushText;
 
 const ELLIPSIS: &str = "...";
+const TEAMMATE_CHARS: usize = 20;
 /// A text that would be truncated to fewer septets is left out.
 const WORTH_SHOWING_SEPTETS: u32 = 8;
 /// The business name's minimum when it competes with the customer's name for room.
@@ -82,6 +83,7 @@ pub struct ComposeInput<'a> {
     /// Set if the text tells of several customers.
     pub bundle: Option<&'a Summary>,
     pub customer_name: Option<&'a str>,
+    pub claimed_by: Option<&'a str>,
     /// The customer's words; as much of them as fits is shown.
     pub preview: &'a str,
     /// Must be ASCII without white space; it is sent unchanged.
@@ -108,6 +110,7 @@ impl<'a> ComposeInput<'a> {
             waiting_s,
             bundle: None,
             customer_name: facts.customer_name.as_deref(),
+            claimed_by: facts.claimed_by.as_deref(),
             preview: &facts.preview,
             link,
             max_length: MaxLength::segments(kind.segments(facts)),
@@ -130,7 +133,9 @@ impl<'a> ComposeInput<'a> {
         }
         let minutes = (self.waiting_s.saturating_add(30) / 60).clamp(1, u32::MAX.into());
         let wait = if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) };
-        self.headline().words.replace("{wait}", &wait)
+        let claimed =
+            self.claimed_by.map(|name| format!(" ({} has it)", unlink(&to_gsm7(name, TEAMMATE_CHARS))));
+        self.headline().words.replace("{wait}", &wait) + &claimed.unwrap_or_default()
     }
 }
 

@@ -2,7 +2,6 @@
 
 use super::duty::Rota;
 use crate::delivery::DeliveryReason;
-use crate::ids::UserId;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::Notice;
 use crate::people::recipient::{Recipient, RecipientRole};
@@ -44,12 +43,7 @@ impl<'a> Steps<'a> {
             steps.on_duty = rota.as_ref().and_then(|rota| rota.at(now).recipient);
             steps.first =
                 rota.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_duty));
-            let has_it = |person: &&Recipient| {
-                notice.assignee.is_some_and(|id| {
-                    id == person.id.as_uuid() || Some(id) == person.user_id.map(UserId::as_uuid)
-                })
-            };
-            steps.first.extend(recipients.iter().find(has_it));
+            steps.first.extend(recipients.iter().find(|person| notice.is_assigned_to(person)));
         }
         let is_reached = |minutes: Option<u8>, round| minutes.is_some_and(|minutes| minutes <= round);
         let wanted = |round| match kind {

@@ -90,6 +90,8 @@ pub struct Contact {
 pub struct WaitingCustomer {
     pub conversation: Conversation,
     pub last_answer: Option<Message>,
+    /// The message that made the chat urgent.
+    pub urgent_message: Option<Message>,
     /// The customer's messages during this wait; only the first and the latest few if there are many.
     pub unanswered: Vec<Message>,
 }

@@ -159,9 +159,12 @@ impl Engine {
         recipients: &[Recipient],
         (occurred_at, now): (Timestamp, Timestamp),
     ) -> Vec<NewDelivery> {
-        let text = |planned: &Planned<'_>| NewDelivery {
-            provider,
-            ..self.delivery(event_id, notification, settings, planned, (occurred_at, now))
+        let text = |planned: &Planned<'_>| {
+            let mut text = self.delivery(event_id, notification, settings, planned, (occurred_at, now));
+            if let Some(to) = planned.recipient {
+                text.facts.recap_for(to, &notification.notice, recipients);
+            }
+            NewDelivery { provider, ..text }
         };
         let texts = |people: &[Recipient]| {
             plan(&notification.notice, settings, people, now).iter().map(text).collect()

@@ -276,3 +276,28 @@ fn an_untextable_number_is_still_called_unless_it_opted_out() {
         assert_eq!(plan(&chat(NoticeType::UrgentChat), &settings, &[owner], NOW)[0].is_called, is_called);
     }
 }
+
+#[test]
+fn teammates_get_a_recap_and_the_assignee_does_not() {
+    use crate::notices::wording::{CallText, ComposeInput, OtherScripts, SmsText};
+
+    let sam = Recipient { name: "Sam".to_owned(), ..recipient("+14155552671", RecipientRole::Manager) };
+    let people = [sam, recipient("+14155552672", RecipientRole::Owner)];
+    let notice = Notice { assignee: Some(people[0].id.as_uuid()), ..chat(NoticeType::UrgentChat) };
+    for (to, has_recap) in people.iter().zip([false, true]) {
+        let mut facts = NoticeFacts {
+            preview: "Side door".to_owned(),
+            urgent_preview: Some("Burst pipe".to_owned()),
+            ..NoticeFacts::default()
+        };
+        facts.recap_for(to, &notice, &people);
+        let input = ComposeInput::new((notice.kind, &facts), Duration::ZERO, "LINK", OtherScripts::AsWritten);
+        for text in [SmsText::compose(&input).into_body(), CallText::notice(&input, None).to_string()] {
+            assert_eq!(
+                ["Sam", "Burst pipe", "Side door"].map(|words| text.contains(words)),
+                [has_recap, has_recap, true],
+                "{text}"
+            );
+        }
+    }
+}

@@ -10,7 +10,7 @@ use crate::sms::unlink::unlink;
 
 /// In characters.
 const NAME_MAX: usize = 40;
-const WORDS_MAX: usize = 200;
+const WORDS_MAX: usize = 330;
 
 /// `Display` gives the form stored in the log: the three parts, a line each.
 #[derive(Debug, PartialEq, Eq)]
@@ -39,8 +39,15 @@ impl CallText {
             true => "Press 1 to look after it. Press 2 to hear it again.",
             false => "Open the link in your text message.",
         };
+        let claimed = input
+            .claimed_by
+            .map(|name| format!(" Claimed by {}.", spoken(name, NAME_MAX)))
+            .unwrap_or_default();
         Self {
-            opening: format!("Emergency for {business}. {} writes:", name.as_deref().unwrap_or("A customer")),
+            opening: format!(
+                "Emergency for {business}.{claimed} {} writes:",
+                name.as_deref().unwrap_or("A customer")
+            ),
             words: spoken(input.preview, WORDS_MAX),
             ending: ending.to_owned(),
         }

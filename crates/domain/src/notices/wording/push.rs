@@ -24,7 +24,7 @@ impl PushText {
     /// Phones offer to open addresses in an alert, so none in a customer's words stays one.
     pub fn notice(input: &ComposeInput<'_>) -> Self {
         let name = input.customer_name.map(|name| unlink(&preview(name, NAME_MAX)));
-        let is_news = input.bundle.is_none() && input.waiting_s == 0;
+        let is_news = input.bundle.is_none() && input.waiting_s == 0 && input.claimed_by.is_none();
         let title = match (input.kind, name) {
             (NoticeKind::Test, _) => "Test alarm".to_owned(),
             (_, None) => input.first_words(),
@@ -67,6 +67,7 @@ mod tests {
     fn a_customers_lines_do_not_become_the_link() {
         let link = "https://panel.example/inbox";
         let alert = PushText::notice(&ComposeInput {
+            claimed_by: None,
             business_name: "Acme",
             kind: NoticeKind::Chat(UrgentChat),
             waiting_s: 0,

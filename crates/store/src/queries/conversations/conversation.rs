@@ -57,6 +57,26 @@ pub(crate) async fn messages(
     Ok(MessagePage { messages, has_more })
 }
 
+/// The message that last made the chat urgent.
+pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
+    let Some(since) = chat.urgent_since else { return Ok(None) };
+    messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
+        .filter(messages::created_at.ge(since))
+        .order(messages::seq)
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+pub(crate) async fn topic(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
+    match urgent_message(conn, chat).await? {
+        None => Ok(messages(conn, chat.id, 0, 1).await?.messages.pop()),
+        urgent => Ok(urgent),
+    }
+}
+
 /// Allocates the next sequence number and takes the same row lock as ingest.
 async fn next_seq(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<Option<i64>> {
     // Server clocks may differ. The inbox is sorted by this time, so it must never go back.

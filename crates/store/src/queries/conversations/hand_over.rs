@@ -67,7 +67,7 @@ pub(super) async fn tell(
         Assignee::Recipient(id) => person.id == id,
     };
     let Some(person) = setup.recipients.iter().find(is_meant) else { return Ok(()) };
-    let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
+    let first = conversation::topic(conn, chat).await?;
     let first_words = &first.map(|first| first.marked()).unwrap_or_default();
     let now = clock.now();
     let notice = |person: &Recipient| {

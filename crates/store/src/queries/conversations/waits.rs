@@ -46,7 +46,8 @@ pub(crate) async fn look(
                 // The wait has outlived an answer, as when the chat was passed on.
                 unanswered = said_after(conn, id, 0, waiting_since).await?;
             }
-            let waiting = WaitingCustomer { conversation, last_answer, unanswered };
+            let urgent_message = super::conversation::urgent_message(conn, &conversation).await?;
+            let waiting = WaitingCustomer { conversation, last_answer, urgent_message, unanswered };
             let (event, again_at) = plan(&waiting);
             let told = waiting.conversation.unassigned_repeat + i32::from(event.is_some());
             diesel::update(conversations::table.filter(conversations::id.eq(id)))
@@ -163,7 +164,8 @@ pub(crate) async fn look_at_added(
             let known = told_seq.max(conversation.seen_by_agent).max(FIRST_SEQ);
             let unanswered = said_after(conn, id, known, conversation.waiting_since).await?;
             let told_unread = unread_up_to(conn, &conversation, told_seq).await?;
-            let waiting = WaitingCustomer { conversation, last_answer, unanswered };
+            let urgent_message = super::conversation::urgent_message(conn, &conversation).await?;
+            let waiting = WaitingCustomer { conversation, last_answer, urgent_message, unanswered };
             let added =
                 AddedMessages { waiting, told_seq, told_unread, is_reminder_due: reminder_at.is_some() };
             let (event, look) = plan(&added);

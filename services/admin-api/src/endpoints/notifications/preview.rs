@@ -64,6 +64,7 @@ pub(crate) async fn handle(
     let waiting_s = u64::from(settings.unassigned_after_s);
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };
     let text = SmsText::compose(&ComposeInput {
+        claimed_by: None,
         business_name: asked.business_name.as_deref().unwrap_or(&settings.business_name),
         kind,
         waiting_s,

@@ -42,7 +42,7 @@ pub(crate) async fn handle(
         return ConversationView::one(&state, chat).await.map(Json);
     }
     state.limits.passes.check(&user.id)?;
-    let first = store.messages(*id, 0, 1).await.map_err(store_problem)?.messages.pop();
+    let first = store.topic(&chat).await.map_err(store_problem)?;
     let event = events::passed_on(clock, &chat, &first.ok_or_else(no_such_conversation)?, group.id, trace);
     let entry = audit::entry(
         clock,
