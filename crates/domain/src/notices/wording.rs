@@ -25,7 +25,7 @@ use crate::notices::kind::NoticeType;
 use crate::sms::direction::{LEFT_TO_RIGHT, is_right_to_left, names_apart};
 use crate::sms::segments::{Encoding, GSM7_PART, GSM7_SINGLE};
 use crate::sms::transliterate::{other_script, readable, to_gsm7};
-use crate::sms::unlink::unlink;
+use crate::sms::unlink::{is_email, unlink};
 use crate::sms::{count, gsm7};
 
 pub use call::CallText;
@@ -307,7 +307,10 @@ pub(super) fn shorten(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str> 
         used += encoding.cost(character);
         used <= room
     };
-    let end = text.graphemes(true).take_while(fits).map(str::len).sum();
+    let end: usize = text.graphemes(true).take_while(fits).map(str::len).sum();
+    // Part of an email address could be a link.
+    let word = text[..end].rfind(' ').map_or(0, |space| space + 1);
+    let end = if text[word..].split(' ').next().is_some_and(is_email) { word } else { end };
     let kept = text[..end].trim_end_matches([' ', '.', ',', ':', ';', '-']);
     format!("{kept}{ELLIPSIS}").into()
 }

@@ -3,12 +3,37 @@
 //! Phones turn into links whatever has the form of an address: a scheme, a host with a dot, four numbers with dots.
 //! All of them need a `.` or a `:` with something right behind it, so a space is put there: `evil.com` becomes
 //! `evil. com`, `https://evil.com` becomes `https: //evil. com`. It costs one septet, can be read, and leaves prices
-//! (`9.30`), times (`9:30`) and dates (`24.12.2026`) alone. Phone numbers stay, so that the owner can tap to call.
+//! (`9.30`), times (`9:30`) and dates (`24.12.2026`) alone. Phone numbers and email addresses stay.
 
 /// A run of digits with this many dots counts as an IPv4 address.
 const IPV4_DOTS: usize = 3;
 
 pub(crate) fn unlink(text: &str) -> String {
+    text.split_inclusive(' ')
+        .map(|word| if is_email(word) { word.to_owned() } else { break_links(word) })
+        .collect()
+}
+
+/// A plain address opens the mail app. With a scheme, port or path it could open a website.
+pub(crate) fn is_email(word: &str) -> bool {
+    let address = word
+        .trim_start_matches(['(', '<', '"'])
+        .trim_end_matches([' ', '.', ',', ';', '!', '?', ')', '>', '"']);
+    let is_dotted = |part: &str, signs: &str| {
+        part.split('.').all(|label| {
+            label.starts_with(|c: char| c.is_ascii_alphanumeric())
+                && label.chars().all(|c| c.is_ascii_alphanumeric() || signs.contains(c))
+        })
+    };
+    address.split_once('@').is_some_and(|(user, host)| {
+        let has_domain = host
+            .rsplit_once('.')
+            .is_some_and(|(_, top)| top.len() > 1 && top.chars().all(char::is_alphabetic));
+        has_domain && is_dotted(user, "_+-") && is_dotted(host, "-")
+    })
+}
+
+fn break_links(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut before = ' ';
     for (at, c) in text.char_indices() {
@@ -52,10 +77,10 @@ pub(crate) mod tests {
 
     use super::*;
 
-    /// Anything that the link detectors of Android (`Patterns.WEB_URL`, `EMAIL_ADDRESS`, `IP_ADDRESS`) and iOS might
+    /// Anything that the link detectors of Android (`Patterns.WEB_URL`,  `IP_ADDRESS`) and iOS might
     /// take for a link. Stricter than they are, and implemented independently of `unlink`.
     pub(crate) fn looks_like_a_link(text: &str) -> bool {
-        text.split_whitespace().any(|word| {
+        text.split_whitespace().filter(|word| !is_email(word)).any(|word| {
             let core = word.trim_matches(|c: char| !c.is_alphanumeric());
             let labels: Vec<&str> = core.split('.').collect();
             let joined = labels.windows(2).any(|pair| {
@@ -81,7 +106,8 @@ pub(crate) mod tests {
             ("https://evil.com/x?y=1", "https: //evil. com/x?y=1"),
             ("www.evil.com", "www. evil. com"),
             ("HTTP://localhost:8080", "HTTP: //localhost: 8080"),
-            ("a@b.co.uk", "a@b. co. uk"),
+            ("Use j.doe@gmail.com, or (a@b.co.uk).", "Use j.doe@gmail.com, or (a@b.co.uk)."),
+            ("a@evil.com/x evil.com@x", "a@evil. com/x evil. com@x"),
             ("192.168.0.1/x", "192. 168. 0. 1/x"),
             ("1.2.com", "1.2. com"),
             ("t.co/1", "t. co/1"),
@@ -108,7 +134,7 @@ pub(crate) mod tests {
     #[test]
     fn the_detector_detects() {
         for link in
-            ["x evil.com", "https://a", "www.a.b", "a@b.co", "1.2.3.4", "(evil.com)", "t.co/x", "a:1.2.3.4"]
+            ["x evil.com", "https://a", "www.a.b", "a@b.co/x", "1.2.3.4", "(evil.com)", "t.co/x", "a:1.2.3.4"]
         {
             assert!(looks_like_a_link(link), "{link}");
         }
