@@ -1,4 +1,5 @@
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::thanks::needs_no_answer;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -126,13 +127,22 @@ pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Repl
     }
 }
 
+/// A queued reply is still sent after this many messages like "Thanks!"
+const COURTESIES_MAX: u8 = 10;
+
 async fn is_overtaken(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResult<bool> {
     let closed = conversations::table.find(reply.conversation_id).filter(conversations::status.eq("closed"));
     let of_others = messages::table
         .filter(messages::conversation_id.eq(reply.conversation_id).and(messages::seq.gt(seen)))
         .filter(messages::auto.is_null())
         .filter(messages::author_id.is_null().or(messages::author_id.ne(reply.author_id)));
-    Ok(closed.count().get_result::<i64>(conn).await? + of_others.count().get_result::<i64>(conn).await? > 0)
+    let later: Vec<Message> =
+        of_others.limit(i64::from(COURTESIES_MAX) + 1).select(Message::as_select()).load(conn).await?;
+    let is_courtesy = |message: &Message| {
+        message.author == Author::Visitor && message.files.is_empty() && needs_no_answer(&message.body)
+    };
+    let has_news = later.len() > usize::from(COURTESIES_MAX) || !later.iter().all(is_courtesy);
+    Ok(has_news || closed.count().get_result::<i64>(conn).await? > 0)
 }
 
 /// Stores an answer in the caller's transaction, with no duplicate check. `None` if there is no such chat.

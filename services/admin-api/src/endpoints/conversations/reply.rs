@@ -34,7 +34,7 @@ pub(crate) struct Reply {
     #[schema(max_items = 10)]
     files: Vec<Attachment>,
     /// For an answer that has waited: the last message that its author had seen. If the customer or a colleague has
-    /// written since, or the chat is closed, nothing is stored: 409, `answered_meanwhile`.
+    /// written since, or the chat is closed, nothing is stored: 409, `answered_meanwhile`. A mere "thanks" doesn't count.
     #[validate(range(min = 0))]
     #[schema(minimum = 0)]
     last_seen_seq: Option<i64>,
