@@ -127,6 +127,9 @@ const LATE_REMEDY: &str = "Start an sms-notifier that has the Twilio account (TW
 pub fn late_remedy(health: &NoticeHealth) -> &'static str {
     if health.circuit_until.is_some() || refusal(health).is_some() {
         "They go out as soon as nothing holds texts back any more."
+    } else if health.is_oldest_started {
+        "Sending was interrupted. A running sms-notifier checks with Twilio and resends the text if needed, which \
+         takes a few minutes. Watch Live Chat until then."
     } else {
         LATE_REMEDY
     }

@@ -90,6 +90,8 @@ pub struct NoticeHealth {
     pub oldest_mail_due_at: Option<Timestamp>,
     /// Due time of the oldest unsettled text.
     pub oldest_due_at: Option<Timestamp>,
+    /// Whether a notifier has already started sending that text.
+    pub is_oldest_started: bool,
     pub unsettled: i64,
     /// Deliveries held until the next day by the daily cap.
     pub over_cap: i64,

@@ -156,6 +156,10 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
         .first(conn)
         .await?;
+    let started = due()
+        .filter(is_text().and(deliveries::state.ne("ready")))
+        .select(diesel::dsl::min(deliveries::due_at));
+    let oldest_started: Option<Timestamp> = started.first(conn).await?;
     let oldest_mail =
         due().filter(deliveries::provider.eq(MAIL)).select(diesel::dsl::min(deliveries::due_at));
     let oldest_mail_due_at: Option<Timestamp> = oldest_mail.first(conn).await?;
@@ -191,6 +195,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .optional()?;
     Ok(NoticeHealth {
         oldest_mail_due_at,
+        is_oldest_started: oldest_started.is_some() && oldest_started == oldest_due_at,
         oldest_due_at,
         unsettled,
         over_cap,
