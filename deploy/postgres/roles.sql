@@ -56,7 +56,7 @@ GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
 GRANT SELECT (kind) ON sender_budgets TO chat_api;
 GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
     delivery_id, unreached_reason, is_untold, phone, email, texted_at, confirmed_at, corrections,
-    consent_phone, consent_sentence, consent_at, has_new_text
+    consent_phone, consent_sentence, consent_at, has_new_text, phone_since_seq
 ) ON customer_reach TO chat_api;
 GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
 GRANT SELECT, DELETE ON customer_texts TO chat_api;

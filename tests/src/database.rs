@@ -103,7 +103,7 @@ impl Database {
     pub(crate) async fn all(&self) -> Stored {
         let id = |column| self.text_of_id(column);
         let messages = format!(
-            "'conversation_id', {}, 'seq', seq, 'client_message_id', {}, 'author', coalesce(via, author), 'body', body",
+            "'conversation_id', {}, 'seq', seq, 'client_message_id', {}, 'author', CASE author WHEN 'agent' THEN author ELSE coalesce(via, author) END, 'body', body",
             id("conversation_id"),
             id("client_message_id")
         );

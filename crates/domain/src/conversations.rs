@@ -55,12 +55,12 @@ pub enum Via {
     Mail,
 }
 
-/// Who may read what a customer has sent by SMS.
+/// Who may read a customer's text, or a reply to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TextPrivacy {
     /// Everyone in the conversation, because that phone started it.
     Shown,
-    /// Only the company: the person who started the conversation may have typed someone else's number.
+    /// Not the visitor who started the conversation, who may have typed someone else's number.
     Withheld,
 }
 

@@ -8,6 +8,7 @@ mod inbound;
 mod limits;
 pub(crate) mod numbers;
 mod opt_out;
+pub mod thread;
 mod timing;
 mod unreached;
 mod way;

@@ -20,6 +20,8 @@ const READ_TIMEOUT: Duration = Duration::from_secs(4);
 pub struct Transcript {
     subscription: Subscription,
     sent_seq: i64,
+    /// Lets this connection read text-only replies, which the room's shared frames leave out.
+    pub proven_after: Option<i64>,
 }
 
 #[derive(Debug)]
@@ -31,7 +33,7 @@ pub enum Interrupted {
 impl Transcript {
     /// `sent_seq` is the last message that the client already has.
     pub fn new(subscription: Subscription, sent_seq: i64) -> Self {
-        Self { subscription, sent_seq }
+        Self { subscription, sent_seq, proven_after: None }
     }
 
     pub fn conversation_id(&self) -> ConversationId {
@@ -48,6 +50,8 @@ impl Transcript {
         let Mail { seq, frame, .. } = mail;
         if seq == 0 {
             connection.send(frame);
+        } else if self.proven_after.is_some() {
+            self.send_up_to(seq, connection, store).await?;
         } else if seq > self.sent_seq {
             if seq > self.sent_seq + 1 {
                 self.send_up_to(seq - 1, connection, store).await?;
@@ -68,7 +72,9 @@ impl Transcript {
         store: &Store,
     ) -> Result<(), Interrupted> {
         while self.sent_seq < seq {
-            let page = self.next_page(store).await.map_err(Interrupted::Store)?;
+            let mut page = self.next_page(store).await.map_err(Interrupted::Store)?;
+            page.messages.retain(|message| self.proven_after.is_none() || message.seq <= seq);
+            page.messages.iter_mut().for_each(|message| message.reveal(self.proven_after));
             let Some(last) = page.messages.last() else { return Ok(()) };
             self.sent_seq = last.seq;
             for frame in page.messages.iter().filter_map(|message| self.subscription.encode(message)) {

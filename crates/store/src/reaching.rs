@@ -22,6 +22,9 @@ methods! {
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () = customer_texts::settle;
 
     pub read reach_of(chats: &[Conversation], default_country: Country) -> Vec<Reach> = reach::of;
+    /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
+    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, proven_after: Option<i64>) -> Option<i64>
+        = privacy::mark_seen;
 
     /// Failed texts to customers that have not been followed up yet.
     pub read missed_customers(limit: i64) -> Vec<Delivery> = unreached::missed;

@@ -69,9 +69,16 @@ pub struct AnswerFacts {
     /// Whether the answers reply to a text. If so, being shown in a chat window, which may be someone else's,
     /// does not count as seen.
     pub answers_a_text: bool,
+    /// Whether no email may replace the text, because the address may be someone else's.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_text_only: bool,
 }
 
 impl NoticeFacts {
+    pub fn is_text_only(&self) -> bool {
+        self.answer.as_ref().is_some_and(|answer| answer.is_text_only)
+    }
+
     /// Adds what made the chat urgent and who has it, unless the recipient is the one handling it.
     pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
         if notice.is_assigned_to(to) || notice.only == Some(to.id) {

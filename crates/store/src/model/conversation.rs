@@ -143,7 +143,7 @@ pub struct Message {
     pub created_at: Timestamp,
     /// Set if a recipient wrote it through a link.
     pub recipient_id: Option<RecipientId>,
-    /// Set if the customer sent it by SMS.
+    /// Set if the customer sent it by SMS, or if it's a reply that may only be texted.
     #[diesel(column_name = via)]
     pub by_text: Option<TextPrivacy>,
     /// Only [`Store::messages`](crate::Store::messages) looks up whether they have come.
@@ -157,6 +157,17 @@ impl Message {
     /// `None` for the chat window.
     pub fn via(&self) -> Option<Via> {
         self.by_text.map(|_| Via::Text)
+    }
+
+    pub fn is_text_only_reply(&self) -> bool {
+        self.author == Author::Agent && self.by_text.is_some()
+    }
+
+    /// Makes a text-only reply readable for a visitor who has proved that its number is theirs.
+    pub fn reveal(&mut self, proven_after: Option<i64>) {
+        if self.is_text_only_reply() && proven_after.is_some_and(|seq| self.seq > seq) {
+            self.by_text = None;
+        }
     }
 
     /// Empty if the text is withheld from the chat window.

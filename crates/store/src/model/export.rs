@@ -43,6 +43,7 @@ pub struct ContactRecord {
     pub texted_at: Option<Timestamp>,
     pub confirmed_at: Option<Timestamp>,
     pub corrections: i32,
+    pub phone_since_seq: i64,
     pub consent_phone: Option<String>,
     pub consent_sentence: Option<String>,
     pub consent_at: Option<Timestamp>,

@@ -16,6 +16,8 @@ pub struct LiveView {
 
     /// Whether it was opened with a revocable key obtained from a link.
     pub is_opened_by_link: bool,
+    /// Set if that link was texted to the chat's number. Its holder may read text-only replies after this message.
+    pub proven_after: Option<i64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

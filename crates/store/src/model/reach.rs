@@ -30,6 +30,8 @@ pub(crate) struct ReachRow {
     pub(crate) email: Option<String>,
     pub(crate) texted_at: Option<Timestamp>,
     pub(crate) corrections: i32,
+    pub(crate) confirmed_at: Option<Timestamp>,
+    pub(crate) phone_since_seq: i64,
 }
 
 /// The data that a [`Texting`] borrows, read in one transaction.

@@ -60,7 +60,9 @@ pub(crate) async fn announced(
         .select(Message::as_select())
         .into_boxed();
     if let Some(author) = by {
-        query = query.filter(messages::author.eq(author.as_str())).filter(messages::via.is_null());
+        query = query
+            .filter(messages::author.eq(author.as_str()))
+            .filter(messages::via.is_null().or(messages::author.eq(Author::Agent.as_str())));
     }
     let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
     fill(conn, std::slice::from_mut(&mut message)).await?;

@@ -4,6 +4,7 @@ use super::*;
 
 pub(crate) mod checks;
 pub(crate) mod customer_texts;
+pub(crate) mod privacy;
 pub(crate) mod reach;
 pub(crate) mod receipts;
 pub(crate) mod silenced;

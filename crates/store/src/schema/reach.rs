@@ -21,6 +21,7 @@ diesel::table! {
         consent_at -> Nullable<Instant>,
         email -> Nullable<Text>,
         has_new_text -> Bool,
+        phone_since_seq -> BigInt,
     }
 }
 

@@ -42,6 +42,7 @@ async fn a_window_sees_how_its_conversation_stands(db: Db) {
         seen_by_visitor: 0,
         seen_by_agent: 0,
         is_opened_by_link: false,
+        proven_after: None,
     };
     assert_eq!(db.store.live_view(id, chat.token_hash).await.unwrap(), Some(expected.clone()));
 

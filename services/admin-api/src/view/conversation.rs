@@ -315,7 +315,7 @@ impl MessageView {
                 .recipient_id
                 .filter(|_| message.author_id.is_none())
                 .map(|id| names.recipient(id).to_owned()),
-            via: message.via(),
+            via: message.via().filter(|_| message.author == Author::Visitor),
             automatic: message.auto.is_some(),
             client_message_id: message.client_message_id,
             body: message.body.clone(),

@@ -195,7 +195,7 @@ async fn opt_outs_consent_and_schedules_survive_a_round_trip(app: TestApp) {
             "follow_ups": [{ "user_id": user, "due_at": later }],
             "chat_numbers": [{ "recipient_id": owner, "number": "+15005550007", "used_at": at }],
             "contact": {
-                "phone": phone, "email": null, "texted_at": at, "confirmed_at": at, "corrections": 1,
+                "phone": phone, "email": null, "texted_at": at, "confirmed_at": at, "corrections": 1, "phone_since_seq": 1,
                 "consent_phone": phone, "consent_sentence": "carriers-1", "consent_at": at,
             },
         }),

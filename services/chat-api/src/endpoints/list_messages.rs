@@ -12,7 +12,7 @@ use validator::Validate;
 
 use super::message::MessageView;
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
-use crate::problems::read;
+use crate::problems::{conversation_not_found, read};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
@@ -82,13 +82,14 @@ pub(crate) async fn handle(
 ) -> Result<Json<ListMessagesResponse>, Problem> {
     state.limits.count_read(client.network())?;
     let id = conversation_id.into_inner();
-    visitor.check(&state.store, id).await?;
+    let view = read(state.store.live_view(id, visitor.0)).await?.ok_or_else(conversation_not_found)?;
     state.note_visit(id);
-    let page = read(state.store.messages(id, query.after_seq, query.limit)).await?;
+    let mut page = read(state.store.messages(id, query.after_seq, query.limit)).await?;
+    page.messages.iter_mut().for_each(|message| message.reveal(view.proven_after));
     let last_answer = page.messages.iter().rfind(|message| message.author == Author::Agent);
     // Errors are ignored so that reading still works when the database refuses writes.
     if let Some(seq) = query.seen_seq.or(last_answer.map(|answer| answer.seq)).filter(|seq| *seq > 0)
-        && let Ok(true) = read(state.store.mark_seen(id, Author::Visitor, seq)).await
+        && let Ok(Some(seq)) = read(state.store.mark_seen_by_visitor(id, seq, view.proven_after)).await
     {
         hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Visitor, seq });
     }

@@ -30,7 +30,8 @@ pub(crate) struct MessageView {
     #[schema(nullable = false)]
     #[serde(skip_serializing_if = "Option::is_none")]
     client_message_id: Option<ClientMessageId>,
-    /// How it came, if not through the window. `body` is empty then, unless the chat began that way.
+    /// Set for a customer's text, and for a reply that only their phone may get. `body` is then empty, unless the
+    /// chat began by text.
     #[schema(nullable = false)]
     #[serde(skip_serializing_if = "Option::is_none")]
     via: Option<Via>,

@@ -65,7 +65,8 @@ pub(super) async fn greeted(
     let sent_seq = welcome(&visit, &mut connection, &hello, &view);
     connection.send(state_frame(&state, &hours));
     let token_hash = hello.token_hash;
-    let transcript = Transcript::new(subscription, sent_seq);
+    let mut transcript = Transcript::new(subscription, sent_seq);
+    transcript.proven_after = view.proven_after;
     let mut session =
         Box::new(Session { visit, connection, token_hash, is_revocable, typed_at: None, transcript });
     match session.send_up_to(view.last_seq).await {

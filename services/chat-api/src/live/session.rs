@@ -91,10 +91,12 @@ impl Session {
         if !self.is_revocable {
             return Ok(());
         }
-        match read(self.visit.state.store.visitor_may_read(self.visit.conversation_id, self.token_hash)).await
-        {
-            Ok(true) => Ok(()),
-            Ok(false) => Err(End::Close(CloseCode::UNAUTHORIZED)),
+        match read(self.visit.state.store.live_view(self.visit.conversation_id, self.token_hash)).await {
+            Ok(Some(view)) => {
+                self.transcript.proven_after = view.proven_after;
+                Ok(())
+            }
+            Ok(None) => Err(End::Close(CloseCode::UNAUTHORIZED)),
             Err(problem) => {
                 self.report(None, &problem);
                 Err(End::Close(CloseCode::TRY_LATER))
@@ -180,9 +182,12 @@ impl Session {
         if !state.live.rooms.is_new_seen(*conversation_id, Author::Visitor, seq) {
             return;
         }
-        match read(state.store.mark_seen(*conversation_id, Author::Visitor, seq)).await {
+        match read(state.store.mark_seen_by_visitor(*conversation_id, seq, self.transcript.proven_after))
+            .await
+        {
+            Ok(None) => {}
             // The hint also reaches this process, which updates the customer's other windows.
-            Ok(_) => {
+            Ok(Some(seq)) => {
                 hint::publish_activity(
                     &state.bus,
                     *conversation_id,

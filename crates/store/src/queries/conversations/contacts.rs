@@ -115,6 +115,7 @@ pub(crate) async fn write(
         visitor_keys::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
         let unbound = (
             customer_reach::phone.eq(None::<&str>),
+            customer_reach::phone_since_seq.eq(chat.last_seq),
             customer_reach::confirmed_at.eq(None::<Timestamp>),
             customer_reach::delivery_id.eq(None::<DeliveryId>),
         );

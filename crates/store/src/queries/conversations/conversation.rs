@@ -1,5 +1,5 @@
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::thanks::needs_no_answer;
+use deskbell_domain::conversations::{Author, TextPrivacy};
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -7,7 +7,7 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::reaching::{reach, visitor_keys};
+use super::reaching::{privacy, reach, visitor_keys};
 use super::{Conn, blocking, change, files};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
 use crate::schema::{conversations, messages};
@@ -154,13 +154,13 @@ pub(crate) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<
 }
 
 async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
+    reach::ensure(conn, reply.conversation_id, seq - 1).await?;
     let message = insert_reply(conn, reply, seq).await?;
     if let (None, Some(recipient)) = (reply.author_id, reply.recipient_id) {
         change::claim_by_link_if_free(conn, reply.conversation_id, recipient, reply.now).await?;
     }
     end_the_wait(conn, reply, seq).await?;
     blocking::unblock_chat(conn, reply.conversation_id).await?;
-    reach::ensure(conn, reply.conversation_id, seq - 1).await?;
     reach::look_at(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
     Ok(message)
 }
@@ -178,6 +178,8 @@ impl From<diesel::result::Error> for ReplyAbort {
 }
 
 async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
+    let rows = reach::rows(conn, vec![reply.conversation_id]).await?;
+    let is_text_only = !privacy::text_only(conn, &rows).await?.is_empty();
     diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(reply.conversation_id),
@@ -190,6 +192,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             messages::files.eq(reply.files.to_json()),
             messages::created_at.eq(reply.now),
             messages::recipient_id.eq(reply.recipient_id),
+            messages::via.eq(is_text_only.then_some(TextPrivacy::Withheld.as_str())),
         ))
         .returning(Message::as_returning())
         .get_result(conn)

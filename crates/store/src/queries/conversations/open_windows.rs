@@ -10,7 +10,7 @@ use diesel::result::Error::DeserializationError;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use super::reaching::visitor_keys;
+use super::reaching::{privacy, visitor_keys};
 use crate::model::live::{FirstAnswer, LiveView};
 use crate::schema::{conversations, settings, users};
 use crate::sql::SqlJson;
@@ -52,6 +52,7 @@ fn view(row: Row) -> LiveView {
         seen_by_visitor,
         seen_by_agent,
         is_opened_by_link: false,
+        proven_after: None,
     }
 }
 
@@ -70,8 +71,12 @@ pub(crate) async fn opened_by(
     let Some((hash, row)) = found else { return Ok(None) };
     let own =
         <[u8; 32]>::try_from(hash.as_slice()).is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&token));
-    Ok((own || visitor_keys::opens(conn, id, token).await?)
-        .then(|| LiveView { is_opened_by_link: !own, ..view(row) }))
+    let proven_after = if own { None } else { privacy::proven_after(conn, id, token).await? };
+    Ok((own || visitor_keys::opens(conn, id, token).await?).then(|| LiveView {
+        is_opened_by_link: !own,
+        proven_after,
+        ..view(row)
+    }))
 }
 
 pub(crate) async fn views(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<LiveView>> {

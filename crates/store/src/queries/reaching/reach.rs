@@ -47,6 +47,15 @@ pub(crate) async fn lock(
     Ok(Some((chat, row(id).select(ReachRow::as_select()).first(conn).await?)))
 }
 
+/// Chats without a row are left out.
+pub(crate) async fn rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<ReachRow>> {
+    customer_reach::table
+        .filter(customer_reach::conversation_id.eq_any(ids))
+        .select(ReachRow::as_select())
+        .load(conn)
+        .await
+}
+
 pub(crate) async fn look_at(
     conn: &mut Conn,
     id: ConversationId,
@@ -157,9 +166,7 @@ pub(crate) async fn of(
     let addresses =
         chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
     let silenced = silenced::among(conn, addresses).await?;
-    let ids: Vec<ConversationId> = chats.iter().map(|chat| chat.id).collect();
-    let rows = customer_reach::table.filter(customer_reach::conversation_id.eq_any(ids));
-    let rows: Vec<ReachRow> = rows.select(ReachRow::as_select()).load(conn).await?;
+    let rows = rows(conn, chats.iter().map(|chat| chat.id).collect()).await?;
     let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
     let texts: Vec<Delivery> =
         deliveries::table.filter(deliveries::id.eq_any(ids)).select(delivery_columns()).load(conn).await?;

@@ -83,7 +83,7 @@ async fn mail_instead(
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<bool> {
-    if text.is_mail() || text.phone.is_empty() {
+    if text.is_mail() || text.phone.is_empty() || text.facts.is_text_only() {
         return Ok(false);
     }
     let setup = reach::setup(conn, default_country).await?;

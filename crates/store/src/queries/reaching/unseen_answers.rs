@@ -64,40 +64,18 @@ pub(crate) async fn look(
         if row.has_new_text {
             receipts::plan(conn, &chat, &row, clock, default_country).await?;
         }
-        let (whereabouts, asked_seq, asked_at) = whereabouts(conn, id, now).await?;
-        let answers_a_text = whereabouts == Whereabouts::Texting;
-        let seen = if answers_a_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
-        let answers = answers_after(conn, id, row.told_seq.max(seen)).await?;
         let mut again_at = None;
-        if let ([first, ..], [.., last], false) = (&answers[..], &answers[..], chat.is_blocked) {
-            let setup = reach::setup(conn, default_country).await?;
-            let is_stale = send_now.is_none() && row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
-
-            let to = reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?;
-            let to = to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
-
-            let unseen = UnseenAnswers {
-                first_at: first.created_at,
-                last_at: last.created_at,
-                whereabouts,
-                asked_at,
-                is_urgent: chat.is_urgent(now),
-                can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
-            };
+        if let Some(pending) = Pending::read(conn, &chat, row, now, default_country).await? {
             match send_now {
                 Some(entry) => audit::write_audit(conn, entry).await?,
-                None => again_at = unseen.wait_until(&setup.settings, now),
+                None => again_at = pending.timing.wait_until(&pending.setup.settings, now),
             }
             if again_at.is_none() {
-                let facts = AnswerFacts {
-                    seq: last.seq,
-                    locale: chat.locale.clone(),
-                    is_confirmed: false,
-                    is_first: row.delivery_id.is_none() || row.phone.is_none(),
-                    answers_a_text,
-                };
-                let words = words(missed(conn, &row, seen, now).await?, &answers, chat.locale.as_deref());
-                plan(conn, &chat, &words, facts, to, &setup, clock).await?;
+                let is_stale =
+                    send_now.is_none() && pending.row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
+                let to =
+                    pending.to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
+                Pending { to, ..pending }.send(conn, &chat, clock).await?;
             }
         }
         reach::look_at(conn, id, again_at, now).await?;
@@ -113,18 +91,74 @@ pub(crate) async fn held_until(
     now: Timestamp,
     default_country: Country,
 ) -> QueryResult<Option<Timestamp>> {
-    let setup = reach::setup(conn, default_country).await?;
-    let to = reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?;
-    let (whereabouts, _, asked_at) = whereabouts(conn, chat.id, now).await?;
-    let answer = UnseenAnswers {
-        first_at: now,
-        last_at: now,
-        whereabouts,
-        asked_at,
-        is_urgent: chat.is_urgent(now),
-        can_be_texted: to.is_ok_and(|to| to.via == Via::Text),
-    };
-    Ok(answer.held_until(&setup.settings, now))
+    let Some((_, row)) = reach::lock(conn, chat.id).await? else { return Ok(None) };
+    let pending = Pending::read(conn, chat, row, now, default_country).await?;
+    Ok(pending.and_then(|pending| pending.timing.held_until(&pending.setup.settings, now)))
+}
+
+/// Replies that were neither seen nor sent yet.
+struct Pending {
+    row: ReachRow,
+    setup: TextingSetup,
+    answers: Vec<Message>,
+    seen: i64,
+    to: Result<Destination, DeliveryReason>,
+    timing: UnseenAnswers,
+    facts: AnswerFacts,
+}
+
+impl Pending {
+    async fn read(
+        conn: &mut Conn,
+        chat: &Conversation,
+        row: ReachRow,
+        now: Timestamp,
+        default_country: Country,
+    ) -> QueryResult<Option<Self>> {
+        let (whereabouts, asked_seq, asked_at) = whereabouts(conn, chat.id, now).await?;
+        let answers_a_text = whereabouts == Whereabouts::Texting;
+        let seen = if answers_a_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
+        let answers = answers_after(conn, chat.id, row.told_seq.max(seen)).await?;
+        let ([first, ..], [.., last], false) = (&answers[..], &answers[..], chat.is_blocked) else {
+            return Ok(None);
+        };
+        let setup = reach::setup(conn, default_country).await?;
+        let text_only = answers.iter().find(|answer| answer.is_text_only_reply());
+        let to = match text_only {
+            Some(answer) if answer.seq <= row.phone_since_seq => Err(DeliveryReason::WrongNumber),
+            Some(_) => reach::destination(conn, &setup, chat.phone.as_deref(), None).await?,
+            None => reach::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?,
+        };
+        let timing = UnseenAnswers {
+            first_at: first.created_at,
+            last_at: last.created_at,
+            whereabouts: if text_only.is_some() { Whereabouts::Texting } else { whereabouts },
+            asked_at,
+            is_urgent: chat.is_urgent(now),
+            can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
+        };
+        let facts = AnswerFacts {
+            seq: last.seq,
+            locale: chat.locale.clone(),
+            is_confirmed: false,
+            is_first: row.delivery_id.is_none() || row.phone.is_none(),
+            answers_a_text,
+            is_text_only: text_only.is_some(),
+        };
+        Ok(Some(Self { row, setup, answers, seen, to, timing, facts }))
+    }
+
+    async fn send(self, conn: &mut Conn, chat: &Conversation, clock: &dyn Clock) -> QueryResult<()> {
+        let is_for_same_phone = |text: &Delivery| {
+            self.facts.is_text_only
+                && text.answer_seq() > self.row.phone_since_seq
+                && text.reason != Some(DeliveryReason::WrongNumber)
+        };
+        let missed = missed(conn, &self.row, self.seen, clock.now()).await?;
+        let missed = missed.filter(|text| !text.facts.is_text_only() || is_for_same_phone(text));
+        let words = words(missed, &self.answers, chat.locale.as_deref());
+        plan(conn, chat, &words, self.facts, self.to, &self.setup, clock).await
+    }
 }
 
 async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {

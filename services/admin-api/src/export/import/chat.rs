@@ -140,7 +140,7 @@ fn message(
         body: without_nul(&Attachments::parse(said.files)?.marked(&said.text)),
         created_at: said.at,
         recipient_id: said.recipient_id.filter(|_| is_answer).map(|person| people.recipient(person)),
-        by_text: (said.by_text && !is_answer).then_some(TextPrivacy::Withheld),
+        by_text: said.by_text.then_some(TextPrivacy::Withheld),
         files: Attachments::default(),
         auto: said
             .automatic

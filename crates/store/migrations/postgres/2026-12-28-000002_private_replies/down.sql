@@ -1,0 +1,1 @@
+ALTER TABLE customer_reach DROP COLUMN phone_since_seq;
