@@ -15,8 +15,8 @@ methods! {
 
     /// Customers' texts not yet added to a chat, oldest first.
     pub read inbound_texts(limit: i64) -> Vec<InboundText> = customer_texts::waiting;
-    /// The chat that the sender is active in, or else the one they were last texted about.
-    pub read chat_of_text(text: &InboundText) -> Option<TextedChat> = customer_texts::chat_of;
+    /// `None` if the text starts a new chat.
+    pub read chat_of_text(text: &InboundText, default_country: Country) -> Option<TextedChat> = customer_texts::chat_of;
     pub change discard_text(text: &InboundText) -> () = customer_texts::discard;
     /// Records that a text was added to a chat.
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () = customer_texts::settle;

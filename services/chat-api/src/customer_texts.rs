@@ -50,12 +50,9 @@ async fn take(state: &AppState, text: &InboundText) -> Result<(), Problem> {
     let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
     let (client_message_id, trace) = (text.id, RequestTrace::fresh());
     let is_blocked = read(state.store.is_number_blocked(&text.phone)).await?;
-    let stored = if let Some(chat) = read(state.store.chat_of_text(text)).await? {
-        let after = if chat.texted_at.is_ahead_of(text.received_at) {
-            Duration::MAX
-        } else {
-            text.received_at.since(chat.texted_at)
-        };
+    let stored = if let Some(chat) = read(state.store.chat_of_text(text, state.default_country)).await? {
+        let texted_at = chat.texted_at.filter(|at| !at.is_ahead_of(text.received_at));
+        let after = texted_at.map_or(Duration::MAX, |at| text.received_at.since(at));
         let message = FurtherMessage {
             conversation_id: chat.id,
             token_hash: chat.token_hash,

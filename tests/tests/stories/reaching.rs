@@ -106,10 +106,6 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
     admin.answer_now(curious.id, "Hello?").await;
 
     reach_in(&admin, curious.id, "delivered").await;
-    deskbell.twilio.receive(sms(BORIS, "The one in the kitchen")).await.expect("the stand-in takes it");
-    eventually("it stands in his own chat", SOON, async || own.read().await.into_iter().nth(2)).await;
-    admin.post(&format!("/api/v1/conversations/{id}/close"), &json!({})).await;
-
     deskbell.twilio.receive(sms(BORIS, "The key is under the mat")).await.expect("the stand-in takes it");
     let shown =
         eventually("it stands in the chat", SOON, async || curious.read().await.into_iter().nth(2)).await;

@@ -3,6 +3,36 @@
 //! Staff see one thread for the website and for texts. Anyone can type a number, though, so the visitor sees neither
 //! that number's texts nor the replies to them.
 
+use std::time::Duration;
+
+use crate::ids::ConversationId;
+use crate::time::Timestamp;
+
+/// A text that arrives later than this starts a new chat.
+pub const CONTINUES_FOR: Duration = Duration::from_secs(30 * 86_400);
+/// For this long after a text in an open chat, typing the number elsewhere doesn't draw the next one away.
+const ACTIVE_FOR: Duration = Duration::from_secs(2 * 86_400);
+
+/// A chat that has the sender's number.
+#[derive(Clone, Copy, Debug)]
+pub struct Candidate {
+    pub id: ConversationId,
+    pub is_open: bool,
+    /// The last text in either direction; `None` if the number was only typed.
+    pub texted_at: Option<Timestamp>,
+    pub last_message_at: Timestamp,
+}
+
+/// The chat with the most recent text, unless that has ended and the customer has since come back to the website.
+pub fn chat_for_text(candidates: &[Candidate], now: Timestamp) -> Option<ConversationId> {
+    let texted = candidates.iter().max_by_key(|chat| (chat.texted_at, chat.is_open, chat.last_message_at))?;
+    let is_active = texted.is_open && texted.texted_at.is_some_and(|at| now.since(at) < ACTIVE_FOR);
+    let newer = candidates
+        .iter()
+        .filter(|chat| !is_active && chat.is_open && Some(chat.last_message_at) > texted.texted_at);
+    Some(newer.max_by_key(|chat| chat.last_message_at).unwrap_or(texted).id)
+}
+
 /// A website chat whose current number has texted.
 #[derive(Clone, Copy, Debug)]
 pub struct SharedThread {

@@ -142,5 +142,5 @@ pub struct TextedChat {
     /// Whether the chat window may show the texts.
     pub privacy: TextPrivacy,
     /// When the number was last texted about the chat, or started it.
-    pub texted_at: Timestamp,
+    pub texted_at: Option<Timestamp>,
 }

@@ -1,30 +1,28 @@
 //! Queues customers' texts from the notifier, which may not write to chats, for chat-api, which does.
 
-use std::time::Duration;
-
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::reaching::message_of_text;
+use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::thread::{CONTINUES_FOR, Candidate, chat_for_text};
+use deskbell_domain::reaching::{Texting, message_of_text};
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{ClientMessageId, ManualClock, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::company::site;
+use super::company::{settings, site};
 use super::conversations::{blocking, conversation};
+use super::notices::budgets;
 use super::{Conn, files, reach};
 use crate::model::conversation::Message;
 use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
 
-/// A text arriving later than this after ours starts a new chat.
-const GOES_ON_FOR: Duration = Duration::from_secs(30 * 86_400);
-/// A chat keeps a phone's texts for this long after the phone texted in it or opened its link. Otherwise anybody
-/// could hijack them by typing the number into another chat and getting an answer.
-const KEEPS_FOR: Duration = Duration::from_secs(2 * 86_400);
+/// Chats that are compared with a text's number.
+const CANDIDATES_MAX: i64 = 500;
 
 /// Returns false if the SMS is empty or not from a customer.
 pub(crate) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
@@ -52,46 +50,92 @@ pub(crate) async fn waiting(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Inbo
     oldest_first.limit(limit).select(InboundText::as_select()).load(conn).await
 }
 
-pub(crate) async fn chat_of(conn: &mut Conn, text: &InboundText) -> QueryResult<Option<TextedChat>> {
-    // A link is created when a text is sent. A merely planned text must not draw replies from another chat.
-    let was_sent = customer_reach::conversation_id.eq_any(
-        visitor_keys::table.filter(visitor_keys::phone.eq(&text.phone)).select(visitor_keys::conversation_id),
-    );
-    let is_later = customer_reach::texted_at.gt(text.received_at.plus(CLOCK_SKEW_MAX));
+pub(crate) async fn chat_of(
+    conn: &mut Conn,
+    text: &InboundText,
+    default_country: Country,
+) -> QueryResult<Option<TextedChat>> {
+    let since = text.received_at.minus(CONTINUES_FOR);
     // Typing a number into a chat that gets blocked must not silence the number's owner.
     let is_sender_blocked = blocking::is_blocked(conn, &text.phone).await?;
-    let heard = conversations::table
-        .filter(conversations::id.eq(customer_reach::conversation_id))
-        .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]));
-    let open = conversations::table
-        .filter(conversations::id.eq(customer_reach::conversation_id))
-        .filter(conversations::status.ne(ConversationStatus::Closed.as_str()));
-    let is_running = customer_reach::confirmed_at
-        .is_not_null()
-        .and(customer_reach::confirmed_at.gt(text.received_at.minus(KEEPS_FOR)))
-        .and(diesel::dsl::exists(open));
-    let latest: Option<ReachRow> = customer_reach::table
-        .filter(customer_reach::phone.eq(&text.phone))
-        .filter(customer_reach::texted_at.gt(text.received_at.minus(GOES_ON_FOR)))
-        .filter(diesel::dsl::exists(heard))
-        .order((
-            is_running.desc(),
-            customer_reach::confirmed_at.is_not_null().or(was_sent).desc(),
-            is_later,
-            customer_reach::texted_at.desc(),
-        ))
-        .select(ReachRow::as_select())
-        .first(conn)
-        .await
-        .optional()?;
-    let Some(ReachRow { conversation_id: id, texted_at: Some(texted_at), corrections, .. }) = latest else {
-        return Ok(None);
+    let bound: Vec<(ReachRow, ConversationStatus, Timestamp)> = customer_reach::table
+        .inner_join(conversations::table.on(conversations::id.eq(customer_reach::conversation_id)))
+        .filter(customer_reach::phone.eq(&text.phone).and(customer_reach::texted_at.gt(since)))
+        .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]))
+        .order(customer_reach::texted_at.desc())
+        .limit(CANDIDATES_MAX)
+        .select((ReachRow::as_select(), conversations::status, conversations::last_message_at))
+        .load(conn)
+        .await?;
+    // A link is created when a text is sent. A merely planned text must not draw replies from another chat.
+    let links: Vec<(ConversationId, Option<Timestamp>)> = visitor_keys::table
+        .filter(
+            visitor_keys::conversation_id
+                .eq_any(bound.iter().map(|(row, ..)| row.conversation_id).collect::<Vec<_>>()),
+        )
+        .filter(visitor_keys::phone.eq(&text.phone))
+        .filter(visitor_keys::created_at.le(text.received_at.plus(CLOCK_SKEW_MAX)))
+        .group_by(visitor_keys::conversation_id)
+        .select((visitor_keys::conversation_id, diesel::dsl::max(visitor_keys::created_at)))
+        .load(conn)
+        .await?;
+    let mut candidates = if is_sender_blocked {
+        Vec::new()
+    } else {
+        typed_in(conn, &text.phone, since, default_country).await?
     };
+    candidates.extend(bound.iter().map(|(row, status, last_message_at)| {
+        Candidate {
+            id: row.conversation_id,
+            is_open: *status != ConversationStatus::Closed,
+            texted_at: links
+                .iter()
+                .find(|(id, _)| *id == row.conversation_id)
+                .and_then(|(_, at)| *at)
+                .max(row.confirmed_at),
+            last_message_at: *last_message_at,
+        }
+    }));
+    let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
+    let row = reach::rows(conn, vec![id]).await?.pop();
     Ok(conversation::token_hash(conn, id).await?.map(|token_hash| {
-        let has_begun_it = token_hash == TokenHash::NONE && corrections == 0;
+        let has_begun_it =
+            token_hash == TokenHash::NONE && row.as_ref().is_none_or(|row| row.corrections == 0);
         let privacy = if has_begun_it { TextPrivacy::Shown } else { TextPrivacy::Withheld };
-        TextedChat { id, token_hash, privacy, texted_at }
+        TextedChat { id, token_hash, privacy, texted_at: row.and_then(|row| row.texted_at) }
     }))
+}
+
+/// Open chats in which this number was typed. None if it can't be texted: their replies would then reach no one.
+async fn typed_in(
+    conn: &mut Conn,
+    phone: &str,
+    since: Timestamp,
+    default_country: Country,
+) -> QueryResult<Vec<Candidate>> {
+    let (settings, sender) = (&settings::settings(conn).await?.settings, budgets::announced(conn).await?);
+    let texting = Texting { settings, default_country, sender, mail: None, recipients: &[] };
+    let chats: Vec<(ConversationId, Option<String>, Timestamp)> = conversations::table
+        .filter(
+            conversations::status.eq_any(["waiting", "open"]).and(conversations::last_message_at.gt(since)),
+        )
+        .filter(conversations::phone.is_not_null())
+        .filter(conversations::known_phone.is_null().or(conversations::known_phone.eq(phone)))
+        .order(conversations::last_message_at.desc())
+        .limit(CANDIDATES_MAX)
+        .select((conversations::id, conversations::phone, conversations::last_message_at))
+        .load(conn)
+        .await?;
+    // Parsing a number is slow, so its last digits are compared first.
+    let ending = phone.get(phone.len().saturating_sub(4)..).unwrap_or_default();
+    let may_match =
+        |typed: &str| !typed.is_ascii() || typed.replace(|c: char| !c.is_ascii_digit(), "").contains(ending);
+    let same = chats.into_iter().filter(|(_, typed, _)| typed.as_deref().is_some_and(may_match)).filter(
+        |(_, typed, _)| texting.number(typed.as_deref()).is_ok_and(|number| number.as_e164() == phone),
+    );
+    Ok(same
+        .map(|(id, _, last_message_at)| Candidate { id, is_open: true, texted_at: None, last_message_at })
+        .collect())
 }
 
 pub(crate) async fn settle(
@@ -104,7 +148,7 @@ pub(crate) async fn settle(
     in_transaction!(conn, async |conn| {
         if let Some((_, row)) = reach::lock(conn, id).await? {
             files::mms::attach(conn, message, now).await?;
-            if row.texted_at.is_none() {
+            if row.phone.is_none() {
                 reach::bind(conn, id, &text.phone, text.received_at).await?;
             }
             reach::confirm(conn, id, &text.phone, now).await?;

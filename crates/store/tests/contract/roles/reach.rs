@@ -321,13 +321,13 @@ async fn a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about(db: Db
     assert!(at.notifier.keep_sms_answer(&at.sms(BORIS, "Fine")).await.unwrap());
 
     let mut text = at.chat.inbound_texts(10).await.unwrap().remove(0);
-    let chat = at.chat.chat_of_text(&text).await.unwrap().unwrap();
+    let chat = at.chat.chat_of_text(&text, Country::US).await.unwrap().unwrap();
     assert_eq!((chat.id, chat.privacy), (latest, TextPrivacy::Withheld));
     let message = at.chat.messages(chat.id, 0, 1).await.unwrap().messages.remove(0);
     at.chat.settle_text(&text, &message, at.db.now()).await.unwrap();
     assert_eq!(at.chat.inbound_texts(10).await.unwrap(), []);
     text.received_at = at.db.in_s(31 * 86_400);
-    assert!(at.chat.chat_of_text(&text).await.unwrap().is_none());
+    assert!(at.chat.chat_of_text(&text, Country::US).await.unwrap().is_none());
 }
 
 async fn a_number_that_changes_under_an_unseen_answer_is_told_once(db: Db) {

@@ -1,16 +1,20 @@
 //! Customers who text the company: receipts and blocking.
 
 use deskbell_store::AppendMessage;
+use deskbell_store::model::conversation::{NewReply, Replied};
 
 use super::*;
 
 on_both_databases![
+    health_tells_a_started_text_from_a_waiting_one,
+    the_forecast_knows_of_landlines_and_limits,
+    a_thank_you_does_not_hold_back_a_queued_reply,
     a_receipt_goes_once_a_day_to_whoever_still_waits,
     a_chat_is_blocked_with_the_number_that_began_it,
     a_number_that_was_only_typed_is_not_blocked,
     whoever_asks_who_this_is_is_not_blocked,
     no_answer_follows_a_chat_that_was_blocked_meanwhile,
-    typing_a_number_takes_no_texts_from_its_running_chat,
+    texts_move_to_another_chat_only_when_staff_reply_there,
     a_number_that_has_texted_is_not_the_visitors_to_replace,
     an_answer_to_a_text_is_not_reached_whatever_a_window_has_shown,
 ];
@@ -30,7 +34,7 @@ impl Services {
     async fn text(&self, phone: &str, words: &str, into: ConversationId) -> Option<ConversationId> {
         assert!(self.notifier.keep_sms_answer(&self.sms(phone, words)).await.unwrap());
         let text = self.chat.inbound_texts(1).await.unwrap().remove(0);
-        let found = self.chat.chat_of_text(&text).await.unwrap();
+        let found = self.chat.chat_of_text(&text, Country::US).await.unwrap();
         let message = self.chat.messages(into, 0, 1).await.unwrap().messages.remove(0);
         self.chat.settle_text(&text, &message, self.db.now()).await.unwrap();
         self.look().await;
@@ -122,14 +126,17 @@ async fn whoever_asks_who_this_is_is_not_blocked(db: Db) {
     assert_eq!(at.text(BORIS, "A pipe has burst", own).await, None);
 }
 
-async fn typing_a_number_takes_no_texts_from_its_running_chat(db: Db) {
+async fn texts_move_to_another_chat_only_when_staff_reply_there(db: Db) {
     let at = Services::of(db).await;
     let own = at.going_on_by_text().await.conversation_id;
-    let typed = at.answered(BORIS).await.conversation_id;
-    assert_eq!(told(&at.sent().await), [(BORIS, "At ten")]);
+    at.db.advance_s(60);
+    let other = started(&at.db, "My tap drips").await;
+    let typed = other.conversation_id;
+    at.give(typed, "07400 123456").await;
     assert_eq!(at.text(BORIS, "12 Elm Street", own).await, Some(own));
 
-    at.db.advance_s(2 * 86_400);
+    at.answer(&other, "At ten").await;
+    assert_eq!(told(&at.sent().await), [(BORIS, "At ten")]);
     assert_eq!(at.text(BORIS, "Now about the tap", typed).await, Some(typed));
 }
 
@@ -152,7 +159,7 @@ async fn an_answer_to_a_text_is_not_reached_whatever_a_window_has_shown(db: Db) 
 
     assert!(at.unreached(chat.conversation_id).await.is_some());
     at.db.advance_s(15 * 60);
-    assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 07400 123456")]);
+    assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "sending failed. Call 07400 123456")]);
 }
 
 async fn no_answer_follows_a_chat_that_was_blocked_meanwhile(db: Db) {
@@ -164,4 +171,39 @@ async fn no_answer_follows_a_chat_that_was_blocked_meanwhile(db: Db) {
     at.db.advance_s(30);
     at.look().await;
     assert_eq!(at.sent().await, []);
+}
+
+async fn the_forecast_knows_of_landlines_and_limits(db: Db) {
+    let at = Services::of(db).await;
+    let obstacle = async |id| {
+        let chat = at.admin.conversation(id).await.unwrap().unwrap();
+        at.admin.reach_of(&[chat], Country::US, at.db.now()).await.unwrap()[0].next.err()
+    };
+    let landline = at.answered(OTHER).await.conversation_id;
+    let refused = rejected(&at.db, at.sent().await[0].attempt_id, 21_614, Rejection::Recipient);
+    at.notifier.apply(SENDER, &[refused]).await.unwrap();
+    assert_eq!(obstacle(landline).await, Some(DeliveryReason::BadNumber));
+    for expected in [None, Some(DeliveryReason::CustomerCap)] {
+        let id = at.answered(BORIS).await.conversation_id;
+        at.sent().await;
+        assert_eq!(obstacle(id).await, expected);
+    }
+}
+
+async fn a_thank_you_does_not_hold_back_a_queued_reply(db: Db) {
+    for (words, is_held) in [("thanks!", false), ("Thanks, but don't come", true)] {
+        let chat = started(&db, "My tap drips").await;
+        db.store.append_message(crate::drafts::append(&db, &chat, words)).await.unwrap();
+        let queued = NewReply { last_seen_seq: Some(1), ..reply(&db, &chat, None, "At ten") };
+        assert_eq!(db.store.reply(&queued).await.unwrap() == Replied::Overtaken, is_held, "{words}");
+    }
+}
+
+async fn health_tells_a_started_text_from_a_waiting_one(db: Db) {
+    let at = Services::of(db).await;
+    at.answered(BORIS).await;
+    let is_started = async || at.admin.notice_health(at.db.now()).await.unwrap().is_oldest_started;
+    assert!(!is_started().await);
+    at.sent().await;
+    assert!(is_started().await);
 }
