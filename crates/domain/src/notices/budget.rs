@@ -94,6 +94,8 @@ pub enum CapWarning {
     Near,
     /// Notices wait for the next day.
     Reached,
+    /// 80% of the separate cap on texts to customers is used.
+    CustomersNear,
 }
 
 impl SenderBudget {

@@ -146,6 +146,7 @@ pub struct Dispatch<'a> {
     /// When the budget allows more, if it held something back.
     pub wait_until: Option<Timestamp>,
     is_cap_reached: bool,
+    has_neared_customer_cap: bool,
 }
 
 impl<'a> Dispatch<'a> {
@@ -164,6 +165,7 @@ impl<'a> Dispatch<'a> {
             others: Vec::new(),
             wait_until: None,
             is_cap_reached: false,
+            has_neared_customer_cap: false,
         }
     }
 
@@ -217,7 +219,9 @@ impl<'a> Dispatch<'a> {
             {
                 self.wait_until = Some(until);
             } else {
+                let was_near = checks.is_near_cap();
                 checks.count(&delivery, attempt.segments);
+                self.has_neared_customer_cap |= !was_near && checks.is_near_cap();
                 delivery.apply(&begin(request.policy, now), now);
                 self.granted.push((Bundle { delivery, others: Vec::new() }, attempt));
             }
@@ -226,6 +230,9 @@ impl<'a> Dispatch<'a> {
 
     /// The warning about the daily cap that is due after these decisions. The budget notes that it was given.
     pub fn cap_warning(&mut self) -> Option<CapWarning> {
+        if self.has_neared_customer_cap && !self.request.is_mail() {
+            return Some(CapWarning::CustomersNear);
+        }
         let rules = self.request.rules(&self.company.settings);
         self.budget
             .cap_warning(self.is_cap_reached, &rules)

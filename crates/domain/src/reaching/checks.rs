@@ -59,6 +59,13 @@ impl CustomerChecks<'_> {
         check_limits(&this, &self.sent, self.texting.settings)
     }
 
+    /// Whether today's texts have used 80% of the daily cap.
+    pub(crate) fn is_near_cap(&self) -> bool {
+        let settings = self.texting.settings;
+        let today = self.sent.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(self.now));
+        today.map(|sent| sent.segments).sum::<u32>() * 5 >= settings.customer_texts.daily_cap_segments * 4
+    }
+
     /// Counts the text toward the limits of later checks.
     pub(crate) fn count(&mut self, text: &Delivery, segments: u32) {
         self.sent.push(SentText::of(text, segments, self.now));

@@ -62,6 +62,7 @@ impl Engine {
         // The link is appended to this text.
         let preview = match warning {
             CapWarning::Near => "80% used. To raise it:",
+            CapWarning::CustomersNear => "80% used for texts to customers. To raise it:",
             CapWarning::Reached => "reached. Chats wait for tomorrow. To raise it:",
         };
         let mut told = texted(recipients);

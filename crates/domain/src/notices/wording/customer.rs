@@ -2,12 +2,14 @@
 //!
 //! It never contains anything the customer wrote, because the number may be a stranger's.
 
-use super::{SmsText, shorten};
+use unicode_segmentation::UnicodeSegmentation as _;
+
+use super::{ELLIPSIS, SmsText};
 use crate::sms::gsm7;
-use crate::sms::segments::Encoding;
 use crate::sms::transliterate::faithful;
 
-const SEGMENTS_MAX: u32 = 3;
+/// Replies up to this length are texted whole in any script. Even in emoji, that's within the provider's limit.
+pub const REPLY_CHARS_MAX: usize = 400;
 
 pub(crate) fn language(locale: &str) -> String {
     locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
@@ -59,11 +61,10 @@ pub struct CustomerText<'a> {
 }
 
 impl CustomerText<'_> {
-    /// Three segments at most.
     pub fn compose(&self) -> SmsText {
         let Self { link, can_be_answered, is_confirmed, .. } = *self;
         let words = Words::of(self.locale);
-        let (name, answers) = (faithful(self.business_name), faithful(self.answers));
+        let name = faithful(self.business_name);
         let stop = if can_be_answered && !is_confirmed { words.stop } else { "" };
         let text =
             |answers: &str, lead: &str| format!("{name}: {answers}\n{}", [lead, link, stop].join(" ").trim());
@@ -72,27 +73,18 @@ impl CustomerText<'_> {
             (true, false) => words.answer_this,
             (true, true) => "",
         };
-        let whole = SmsText::new(text(&answers, lead));
-        if whole.segments() <= SEGMENTS_MAX {
-            return whole;
-        }
-        let around = text("", words.all_of_it);
-        let encoding =
-            if gsm7::is_gsm7(&answers) && gsm7::is_gsm7(&around) { Encoding::Gsm7 } else { Encoding::Ucs2 };
-        let room =
-            (encoding.max_in_segment(SEGMENTS_MAX) * SEGMENTS_MAX).saturating_sub(encoding.cost(&around));
-        // Multi-unit characters are not split across segments, so `room` may not be fully usable.
-        let mut cut = (0..=room)
-            .rev()
-            .map(|room| SmsText::new(text(&shorten(encoding, &answers, room), words.all_of_it)));
-        cut.find(|text| text.segments() <= SEGMENTS_MAX).unwrap_or_else(|| SmsText::new(around))
+        let Some((limit, _)) = self.answers.char_indices().nth(REPLY_CHARS_MAX) else {
+            return SmsText::new(text(&faithful(self.answers), lead));
+        };
+        // Half a price or an address would mislead, so the cut falls between words.
+        let bounds = self.answers.split_word_bound_indices().map(|(at, _)| at);
+        let end = bounds.take_while(|at| *at <= limit).last().filter(|at| *at > limit / 2).unwrap_or(limit);
+        SmsText::new(text(&(faithful(self.answers[..end].trim_end()) + ELLIPSIS), words.all_of_it))
     }
 }
 
-/// Whether the answers leave room for a typical company name, the fixed wording and the link.
 pub fn fits_a_text(answers: &str) -> bool {
-    let answers = SmsText::new(faithful(answers));
-    answers.segments() <= if gsm7::is_gsm7(answers.body()) { 2 } else { 1 }
+    answers.chars().count() <= REPLY_CHARS_MAX
 }
 
 /// "We have it": the only text to a customer that no person has written.
@@ -171,11 +163,19 @@ mod tests {
         }
     }
 
+    #[test]
+    fn ordinary_replies_arrive_whole_in_any_script() {
+        for letter in ["a", "水", "غ", "👍"] {
+            let answers = &format!("👍{} $90", letter.repeat(315));
+            assert!(CustomerText { answers, ..FIRST }.compose().body().contains(answers), "{letter}");
+        }
+    }
+
     proptest! {
         #[test]
-        fn it_keeps_its_link_within_three_segments(answers in "\\PC{1,600}|[a-z€ ]{1,600}", locale in "en|ar|fr") {
+        fn it_keeps_its_link_within_the_providers_limit(answers in "\\PC{1,600}|[a-z€ ]{1,600}", locale in "en|ar|fr") {
             let text = CustomerText { answers: &answers, locale: &locale, ..FIRST }.compose();
-            prop_assert!(text.segments() <= 3 && text.body().contains(LINK));
+            prop_assert!(text.body().encode_utf16().count() <= 1_600 && text.body().contains(LINK));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Combines unseen answers into one delivery. `told_seq` advances in the same transaction, so none is sent twice.
+//! Turns unseen answers into deliveries. `told_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversations::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
@@ -156,8 +156,40 @@ impl Pending {
         };
         let missed = missed(conn, &self.row, self.seen, clock.now()).await?;
         let missed = missed.filter(|text| !text.facts.is_text_only() || is_for_same_phone(text));
-        let words = words(missed, &self.answers, chat.locale.as_deref());
-        plan(conn, chat, &words, self.facts, self.to, &self.setup, clock).await
+        for (index, (seq, words)) in self.parts(missed).into_iter().enumerate() {
+            let facts =
+                AnswerFacts { seq, is_first: self.facts.is_first && index == 0, ..self.facts.clone() };
+            plan(conn, chat, &words, facts, self.to.clone(), &self.setup, clock).await?;
+        }
+        Ok(())
+    }
+
+    /// Joins the replies into as few texts as hold them whole, each with the number of its last reply. A missed one
+    /// goes first if it fits: "Did you get that?" is useless on its own.
+    fn parts(&self, missed: Option<Delivery>) -> Vec<(i64, String)> {
+        let mut missed = missed.map(|text| text.facts.preview);
+        let mut parts: Vec<(i64, String)> = Vec::new();
+        for answer in &self.answers {
+            let words =
+                answer.files.marked_in(self.facts.locale.as_deref().unwrap_or_default(), &answer.body);
+            missed.take_if(|missed| *missed == words);
+            match parts.last_mut() {
+                Some((seq, part))
+                    if !self.timing.can_be_texted || wording::fits_a_text(&format!("{part}\n{words}")) =>
+                {
+                    *seq = answer.seq;
+                    part.extend(["\n", &words]);
+                }
+                _ => parts.push((answer.seq, words)),
+            }
+        }
+        if let Some((missed, (_, first))) = missed.zip(parts.first_mut()) {
+            let both = format!("{missed}\n{first}");
+            if wording::fits_a_text(&both) {
+                *first = both;
+            }
+        }
+        parts
     }
 }
 
@@ -195,15 +227,6 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
             && text.answer_seq() > seen
             && now.since(text.created_at) < TEXT_VALIDITY
     }))
-}
-
-/// Prepends the missed answer if it fits: "Did you get that?" is useless on its own.
-fn words(missed: Option<Delivery>, answers: &[Message], locale: Option<&str>) -> String {
-    let marked = |answer: &Message| answer.files.marked_in(locale.unwrap_or_default(), &answer.body);
-    let new: Vec<String> = answers.iter().map(marked).collect();
-    let missed = missed.map(|text| text.facts.preview).filter(|words| !new.contains(words));
-    let new = new.join("\n");
-    missed.map(|words| format!("{words}\n{new}")).filter(|all| wording::fits_a_text(all)).unwrap_or(new)
 }
 
 /// Also returns the sequence number and time of the customer's last message.
