@@ -4,6 +4,7 @@
 //! delivered, the company is told to call.
 
 mod checks;
+mod forecast;
 mod inbound;
 mod limits;
 pub(crate) mod numbers;
@@ -14,6 +15,7 @@ mod unreached;
 mod way;
 
 pub use checks::CustomerChecks;
+pub use forecast::{ContactHistory, ReplyOutlook};
 pub use inbound::{OPTED_OUT_MARK, message_of_text, name_of_texter};
 pub use limits::{LIMITS_LOOK_BACK, SentText, check_limits, check_mail_limits, check_receipt_limit};
 pub use numbers::{CustomerTexts, SenderKind, Texting};

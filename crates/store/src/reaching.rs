@@ -1,5 +1,6 @@
 //! Answers that follow a customer by text or mail, and what customers send back.
 
+use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
@@ -21,7 +22,9 @@ methods! {
     /// Records that a text was added to a chat.
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () = customer_texts::settle;
 
-    pub read reach_of(chats: &[Conversation], default_country: Country) -> Vec<Reach> = reach::of;
+    pub read reach_of(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<Reach> = reach::of;
+    /// Channels that this chat has shown not to work. Other chats don't count, so visitors can't probe for opt-outs.
+    pub read channels_ruled_out(id: ConversationId) -> Vec<Via> = reach::ruled_out;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
     pub change mark_seen_by_visitor(id: ConversationId, seq: i64, proven_after: Option<i64>) -> Option<i64>
         = privacy::mark_seen;

@@ -11,6 +11,7 @@ use std::thread;
 use std::time::Duration;
 
 use deskbell::{open_own_store, run_services};
+use deskbell_domain::conversations::VISIT_HOLDS;
 use deskbell_domain::{Clock, ManualClock, Timestamp};
 use deskbell_e2e::{
     App, BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, Mode, OWNER, Service, Setup, eventually,
@@ -181,6 +182,19 @@ impl Company {
         wait_until("their visit is noted", EVENTUALLY, async || database.count(&noted).await == 1).await;
         database.execute(&format!("UPDATE visitor_presence SET online_until = 0 {theirs}")).await;
         self.gone.insert(customer.to_owned(), number.replace(' ', ""));
+    }
+
+    /// Customers who haven't left are still on the website, however far the clock has jumped.
+    async fn renew_presence(&self) {
+        let until = self.clock.now().plus(VISIT_HOLDS).as_micros() + 1;
+        let present = self.chats.iter().filter(|(customer, _)| !self.gone.contains_key(*customer));
+        let rows: Vec<_> = present.map(|(_, chat)| format!("(x'{}', {until})", chat.id.simple())).collect();
+        if !rows.is_empty() {
+            self.deskbell
+                .database()
+                .execute(&format!("REPLACE INTO visitor_presence VALUES {}", rows.join(",")))
+                .await;
+        }
     }
 
     /// The answers that each customer has read.

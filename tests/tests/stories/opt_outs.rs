@@ -48,7 +48,7 @@ async fn an_opt_out_in_plain_words_is_honored_and_staff_are_notified(deskbell: &
     })
     .await;
     database.execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
-    assert!(deskbell.texts(OWNER, 3).await.iter().any(|text| text.body.contains("has not reached")));
+    assert!(deskbell.texts(OWNER, 3).await.iter().any(|text| text.body.contains("they opted out of texts")));
 }
 
 #[tokio::test(flavor = "multi_thread")]

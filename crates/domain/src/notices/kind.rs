@@ -197,7 +197,7 @@ kinds! {
             reserve: Reserve::Half,
             can_wait: true,
             when_settled: Some(DeliveryReason::Answered),
-            ..plain("The answer has not reached", " ")
+            ..plain("Reply not delivered to", " ")
         },
         /// "We have it", to a customer who has texted the company. `receipt` words it.
         CustomerReceipt = "customer_receipt" => Self::CustomerAnswer.rules(),

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use jiff::civil::time;
 
+use super::ReplyOutlook;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
@@ -67,6 +68,19 @@ impl UnseenAnswers {
     /// The morning for which their text will wait, if it falls due at night.
     pub fn held_until(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
         self.morning_after(settings, self.due_at().max(now))
+    }
+
+    pub fn outlook(
+        &self,
+        is_reachable: bool,
+        settings: &NotificationSettings,
+        now: Timestamp,
+    ) -> ReplyOutlook {
+        match self.held_until(settings, now) {
+            Some(morning) => ReplyOutlook::Held(morning),
+            None if is_reachable || self.whereabouts == Whereabouts::OnWebsite => ReplyOutlook::Sent,
+            None => ReplyOutlook::Undeliverable,
+        }
     }
 
     fn due_at(&self) -> Timestamp {

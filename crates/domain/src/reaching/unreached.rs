@@ -24,12 +24,15 @@ pub struct Unreached<'a> {
     /// The conversation's marker for this answer. The notice is dropped once the marker changes.
     pub seq: i64,
     pub answered_at: Timestamp,
+    pub reason: Option<DeliveryReason>,
     /// The recipient who answered from their phone; `None` for the panel.
     pub by_phone: Option<RecipientId>,
     pub is_urgent: bool,
     pub name: Option<&'a str>,
     /// The conversation's first words, which identify a customer without a name.
     pub first_words: &'a str,
+    /// What made the chat urgent. For a teammate, this notice may be the first news of it.
+    pub urgent_words: Option<&'a str>,
     /// As the customer typed it.
     pub phone: Option<&'a str>,
     pub has_email: bool,
@@ -47,10 +50,19 @@ impl Unreached<'_> {
         let author = recipients.iter().find(|person| Some(person.id) == self.by_phone && person.is_texted());
         let remedy = self.remedy(texting);
         let tells_others = remedy.is_some() && settings.types.contains(&NoticeType::CustomerReply);
+        let cause = self
+            .urgent_words
+            .filter(|_| author.is_none())
+            .map(|words| format!(". Urgent: {}", quoted(words)));
         let facts = NoticeFacts {
             business_name: settings.business_name.clone(),
             customer_name: Some(self.name.map_or_else(|| quoted(self.first_words), str::to_owned)),
-            preview: remedy.unwrap_or_else(|| "no number to call. It waits on the website.".to_owned()),
+            preview: format!(
+                "{}. {}{}",
+                in_short(self.reason),
+                remedy.as_deref().unwrap_or("They'll see it if they return to the website."),
+                cause.unwrap_or_default()
+            ),
             is_in_conversation: self.is_urgent || (author.is_some() && now.since(self.answered_at) < AWAKE),
             answer: Some(AnswerFacts { seq: self.seq, ..AnswerFacts::default() }),
             ..NoticeFacts::default()
@@ -76,11 +88,33 @@ impl Unreached<'_> {
     fn remedy(&self, texting: &Texting<'_>) -> Option<String> {
         let country = texting.country();
         let Some(number) = self.phone.and_then(|typed| dialled(typed, country)) else {
-            return self.has_email.then(|| "write them a mail.".to_owned());
+            return self.has_email.then(|| "Email them.".to_owned());
         };
         let written =
             PhoneNumber::from_e164_stored(&number).map_or(number, |number| number.written_in(country));
-        Some(format!("call {written}"))
+        Some(format!("Call {written}"))
+    }
+}
+
+/// The reason in a few words, for a text.
+const fn in_short(reason: Option<DeliveryReason>) -> &'static str {
+    use DeliveryReason as Reason;
+    match reason {
+        Some(Reason::NoNumber | Reason::MailOff) => "they left no number",
+        Some(Reason::Silenced | Reason::OptedOut) => "they opted out of texts",
+        Some(Reason::Unsubscribed) => "they opted out of emails",
+        Some(Reason::NotTextable) => "not a mobile number",
+        Some(Reason::BadNumber) => "landline or disconnected number",
+        Some(Reason::Country) => "texts to that country are off",
+        Some(Reason::CustomerTextsOff) => "texts to customers are off",
+        Some(Reason::OwnNumber) => "that's a teammate's number",
+        Some(Reason::Blocked) => "the number is blocked",
+        Some(Reason::WrongNumber) => "the number was missing or wrong",
+        Some(Reason::WrongAddress | Reason::BadAddress) => "the email address was missing or wrong",
+        Some(Reason::NumberLimit) => "text limit for this number reached",
+        Some(Reason::CustomerCap | Reason::NewNumbersLimit | Reason::MailLimit) => "daily limit reached",
+        Some(Reason::NeverFound | Reason::ProviderSilent) => "no confirmation that it was sent",
+        _ => "sending failed",
     }
 }
 

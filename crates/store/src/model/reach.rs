@@ -59,8 +59,14 @@ impl TextingSetup {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reach {
-    /// How an unseen answer would be sent, or why it would not.
+    /// The channel that the customer's details and opt-outs allow.
     pub way: Result<Via, DeliveryReason>,
+    /// How the next unseen reply would go, or why it wouldn't.
+    pub next: Result<Via, DeliveryReason>,
+    /// Whether the next reply is hidden from the widget.
+    pub is_text_only: bool,
+    /// Whether the last text held only the start of its reply.
+    pub was_shortened: bool,
     /// `None` if the customer has seen every answer.
     pub progress: Option<ReachProgress>,
 }

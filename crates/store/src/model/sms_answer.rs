@@ -3,6 +3,7 @@
 use deskbell_domain::conversations::files::{Attachments, FileKind};
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
+use deskbell_domain::reaching::ReplyOutlook;
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
@@ -56,8 +57,9 @@ pub enum SettledAnswer {
         is_confirmed: bool,
         /// A colleague's answer just before this one.
         before: Option<Message>,
-        /// The morning until which the text to the customer is held, unless the sender was just told.
-        held_until: Option<Timestamp>,
+        outlook: ReplyOutlook,
+        /// Whether it's too long for a text.
+        is_shortened: bool,
     },
     /// The sender took the chat, or somebody else already had it.
     Taken {

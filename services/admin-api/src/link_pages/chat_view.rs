@@ -1,5 +1,7 @@
 use std::time::Duration;
 
+mod delivery;
+
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
@@ -7,7 +9,7 @@ use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::conversations::body::mailto_uri;
 use deskbell_domain::conversations::files::AWAITED_FOR;
 use deskbell_domain::conversations::quick_reply::{QuickReply, with_name};
-use deskbell_domain::conversations::{Author, ConversationStatus, Via};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::dialled;
 use deskbell_files::Files;
 use deskbell_http::Problem;
@@ -26,7 +28,7 @@ use crate::conversations::take_back_texts::after_look;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::Presence;
-use crate::view::reach::{ReachState, ReachView};
+use crate::view::reach::ReachView;
 use crate::view::user::Names;
 
 /// Older messages are only in the inbox.
@@ -61,7 +63,8 @@ pub(super) async fn show(
     let earlier = (conversation.last_seq - i64::from(SHOWN_MAX)).max(0);
     let messages = store.messages(id, earlier, SHOWN_MAX).await.map_err(store_problem)?.messages;
     let online_until = store.visitors_online_until(&[id]).await.map_err(store_problem)?;
-    let reach = store.reach_of(std::slice::from_ref(&conversation), state.site.default_country).await;
+    let reach =
+        store.reach_of(std::slice::from_ref(&conversation), state.site.default_country, state.now()).await;
     let mut texted = None;
     if conversation.first_reply_at.is_none() {
         let deliveries =
@@ -193,64 +196,6 @@ impl Chat<'_> {
 
     fn number(&self) -> Option<String> {
         dialled(self.conversation.phone.as_deref()?, self.clock.country())
-    }
-
-    /// Shows whether answers reach the customer, so that an unseen one does not look delivered.
-    fn away(&self) -> Markup {
-        let ReachView { state, at, why, by, .. } = self.reach;
-        let morning = at.map(|at| self.clock.since(at)).unwrap_or_default();
-        let at = at.map(|at| self.clock.show(at)).unwrap_or_default();
-        let is_moving = match state {
-            Some(state) => matches!(state, ReachState::Follows | ReachState::Sending | ReachState::Sent),
-            None => by.is_none() && self.conversation.waiting_since.is_none(),
-        };
-        html! {
-            div id="away" role="status" data-live data-moving[is_moving] {
-                @match state {
-                    _ if self.conversation.is_blocked => (self.action("reopen", "Unblock")),
-                    None => (self.left()),
-                    Some(ReachState::Follows) if self.presence.online => {},
-                    Some(ReachState::Follows) => { "A " (self.way()) " follows." },
-                    Some(ReachState::Night) => {
-                        "It is night there: the text goes at " (morning) ". " (self.action("send-now", "Send now"))
-                    },
-                    Some(ReachState::Sending) => { "Sending by " (self.way()) "…" },
-                    Some(ReachState::Sent) => { "Sent by " (self.way()) " " (at) },
-                    Some(ReachState::Delivered) => { "Delivered by text " (at) },
-                    Some(ReachState::Simulated) => "The text was only shown in the log: there is no Twilio account.",
-                    Some(ReachState::NotReached) => {
-                        strong.urgent { "Not reached." } " " (why.unwrap_or_default())
-                        div.actions {
-                            @if let Some(number) = self.number() {
-                                a.button href=(format_args!("tel:{number}")) { "Call" }
-                            } @else if let Some(uri) = self.conversation.email.as_deref().and_then(mailto_uri) {
-                                a.button href=(uri) { "Write a mail" }
-                            }
-                            (self.action("end-wait", "Done"))
-                        }
-                    },
-                }
-            }
-        }
-    }
-
-    fn way(&self) -> &str {
-        if self.reach.by == Some(Via::Mail) { "mail" } else { "text" }
-    }
-
-    fn left(&self) -> Markup {
-        html! {
-            @if let Some(left_at) = self.presence.left_at {
-                bdi { (self.customer()) } " left the website, " (self.clock.show(left_at)) ". "
-                @if self.reach.by.is_some() {
-                    "Your answer follows by " (self.way()) "."
-                } @else if let Some(number) = self.number() {
-                    a href=(format_args!("sms:{number}")) { "Send a text" } " from this phone instead."
-                } @else {
-                    "They see an answer when they come back."
-                }
-            }
-        }
     }
 
     fn facts(&self) -> Markup {

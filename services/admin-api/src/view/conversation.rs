@@ -167,7 +167,7 @@ impl ConversationView {
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
         let mut extras = store.extras(&ids).await?;
-        let reach = store.reach_of(&conversations, default_country).await?;
+        let reach = store.reach_of(&conversations, default_country, now).await?;
         let shown = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
             let presence = Presence::at(now, online_until.get(&conversation.id).copied());

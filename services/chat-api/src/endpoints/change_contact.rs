@@ -66,7 +66,7 @@ pub(crate) async fn handle(
     match read(state.store.change_own_contact(*id, &change, author)).await? {
         ContactChanged::Done(chat) => {
             hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
-            let mut contact = Contact::of(*chat, &state);
+            let mut contact = Contact::of(*chat, &state).await?;
             contact.customer_token_problem = customer_token_problem;
             Ok(Json(contact))
         }

@@ -2,6 +2,7 @@
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::Via;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;
 use serde::Serialize;
@@ -34,13 +35,20 @@ pub(crate) struct Contact {
 }
 
 impl Contact {
-    pub(super) fn of(Conversation { name, phone, email, .. }: Conversation, state: &AppState) -> Self {
+    pub(super) async fn of(
+        Conversation { id, name, phone, email, .. }: Conversation,
+        state: &AppState,
+    ) -> Result<Self, Problem> {
+        let ruled_out = read(state.store.channels_ruled_out(id)).await?;
         let settings = state.settings.current();
         let texting = state.texting(&settings);
-        let answers_to =
-            texting.number(phone.as_deref()).ok().map(|number| number.written_in(texting.country()));
-        let mails_to = texting.mailbox(email.as_deref()).ok();
-        Self { name, phone, email, answers_to, mails_to, customer_token_problem: None }
+        let answers_to = texting
+            .number(phone.as_deref())
+            .ok()
+            .filter(|_| !ruled_out.contains(&Via::Text))
+            .map(|number| number.written_in(texting.country()));
+        let mails_to = texting.mailbox(email.as_deref()).ok().filter(|_| !ruled_out.contains(&Via::Mail));
+        Ok(Self { name, phone, email, answers_to, mails_to, customer_token_problem: None })
     }
 }
 
@@ -63,5 +71,5 @@ pub(crate) async fn handle(
     state.limits.count_read(client.network())?;
     visitor.check(&state.store, *id).await?;
     let chat = read(state.store.conversation(*id)).await?.ok_or_else(conversation_not_found)?;
-    Ok(Json(Contact::of(chat, &state)))
+    Ok(Json(Contact::of(chat, &state).await?))
 }

@@ -128,6 +128,7 @@ impl Company {
             self.clock.advance(Duration::from_micros(1));
         }
         self.last_text_at = self.clock.now();
+        self.renew_presence().await;
         let (from, to) = (
             self.gone.get(person).map_or_else(|| phone(person), String::as_str).to_owned(),
             Some(to.to_owned()),

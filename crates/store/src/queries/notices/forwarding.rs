@@ -6,6 +6,8 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::sms_answer::KnownChat;
+use deskbell_domain::notices::wording::fits_a_text;
+use deskbell_domain::reaching::ReplyOutlook;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -63,14 +65,20 @@ pub(super) async fn send(
     let Some(customer) = known_chats::customer(conn, known, id, sender).await? else {
         return Ok(SettledAnswer::NoChat);
     };
-    let (chat, now) = (&customer.conversation, how.clock.now());
+    let now = how.clock.now();
     let goes_on = last_answer
         .as_ref()
         .is_some_and(|last| last.recipient_id == Some(sender) && now.since(last.created_at) < LATELY);
-    let held_until =
-        if goes_on { None } else { unseen_answers::held_until(conn, chat, now, how.default_country).await? };
+    let (outlook, is_texted) = unseen_answers::outlook(conn, id, how.clock, how.default_country).await?;
+    let is_shortened = is_texted && messages.iter().any(|message| !fits_a_text(&message.marked()));
+    let is_confirmed = match outlook {
+        ReplyOutlook::Sent => is_confirmed,
+        ReplyOutlook::Held(_) => is_confirmed || !goes_on,
+        // The failure gets a notification of its own.
+        ReplyOutlook::Undeliverable => false,
+    };
     let before = last_answer.filter(|last| last.recipient_id != Some(sender));
-    Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, held_until })
+    Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, outlook, is_shortened })
 }
 
 /// The last answer, unless the customer has written since.

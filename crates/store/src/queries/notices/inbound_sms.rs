@@ -56,7 +56,8 @@ async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> 
     }
     let says_more =
         matches!(wish, SmsWish::Yes | SmsWish::Help) || sms.body.to_lowercase().contains("cancel");
-    Ok(says_more && customer_texts::keep(conn, sms).await?)
+    let body = if is_stop { &format!("{OPTED_OUT_MARK} {}", sms.body) } else { sms.body };
+    Ok(says_more && customer_texts::keep(conn, &InboundSms { body, ..*sms }).await?)
 }
 
 /// Returns whether the SMS is new.

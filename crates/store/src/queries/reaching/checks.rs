@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::delivery::{AttemptOutcome, Delivery};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, MAIL};
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::reaching::{CustomerChecks, LIMITS_LOOK_BACK, SentText, Texting};
+use deskbell_domain::reaching::{ContactHistory, CustomerChecks, LIMITS_LOOK_BACK, SentText, Texting};
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -72,4 +72,51 @@ async fn sent_lately(
         .load(conn)
         .await?;
     Ok(sent.iter().map(|(text, segments, at)| SentText::of(text, segments.unsigned_abs(), *at)).collect())
+}
+
+/// Reads only by index, because every page of the inbox needs it.
+pub(super) async fn history(
+    conn: &mut Conn,
+    addresses: Vec<String>,
+    now: Timestamp,
+) -> QueryResult<ContactHistory> {
+    if addresses.is_empty() {
+        return Ok(ContactHistory::default());
+    }
+    let chats: Vec<(ConversationId, String, Option<Timestamp>)> = customer_reach::table
+        .filter(customer_reach::phone.eq_any(addresses))
+        .select((
+            customer_reach::conversation_id,
+            customer_reach::phone.assume_not_null(),
+            customer_reach::confirmed_at,
+        ))
+        .load(conn)
+        .await?;
+    let texts = || {
+        attempts::table
+            .inner_join(deliveries::table)
+            .filter(deliveries::provider.ne(MAIL))
+            .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+            .order(attempts::started_at)
+            .select((delivery_columns(), attempts::segments, attempts::started_at, attempts::outcome))
+            .into_boxed()
+    };
+    let earlier = texts()
+        .filter(deliveries::conversation_id.eq_any(chats.iter().map(|(id, ..)| *id).collect::<Vec<_>>()))
+        .filter(attempts::started_at.between(now.minus(LIMITS_LOOK_BACK), now.minus(LONGEST_DAY)));
+    let mut tried: Vec<(Delivery, i32, Timestamp, Option<AttemptOutcome>)> = earlier.load(conn).await?;
+    tried.append(&mut texts().filter(attempts::started_at.gt(now.minus(LONGEST_DAY))).load(conn).await?);
+
+    let mut history = ContactHistory::default();
+    for (_, phone, confirmed_at) in chats {
+        let last = tried.iter().rfind(|(text, _, at, _)| text.phone == phone && Some(*at) > confirmed_at);
+        if last.is_some_and(|(text, ..)| text.reason == Some(DeliveryReason::BadNumber)) {
+            history.obstacles.push((phone.clone(), DeliveryReason::BadNumber));
+        }
+        history.confirmed.extend(confirmed_at.map(|_| phone));
+    }
+    let paid = tried.iter().filter(|(.., outcome)| !outcome.is_some_and(AttemptOutcome::is_free));
+    history.sent =
+        paid.map(|(text, segments, at, _)| SentText::of(text, segments.unsigned_abs(), *at)).collect();
+    Ok(history)
 }

@@ -4,6 +4,7 @@ use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, MAIL, NewDelivery};
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::wording::fits_a_text;
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{Destination, MailAudience, SenderKind};
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
@@ -14,7 +15,7 @@ use diesel_async::RunQueryDsl;
 use super::company::settings;
 use super::notices::budgets;
 use super::people::recipients;
-use super::{Conn, events, silenced};
+use super::{Conn, checks, events, privacy, silenced};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::{CUSTOMER_ROLE, delivery_columns};
 use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
@@ -160,25 +161,54 @@ pub(crate) async fn of(
     conn: &mut Conn,
     chats: &[Conversation],
     default_country: Country,
+    now: Timestamp,
 ) -> QueryResult<Vec<Reach>> {
     let setup = setup(conn, default_country).await?;
     let rules = setup.rules();
-    let addresses =
+    let addresses: Vec<String> =
         chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
-    let silenced = silenced::among(conn, addresses).await?;
+    let silenced = silenced::among(conn, addresses.clone()).await?;
+    let mut history = checks::history(conn, addresses, now).await?;
+    history.obstacles.splice(..0, silenced.clone());
     let rows = rows(conn, chats.iter().map(|chat| chat.id).collect()).await?;
     let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
     let texts: Vec<Delivery> =
         deliveries::table.filter(deliveries::id.eq_any(ids)).select(delivery_columns()).load(conn).await?;
 
-    let reach = chats.iter().map(|chat| Reach {
-        way: rules.destination(chat.phone.as_deref(), chat.email.as_deref(), &silenced).map(|to| to.via),
-        progress: rows
-            .iter()
-            .find(|row| row.conversation_id == chat.id)
-            .and_then(|row| progress(chat, row, &texts)),
+    let text_only = privacy::text_only(conn, &rows).await?;
+    let reach = chats.iter().map(|chat| {
+        let (phone, email, is_text_only) =
+            (chat.phone.as_deref(), chat.email.as_deref(), text_only.contains(&chat.id));
+        let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
+        Reach {
+            way: rules.destination(phone, email, &silenced).map(|to| to.via),
+            next: rules.forecast(phone, email.filter(|_| !is_text_only), &history, now),
+            is_text_only,
+            was_shortened: last_text.is_some_and(|text| !fits_a_text(&text.facts.preview)),
+            progress: rows
+                .iter()
+                .find(|row| row.conversation_id == chat.id)
+                .and_then(|row| progress(chat, row, &texts)),
+        }
     });
     Ok(reach.collect())
+}
+
+pub(crate) async fn ruled_out(conn: &mut Conn, id: ConversationId) -> QueryResult<Vec<Via>> {
+    let rows = rows(conn, vec![id]).await?;
+    let [row] = &rows[..] else { return Ok(Vec::new()) };
+    let silenced = silenced::among(conn, row.phone.iter().chain(&row.email).cloned().collect()).await?;
+    let is_opted_out = |used: &Option<String>| {
+        silenced
+            .iter()
+            .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
+    };
+    let is_landline = row.phone.is_some()
+        && row.confirmed_at.is_none()
+        && row.unreached_reason == Some(DeliveryReason::BadNumber);
+    let text = is_opted_out(&row.phone) || is_landline;
+    let mail = is_opted_out(&row.email) || !privacy::text_only(conn, &rows).await?.is_empty();
+    Ok(text.then_some(Via::Text).into_iter().chain(mail.then_some(Via::Mail)).collect())
 }
 
 fn progress(chat: &Conversation, row: &ReachRow, texts: &[Delivery]) -> Option<ReachProgress> {

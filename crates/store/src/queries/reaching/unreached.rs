@@ -142,8 +142,10 @@ pub(crate) async fn tell(
     let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
     let setup = reach::setup(conn, default_country).await?;
     let (now, event_id) = (clock.now(), EventId::mint(clock));
+    let urgent = conversation::urgent_message(conn, chat).await?.map(|message| message.marked());
     let unreached = Unreached {
         seq: chat.unreached_seq,
+        reason: reach::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.unreached_reason),
         answered_at: answer.created_at,
         by_phone: answer.recipient_id,
         is_urgent: chat.is_urgent(now),
@@ -151,6 +153,7 @@ pub(crate) async fn tell(
         first_words: &first.map(|first| first.marked()).unwrap_or_default(),
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
+        urgent_words: urgent.as_deref().filter(|_| chat.is_urgent(now)),
     };
     let notice = |facts: &NoticeFacts, person: &Recipient, due_at| NewDelivery {
         id: DeliveryId::mint(clock),

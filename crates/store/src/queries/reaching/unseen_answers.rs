@@ -6,7 +6,9 @@ use deskbell_domain::notices::facts::{AnswerFacts, NoticeFacts};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording;
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::{Destination, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts};
+use deskbell_domain::reaching::{
+    Destination, ReplyOutlook, TEXT_VALIDITY, TRIED_FOR, UnseenAnswers, Whereabouts,
+};
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -66,13 +68,14 @@ pub(crate) async fn look(
         }
         let mut again_at = None;
         if let Some(pending) = Pending::read(conn, &chat, row, now, default_country).await? {
+            let is_stale =
+                send_now.is_none() && pending.row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
             match send_now {
                 Some(entry) => audit::write_audit(conn, entry).await?,
+                None if is_stale => {}
                 None => again_at = pending.timing.wait_until(&pending.setup.settings, now),
             }
             if again_at.is_none() {
-                let is_stale =
-                    send_now.is_none() && pending.row.look_at.is_some_and(|due| now.since(due) >= TRIED_FOR);
                 let to =
                     pending.to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
                 Pending { to, ..pending }.send(conn, &chat, clock).await?;
@@ -84,16 +87,23 @@ pub(crate) async fn look(
     .await
 }
 
-/// The morning until which the text for an answer written now would be held.
-pub(crate) async fn held_until(
+/// For a reply by text, whose sender has no screen to watch. One that is bound to fail skips the usual pause, so
+/// that the failure is reported immediately. Also returns whether a text would carry it.
+pub(crate) async fn outlook(
     conn: &mut Conn,
-    chat: &Conversation,
-    now: Timestamp,
+    id: ConversationId,
+    clock: &dyn Clock,
     default_country: Country,
-) -> QueryResult<Option<Timestamp>> {
-    let Some((_, row)) = reach::lock(conn, chat.id).await? else { return Ok(None) };
-    let pending = Pending::read(conn, chat, row, now, default_country).await?;
-    Ok(pending.and_then(|pending| pending.timing.held_until(&pending.setup.settings, now)))
+) -> QueryResult<(ReplyOutlook, bool)> {
+    let (now, sent) = (clock.now(), (ReplyOutlook::Sent, false));
+    let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(sent) };
+    let Some(pending) = Pending::read(conn, &chat, row, now, default_country).await? else { return Ok(sent) };
+    let next = reach::of(conn, std::slice::from_ref(&chat), default_country, now).await?[0].next;
+    let outlook = pending.timing.outlook(next.is_ok(), &pending.setup.settings, now);
+    if outlook == ReplyOutlook::Undeliverable {
+        pending.send(conn, &chat, clock).await?;
+    }
+    Ok((outlook, next == Ok(Via::Text)))
 }
 
 /// Replies that were neither seen nor sent yet.

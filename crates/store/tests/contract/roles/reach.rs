@@ -113,7 +113,7 @@ impl Services {
     async fn unreached(&self, id: ConversationId) -> Option<DeliveryReason> {
         self.look().await;
         let chat = self.admin.conversation(id).await.unwrap().unwrap();
-        match self.admin.reach_of(&[chat], Country::US).await.unwrap()[0].progress {
+        match self.admin.reach_of(&[chat], Country::US, self.db.now()).await.unwrap()[0].progress {
             Some(ReachProgress::Unreached(reason)) => Some(reason),
             _ => None,
         }
@@ -283,7 +283,7 @@ async fn whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it(db: D
     assert_eq!(at.notifier.reschedule(at.db.now()).await.unwrap(), 0);
     assert_eq!(at.sent().await, [], "the desk has its time, whatever is saved meanwhile");
     at.db.advance_s(15 * 60);
-    assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 020 7946 0003")]);
+    assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "not a mobile number. Call 020 7946 0003")]);
 }
 
 async fn a_link_opens_its_chat_while_the_number_is_the_customers(db: Db) {
@@ -343,7 +343,10 @@ async fn a_number_that_changes_under_an_unseen_answer_is_told_once(db: Db) {
         at.give(id, OTHER).await;
         assert_eq!(at.unreached(id).await, Some(DeliveryReason::WrongNumber));
         at.db.advance_s(15 * 60);
-        assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "call 07400 123457")]);
+        assert_eq!(
+            told(&at.sent().await),
+            [(owner.phone.as_e164(), "the number was missing or wrong. Call 07400 123457")]
+        );
     }
 }
 

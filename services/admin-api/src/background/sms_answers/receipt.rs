@@ -3,6 +3,8 @@
 use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::conversations::body::single_line;
 use deskbell_domain::conversations::sms_answer;
+use deskbell_domain::notices::wording::REPLY_CHARS_MAX;
+use deskbell_domain::reaching::ReplyOutlook;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer, TextedCustomer};
 
@@ -39,24 +41,17 @@ fn outcome<'a>(
         }
         // The refusal covers all their unsent texts, so the note below is not needed.
         SettledAnswer::Refused => return Some((None, "nobody gets what you wrote. All chats:".to_owned())),
-        SettledAnswer::Sent { is_confirmed: false, before: None, held_until: None, .. }
+        SettledAnswer::Sent { is_confirmed: false, before: None, is_shortened: false, .. }
             if answer.left == 0 =>
         {
             return None;
         }
-        SettledAnswer::Sent { customer, messages, before, held_until, .. } => {
-            let how_many =
-                if messages.len() > 1 { format!("{} texts ", messages.len()) } else { String::new() };
-            let before = before.as_ref().map_or_else(String::new, |message| after(message, names));
-            let sent = match held_until {
-                Some(at) => format!(
-                    "it is night, so {} gets your text at {}{before}. To send it now:",
-                    whole(customer),
-                    clock.since(*at)
-                ),
-                None => format!("{how_many}sent to {}{before}", whole(customer)),
-            };
-            (Some(customer), sent)
+        SettledAnswer::Sent { customer, messages, before, outlook, is_shortened, .. } => {
+            let mut notes = before.as_ref().map_or_else(String::new, |message| after(message, names));
+            if *is_shortened {
+                notes += &format!(". A text shows only the first {REPLY_CHARS_MAX} characters and a link");
+            }
+            (Some(customer), forwarded(&whole(customer), messages.len(), *outlook, &notes, clock))
         }
         SettledAnswer::Taken { customer, by } => {
             let who = match by {
@@ -93,6 +88,17 @@ fn outcome<'a>(
         receipt.insert_str(end, ". What you wrote before was not sent");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
+}
+
+fn forwarded(name: &str, count: usize, outlook: ReplyOutlook, notes: &str, clock: &CompanyClock) -> String {
+    let count = if count > 1 { format!("{count} texts ") } else { String::new() };
+    match outlook {
+        ReplyOutlook::Sent => format!("{count}sent to {name}{notes}"),
+        ReplyOutlook::Held(at) => {
+            format!("it is night, so {name} gets your text at {}{notes}. To send it now:", clock.since(at))
+        }
+        ReplyOutlook::Undeliverable => format!("{count}saved in the chat with {name}{notes}"),
+    }
 }
 
 fn not_passed_on(customer: Option<&TextedCustomer>) -> String {

@@ -1,0 +1,80 @@
+//! Whether replies reach the customer.
+
+use deskbell_domain::conversations::Via;
+use deskbell_domain::conversations::body::mailto_uri;
+use maud::{Markup, html};
+
+use super::Chat;
+use crate::view::reach::{ReachState, ReachView};
+
+impl Chat<'_> {
+    /// Shows whether answers reach the customer, so that an unseen one does not look delivered.
+    pub(super) fn away(&self) -> Markup {
+        let ReachView { state, at, why, next, shortened, .. } = self.reach;
+        let morning = at.map(|at| self.clock.since(at)).unwrap_or_default();
+        let at = at.map(|at| self.clock.show(at)).unwrap_or_default();
+        let is_moving = match state {
+            Some(state) => matches!(state, ReachState::Follows | ReachState::Sending | ReachState::Sent),
+            None => next.by.is_none() && self.conversation.waiting_since.is_none(),
+        };
+        html! {
+            div id="away" role="status" data-live data-moving[is_moving] {
+                @match state {
+                    _ if self.conversation.is_blocked => (self.action("reopen", "Unblock")),
+                    None => (self.left()),
+                    Some(ReachState::Follows) if next.by.is_none() || next.text_only => (self.left()),
+                    Some(ReachState::Follows) if self.presence.online => {},
+                    Some(ReachState::Follows) => { "A " (self.way()) " follows." },
+                    Some(ReachState::Night) => {
+                        "It is night there: the text goes at " (morning) ". " (self.action("send-now", "Send now"))
+                    },
+                    Some(ReachState::Sending) => { "Sending by " (self.way()) "…" },
+                    Some(ReachState::Sent) => { "Sent by " (self.way()) " " (at) },
+                    Some(ReachState::Delivered) => { "Delivered by text " (at) },
+                    Some(ReachState::Simulated) => "The text was only shown in the log: there is no Twilio account.",
+                    Some(ReachState::NotReached) => {
+                        strong.urgent { "Not reached." } " " (why.unwrap_or_default())
+                        div.actions {
+                            @if let Some(number) = self.number() {
+                                a.button href=(format_args!("tel:{number}")) { "Call" }
+                            } @else if let Some(uri) = self.conversation.email.as_deref().and_then(mailto_uri) {
+                                a.button href=(uri) { "Write a mail" }
+                            }
+                            (self.action("end-wait", "Done"))
+                        }
+                    },
+                }
+                @if shortened { " (shortened, with a link to the rest)" }
+            }
+        }
+    }
+
+    fn way(&self) -> &str {
+        if self.reach.by == Some(Via::Mail) { "mail" } else { "text" }
+    }
+
+    fn left(&self) -> Markup {
+        let next = self.reach.next;
+        html! {
+            @if next.text_only {
+                "Replies go by text only. "
+            } @else if let Some(left_at) = self.presence.left_at {
+                bdi { (self.customer()) } " left the website, " (self.clock.show(left_at)) ". "
+            }
+            @if next.text_only || self.presence.left_at.is_some() {
+                @match (next.by, self.number()) {
+                    (Some(_), _) if next.text_only => {},
+                    (Some(Via::Text), _) => "Your answer follows by text.",
+                    (Some(Via::Mail), _) => "Your answer follows by mail.",
+                    (None, Some(number)) => {
+                        (next.why.unwrap_or_default()) " " a href=(format_args!("tel:{number}")) { "Call them" } "."
+                        @if next.allows_manual_text() {
+                            " " a href=(format_args!("sms:{number}")) { "Send a text" } " from this phone instead."
+                        }
+                    },
+                    (None, None) => "They see an answer when they come back.",
+                }
+            }
+        }
+    }
+}
