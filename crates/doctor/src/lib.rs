@@ -280,7 +280,7 @@ impl Doctor {
     }
 }
 
-fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
+pub fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
     let is_running = |service: &&str| {
         beats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= SILENT_AFTER)
     };

@@ -12,5 +12,6 @@ pub mod network;
 pub(crate) mod quiet_hours;
 pub mod recipients;
 pub mod reminders;
+pub mod staff_reach;
 pub mod ways;
 pub mod wording;

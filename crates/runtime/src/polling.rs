@@ -15,10 +15,20 @@ pub async fn poll<E: Display, F: Future<Output = Result<(), E>>>(
     stop: &CancellationToken,
     look: impl Fn() -> F,
 ) {
+    poll_every(INTERVAL, what, stop, look).await;
+}
+
+/// Like [`poll`], with a longer interval after the first call.
+pub async fn poll_every<E: Display, F: Future<Output = Result<(), E>>>(
+    interval: Duration,
+    what: &str,
+    stop: &CancellationToken,
+    look: impl Fn() -> F,
+) {
     let mut pause = INTERVAL;
     while stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_some() {
         pause = match look().await {
-            Ok(()) => INTERVAL,
+            Ok(()) => interval,
             Err(error) => {
                 tracing::error!(error = %error, "{what} wait, trying again");
                 AFTER_FAILURE

@@ -4,6 +4,7 @@ use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::calls::Calling;
 use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::staff_reach::Channels;
 use deskbell_domain::reaching::{MailAudience, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 
@@ -54,6 +55,10 @@ methods! {
     /// Returns a past time if something is due now.
     pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> = deliveries::next_due_at;
     pub read notice_health(now: Timestamp) -> NoticeHealth = deliveries::health;
+    pub read staff_channels(now: Timestamp) -> Channels = staff_reach::channels;
+    /// Whether an urgent chat notifies someone, as admin-api last found.
+    pub read can_notify() -> bool = staff_reach::can_notify;
+    pub change set_can_notify(urgent: bool, now: Timestamp) -> () = staff_reach::set_can_notify;
     /// Recipients whom an urgent chat has rung since `since`, each with the last such notice. Excludes those
     /// who were later told that the chat is taken.
     pub read rung_by(id: ConversationId, since: Timestamp) -> Vec<(RecipientId, DeliveryId)> = deliveries::rung_by;

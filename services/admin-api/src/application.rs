@@ -15,7 +15,9 @@ use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
 use crate::background::retention::RetentionSweeper;
-use crate::background::{auto_answers, duty, files, follow_ups, outgoing, reaching, sharing, sms_answers};
+use crate::background::{
+    auto_answers, duty, files, follow_ups, outgoing, reaching, sharing, sms_answers, staff_reach,
+};
 use crate::live::Live;
 use crate::login::credentials::Credentials;
 use crate::outgoing::Courier;
@@ -130,6 +132,7 @@ fn start_background(tasks: &mut Tasks, state: &Arc<AppState>, stop: &Cancellatio
     tasks.spawn("answers by SMS", sms_answers::run(Arc::clone(state), stop.clone()));
     tasks.spawn("reaching customers", reaching::run(Arc::clone(state), stop.clone()));
     tasks.spawn("looking after files", files::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("notification status", staff_reach::run(Arc::clone(state), stop.clone()));
     tasks.spawn("follow-ups", follow_ups::run(Arc::clone(state), stop.clone()));
     tasks.spawn("telling of turns", duty::run(Arc::clone(state), stop.clone()));
     tasks.spawn("handing out chats", sharing::run(Arc::clone(state), stop.clone()));

@@ -9,3 +9,4 @@ pub(crate) mod reaching;
 pub(crate) mod retention;
 pub(crate) mod sharing;
 pub(crate) mod sms_answers;
+pub(crate) mod staff_reach;

@@ -15,6 +15,7 @@ const LOOK_INTERVAL: Duration = Duration::from_secs(1);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Availability {
     pub(crate) open: bool,
+    pub(crate) can_notify: bool,
     /// `None` while open, or if unknown.
     pub(crate) open_again_at: Option<Timestamp>,
 }
@@ -35,7 +36,7 @@ impl BusinessHours {
         let hours = settings.opening_hours.as_ref();
         let open = opening_hours::is_open(hours, now);
         let open_again_at = hours.filter(|_| !open).and_then(|hours| hours.next_change(now));
-        Availability { open, open_again_at }
+        Availability { open, open_again_at, can_notify: self.settings.senders().can_notify }
     }
 
     /// Whether the conversation is still urgent, so phones ring regardless of opening hours.

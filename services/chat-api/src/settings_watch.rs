@@ -22,8 +22,13 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A new installation gets its first settings from admin-api, which starts at the same time.
 const FIRST_INTERVAL: Duration = Duration::from_millis(250);
 
-/// Text and mail capabilities, in that order.
-type Senders = (Option<SenderKind>, Option<MailAudience>);
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Senders {
+    pub(crate) sender: Option<SenderKind>,
+    pub(crate) mail: Option<MailAudience>,
+    /// Whether an urgent chat notifies staff.
+    pub(crate) can_notify: bool,
+}
 
 #[derive(Debug, Clone)]
 pub(crate) struct SettingsWatch {
@@ -74,7 +79,7 @@ impl SettingsWatch {
         Arc::clone(&self.settings.borrow())
     }
 
-    /// What the notifier can send to customers.
+    /// What the notifier can send.
     pub(crate) fn senders(&self) -> Senders {
         *self.sender.borrow()
     }
@@ -146,7 +151,11 @@ impl Refresher {
 }
 
 async fn senders(store: &Store) -> StoreResult<Senders> {
-    Ok((store.sender_kind().await?, store.mail_audience().await?))
+    Ok(Senders {
+        sender: store.sender_kind().await?,
+        mail: store.mail_audience().await?,
+        can_notify: store.can_notify().await?,
+    })
 }
 
 fn names(site: &SiteSettings) -> Vec<String> {

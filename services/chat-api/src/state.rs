@@ -13,7 +13,7 @@ use crate::installations::Installations;
 use crate::limits::Limits;
 use crate::live::Live;
 use crate::networks::Networks;
-use crate::settings_watch::SettingsWatch;
+use crate::settings_watch::{Senders, SettingsWatch};
 
 pub(crate) struct AppState {
     /// For reading; messages go through `ingest`.
@@ -36,7 +36,7 @@ pub(crate) struct AppState {
 impl AppState {
     /// What customers may be promised. Omits recipients, so customers cannot probe for own or opted-out numbers.
     pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> Texting<'a> {
-        let (sender, mail) = self.settings.senders();
+        let Senders { sender, mail, .. } = self.settings.senders();
         Texting { settings, default_country: self.default_country, sender, mail, recipients: &[] }
     }
 

@@ -17,6 +17,7 @@ pub(crate) mod mail;
 mod missed;
 pub(crate) mod reschedule;
 pub(crate) mod sms_answers;
+pub(crate) mod staff_reach;
 mod taking;
 pub(crate) mod transitions;
 pub(crate) mod unconfirmed;

@@ -192,7 +192,7 @@ impl HealthFacts<'_> {
         }
         if self.notices.is_dry_run {
             return HealthItem {
-                title: "Nobody's phone rings: sending texts is not set up.".to_owned(),
+                title: "No texts are sent: texting is not set up.".to_owned(),
                 ..warning(
                     Part::Sms,
                     "Give sms-notifier a Twilio account (TWILIO_ACCOUNT_SID and what goes with it), and see that \

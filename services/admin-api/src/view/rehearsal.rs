@@ -5,6 +5,7 @@ use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::notices::calls::Calling;
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::staff_reach::{Channels, Obstacle};
 use deskbell_domain::notices::wording::{CallText, ComposeInput, SmsText};
 use deskbell_domain::routing::rehearsal::{Question, Rehearsal, Round};
 use deskbell_domain::settings::NotificationSettings;
@@ -13,6 +14,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::duty::NamedRecipient;
+use crate::background::staff_reach;
 use crate::endpoints::notifications::preview::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
 use crate::state::AppState;
 
@@ -49,6 +51,10 @@ struct Told {
     /// Later than its step if it waits for quiet hours to end. Who has the app is alerted then, and texted as they have chosen.
     at: Timestamp,
     text: String,
+    /// Why it probably wouldn't arrive.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    warning: Option<&'static str>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -72,6 +78,7 @@ struct Wording<'a> {
     question: Question<'a>,
     link: String,
     calling: Option<Calling>,
+    channels: Channels,
 }
 
 impl RehearsalView {
@@ -82,9 +89,14 @@ impl RehearsalView {
         rehearsal: &Rehearsal<'_>,
     ) -> StoreResult<Self> {
         let link = format!("{}/r/{EXAMPLE_TOKEN}", state.site.url);
-        let wording = Wording { settings, question, link, calling: state.store.calling().await? };
-        let is_alerted =
-            rehearsal.rounds[0].people.iter().any(|fate| fate.text.is_ok_and(|(kind, _)| kind.is_urgent()));
+        let channels = staff_reach::channels(state).await?;
+        let can_notify = channels.reach(settings, &state.store.recipients().await?).urgent;
+        let wording = Wording { settings, channels, question, link, calling: state.store.calling().await? };
+        let is_alerted = can_notify
+            && rehearsal.rounds[0]
+                .people
+                .iter()
+                .any(|fate| fate.text.is_ok_and(|(kind, _)| kind.is_urgent()));
         let first = FirstMessage {
             at: question.at,
             is_urgent: rehearsal.first.urgency.is_some(),
@@ -121,7 +133,8 @@ impl Wording<'_> {
             match fate.text {
                 Ok((kind, at)) => {
                     let text = SmsText::compose(&input(kind, at)).into_body();
-                    told.push(Told { recipient: recipient.clone(), by: Way::Sms, at, text });
+                    let warning = self.channels.text_obstacle_for(fate.recipient).map(Obstacle::explanation);
+                    told.push(Told { recipient: recipient.clone(), by: Way::Sms, at, text, warning });
                 }
                 Err(reason) => {
                     let explanation = fate.on_duty.map_or_else(
@@ -135,7 +148,7 @@ impl Wording<'_> {
                 let text = CallText::notice(&input(round.notice.kind, at), self.calling)
                     .to_string()
                     .replace('\n', " ");
-                told.push(Told { recipient, by: Way::Call, at, text });
+                told.push(Told { recipient, by: Way::Call, at, text, warning: None });
             }
         }
         RehearsedStep { at: round.at, after_s: round.at.since(self.question.at).as_secs(), told, not_told }

@@ -193,7 +193,7 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     add_recipient(&app).await;
     assert_eq!(check("Recipients").await["status"], "ok");
     let sms = agent.get("/api/v1/health").await.ok(200)["words"][2].clone();
-    assert!(sms["title"].as_str().unwrap().starts_with("Nobody's phone rings"), "there is no account: {sms}");
+    assert!(sms["title"].as_str().unwrap().starts_with("No texts are sent"), "there is no account: {sms}");
     let mut settings = admin.get("/api/v1/notifications/settings").await.ok(200);
     settings["enabled"] = false.into();
     admin.put("/api/v1/notifications/settings", settings).await.ok(200);

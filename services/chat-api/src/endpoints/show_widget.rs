@@ -33,6 +33,9 @@ pub(crate) struct WidgetInfo {
     answers_within_s: Option<u64>,
     /// Whether a visitor may say that a message is urgent.
     urgent_allowed: bool,
+    /// Whether an urgent message notifies staff right now. If not, don't promise that it does.
+    #[schema(required = false)]
+    can_notify: bool,
     /// Digits of the shortest full telephone number in the company's country. Whoever leaves one with fewer should be asked
     /// whether it is complete, and be believed.
     #[schema(example = 10)]
@@ -105,6 +108,7 @@ pub(crate) async fn handle(
     Ok(HttpResponse::Ok().insert_header((header::CACHE_CONTROL, CACHED_FOR)).json(WidgetInfo {
         business_name: settings.business_name.clone(),
         open: hours.open,
+        can_notify: hours.can_notify,
         open_again_at: hours.open_again_at,
         answers_within_s: median.map(|median| median.as_secs()),
         urgent_allowed: settings.visitor_may_mark_urgent,

@@ -40,6 +40,7 @@ pub(super) fn state_frame(state: &ConversationState, hours: &BusinessHours) -> F
     let now = hours.now();
     Frame::json(&ServerFrame::Status {
         open: now.open,
+        can_notify: now.can_notify,
         open_again_at: now.open_again_at,
         alerted: hours.are_alerted(state.urgent_since),
         agent: state.agent.as_deref(),

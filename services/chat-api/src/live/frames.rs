@@ -136,8 +136,11 @@ pub(crate) enum ServerFrame<'a> {
         open: bool,
         /// When it opens again, if it is closed and that is known (RFC 3339, UTC).
         open_again_at: Option<Timestamp>,
-        /// Whether the company's phones ring for this conversation, also while it is closed.
+        /// Whether the conversation is urgent, so that business hours don't apply.
         alerted: bool,
+        /// Whether an urgent message notifies staff right now.
+        #[schema(required = false)]
+        can_notify: bool,
         /// Who answers.
         agent: Option<&'a str>,
         /// Whether the conversation was ended; a further message opens it again.

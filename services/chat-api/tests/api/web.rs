@@ -118,7 +118,7 @@ async fn a_window_is_told_about_the_company(app: TestApp) {
             "files_allowed": app.store.file().is_some(),
             "reads_heic": false,
             "text_terms": null,
-            "contact_first": false,
+            "contact_first": false, "can_notify": false,
             "greeting": null,
             "emergency_phone": null,
         })
@@ -146,7 +146,7 @@ async fn outside_its_hours_the_company_is_away_until_it_opens(app: TestApp) {
     assert!(app.store.seed(&settings, &[], app.clock.now()).await.unwrap());
     deskbell_live::hint::publish_settings_changed(&app.bus);
     let away = json!({
-        "type": "status", "open": false, "open_again_at": "2026-05-29T09:00:00Z", "alerted": false,
+        "type": "status", "open": false, "open_again_at": "2026-05-29T09:00:00Z", "alerted": false, "can_notify": false,
         "agent": null, "closed": false,
     });
     assert_eq!(window.frame_of("status").await, away);

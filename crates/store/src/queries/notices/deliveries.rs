@@ -180,9 +180,6 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
     let circuit = budgets::open_circuit(conn, now).await?;
     let people = recipients::list(conn).await?;
     let is_enabled = settings::settings(conn).await?.settings.enabled;
-    let latest =
-        deliveries::table.filter(is_text()).order(deliveries::id.desc()).select(deliveries::provider);
-    let provider: Option<String> = latest.first(conn).await.optional()?;
     let failure_code: Option<Option<i32>> = attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::ended_at.is_not_null())
@@ -208,8 +205,15 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         unreachable: count(&people, Recipient::is_lost),
         is_nobody_reachable: is_enabled
             && count(&people, |person| person.is_texted() && !person.is_lost()) == 0,
-        is_dry_run: provider.as_deref() == Some(DRY_RUN),
+        is_dry_run: was_dry_run(conn).await?,
     })
+}
+
+/// Whether the latest text was only logged.
+pub(super) async fn was_dry_run(conn: &mut Conn) -> QueryResult<bool> {
+    let texts =
+        deliveries::table.filter(deliveries::provider.ne_all(BESIDE_TEXTS)).order(deliveries::id.desc());
+    Ok(texts.select(deliveries::provider.eq(DRY_RUN)).first(conn).await.optional()?.unwrap_or(false))
 }
 
 /// Returns false unless the delivery exists and ended as unknown.

@@ -1,6 +1,7 @@
 //! Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
+use deskbell_domain::notices::staff_reach::StaffReach;
 use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::people::user::UserRole;
 use deskbell_domain::reaching::SenderKind;
@@ -10,6 +11,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
+use crate::background::staff_reach;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
@@ -29,6 +31,9 @@ pub(crate) struct Recipients {
     /// The number that customers can text (E.164), if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     company_number: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    staff_reach: Option<StaffReach>,
 }
 
 /// List recipients
@@ -50,6 +55,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     });
     Ok(Json(Recipients {
         recipients: recipients.collect(),
+        staff_reach: Some(staff_reach::read(&state).await.map_err(store_problem)?),
         can_mail: Some(state.store.mail_audience().await.map_err(store_problem)?.is_some()),
         can_text: Some(can_text(&state).await.map_err(store_problem)?),
         company_number: state.store.company_number().await.map_err(store_problem)?,

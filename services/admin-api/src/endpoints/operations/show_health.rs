@@ -3,10 +3,12 @@ use std::time::Duration;
 use actix_web::web::{Data, Json};
 use deskbell_doctor::Status;
 use deskbell_domain::Timestamp;
+use deskbell_domain::notices::staff_reach::StaffReach;
 use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::background::staff_reach;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::health::{HealthFacts, HealthItem};
@@ -37,6 +39,8 @@ pub(crate) struct Health {
     circuit_open_until: Option<Timestamp>,
     /// Whether the broker takes events.
     broker_ready: bool,
+    #[schema(required = false)]
+    staff_reach: StaffReach,
     /// Absent if there is no place for files.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -63,7 +67,9 @@ struct FileStorage {
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
     let now = state.now();
     let mut notices = state.store.notice_health(now).await.map_err(store_problem)?;
-    notices.is_dry_run |= state.site.doctor.only_shows_texts();
+    let staff_reach = staff_reach::read(&state).await.map_err(store_problem)?;
+    notices.is_dry_run =
+        staff_reach.by_text == 0 && (notices.is_dry_run || state.site.doctor.only_shows_texts());
     let age = notices.oldest_due_at.map(|due| now.since(due));
     let broker = state.bus.health();
     let broker_ready = broker.is_ready();
@@ -100,6 +106,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         unpublished: notices.unpublished,
         circuit_open_until: notices.circuit_until,
         broker_ready,
+        staff_reach,
         files: state.files.has_place().then(|| FileStorage {
             used_bytes: used.bytes,
             max_bytes: state.files.max_total_bytes,

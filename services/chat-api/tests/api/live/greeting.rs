@@ -21,7 +21,7 @@ async fn a_greeting_is_answered_with_how_it_stands_and_what_is_missing(app: Test
         json!({ "type": "welcome", "last_seq": 3, "epoch": epoch, "seen_by_agent": 3, "seen_by_visitor": 0 })
     );
     let status = json!({
-        "type": "status", "open": true, "open_again_at": null, "alerted": false, "agent": null, "closed": false,
+        "type": "status", "open": true, "open_again_at": null, "alerted": false, "can_notify": false, "agent": null, "closed": false,
     });
     assert_eq!(window.frame().await, status);
     let messages = app.messages(&chat).await;

@@ -1,0 +1,133 @@
+//! Whether staff can be notified. Every screen that promises a notification, or warns of a missing one, uses this.
+
+use serde::Serialize;
+
+use super::kind::NoticeType;
+use crate::ids::RecipientId;
+use crate::people::recipient::Recipient;
+use crate::settings::NotificationSettings;
+
+/// What the server can send right now.
+#[derive(Clone, Debug, Default)]
+pub struct Channels {
+    /// What stops every channel.
+    pub outage: Option<Obstacle>,
+    /// What stops texts to everyone.
+    pub text_obstacle: Option<Obstacle>,
+    pub has_email: bool,
+    /// Recipients with a working device.
+    pub push_to: Vec<RecipientId>,
+}
+
+/// Why staff aren't notified.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = NotificationObstacle))]
+pub enum Obstacle {
+    TurnedOff,
+    NoRecipients,
+    TextsNotSetUp,
+    TextsFailing,
+    NotifierDown,
+}
+
+impl Obstacle {
+    pub const fn explanation(self) -> &'static str {
+        match self {
+            Self::TurnedOff => "Notifications are turned off.",
+            Self::NoRecipients => "No confirmed recipient gets them.",
+            Self::TextsNotSetUp => "Texting isn't set up.",
+            Self::TextsFailing => "Texts aren't being delivered.",
+            Self::NotifierDown => "The notification service isn't working.",
+        }
+    }
+}
+
+/// Whether anyone is notified when a customer starts a chat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct StaffReach {
+    /// How many people get texts.
+    pub by_text: usize,
+    /// How many get push notifications.
+    pub by_push: usize,
+    /// How many get emails.
+    pub by_email: usize,
+    /// Whether an urgent chat notifies someone at any hour.
+    pub urgent: bool,
+    /// Why no one is notified; null if someone is.
+    pub obstacle: Option<Obstacle>,
+    /// The obstacle as a sentence.
+    pub why: Option<&'static str>,
+}
+
+impl Channels {
+    pub fn text_obstacle_for(&self, person: &Recipient) -> Option<Obstacle> {
+        self.text_obstacle.or(person.is_lost().then_some(Obstacle::TextsFailing)).or(self.outage)
+    }
+
+    pub fn reach(&self, settings: &NotificationSettings, recipients: &[Recipient]) -> StaffReach {
+        let wants = |person: &Recipient, kind| {
+            settings.enabled && settings.types.contains(&kind) && person.wants(kind)
+        };
+        let first_messages = [NoticeType::NewChat, NoticeType::UrgentChat, NoticeType::OfflineHours];
+        let listed: Vec<_> = recipients
+            .iter()
+            .filter(|person| {
+                person.verified_at.is_some() && first_messages.iter().any(|kind| wants(person, *kind))
+            })
+            .collect();
+        let [by_text, by_push, by_email] =
+            [0, 1, 2].map(|channel| listed.iter().filter(|person| self.working(person)[channel]).count());
+        let obstacle = match listed.first() {
+            _ if by_text + by_push + by_email > 0 => None,
+            Some(person) => self.text_obstacle_for(person),
+            None if settings.enabled && first_messages.iter().any(|kind| settings.types.contains(kind)) => {
+                Some(Obstacle::NoRecipients)
+            }
+            None => Some(Obstacle::TurnedOff),
+        };
+        let urgent = listed
+            .iter()
+            .any(|person| wants(person, NoticeType::UrgentChat) && self.working(person).contains(&true));
+        StaffReach { by_text, by_push, by_email, urgent, obstacle, why: obstacle.map(Obstacle::explanation) }
+    }
+
+    /// Text, push and email.
+    fn working(&self, person: &Recipient) -> [bool; 3] {
+        [
+            self.text_obstacle_for(person).is_none(),
+            self.push_to.contains(&person.id),
+            self.has_email && person.mailed_at().is_some(),
+        ]
+        .map(|works| works && self.outage.is_none())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Obstacle::{NoRecipients, NotifierDown, TextsFailing, TextsNotSetUp, TurnedOff};
+    use super::*;
+    use crate::notices::recipients::tests::recipient;
+    use crate::people::recipient::RecipientRole;
+
+    #[test]
+    fn one_working_channel_is_enough() {
+        let sam = recipient("+14155552671", RecipientRole::Owner);
+        let no_account = Channels { text_obstacle: Some(TextsNotSetUp), ..Channels::default() };
+        let push = Channels { push_to: vec![sam.id], ..Channels::default() };
+        for (channels, enabled, person, obstacle) in [
+            (Channels::default(), true, sam.clone(), None),
+            (push.clone(), true, Recipient { texts_fail: true, ..sam.clone() }, None),
+            (push.clone(), false, sam.clone(), Some(TurnedOff)),
+            (no_account, true, sam.clone(), Some(TextsNotSetUp)),
+            (Channels { outage: Some(NotifierDown), ..push }, true, sam.clone(), Some(NotifierDown)),
+            (Channels::default(), true, Recipient { texts_fail: true, ..sam.clone() }, Some(TextsFailing)),
+            (Channels::default(), true, Recipient { verified_at: None, ..sam }, Some(NoRecipients)),
+        ] {
+            let reach = channels
+                .reach(&NotificationSettings { enabled, ..NotificationSettings::default() }, &[person]);
+            assert_eq!((reach.obstacle, reach.urgent), (obstacle, obstacle.is_none()));
+        }
+    }
+}
