@@ -40,6 +40,7 @@ pub struct ConversationState {
     pub urgent_since: Option<Timestamp>,
     /// The assignee.
     pub agent: Option<Box<str>>,
+    pub is_claimed: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -203,6 +204,7 @@ impl ConversationState {
         Self {
             closed: view.status == ConversationStatus::Closed,
             urgent_since: view.urgent_since,
+            is_claimed: view.is_claimed,
             agent: view.agent.as_deref().map(Box::from),
         }
     }

@@ -98,6 +98,7 @@ impl World {
             agent: None,
             seen_by_visitor: 0,
             seen_by_agent: 0,
+            is_claimed: false,
             is_opened_by_link: false,
             proven_after: None,
         }

@@ -10,6 +10,8 @@ pub struct LiveView {
     pub urgent_since: Option<Timestamp>,
     /// The assigned user's name.
     pub agent: Option<String>,
+    /// Also true if a recipient claimed it by link, text or call.
+    pub is_claimed: bool,
     /// Sequence number of the last message seen; 0 for none. Likewise `seen_by_agent`.
     pub seen_by_visitor: i64,
     pub seen_by_agent: i64,

@@ -41,6 +41,7 @@ async fn a_window_sees_how_its_conversation_stands(db: Db) {
         agent: None,
         seen_by_visitor: 0,
         seen_by_agent: 0,
+        is_claimed: false,
         is_opened_by_link: false,
         proven_after: None,
     };
@@ -53,8 +54,13 @@ async fn a_window_sees_how_its_conversation_stands(db: Db) {
         .await
         .unwrap();
     created(db.store.append_message(append(&db, &chat, "Are you there?")).await);
-    let expected =
-        LiveView { last_seq: 2, status: ConversationStatus::Open, agent: Some(agent.name), ..expected };
+    let expected = LiveView {
+        last_seq: 2,
+        status: ConversationStatus::Open,
+        agent: Some(agent.name),
+        is_claimed: true,
+        ..expected
+    };
     assert_eq!(db.store.live_view(id, chat.token_hash).await.unwrap(), Some(expected));
 }
 

@@ -44,6 +44,7 @@ pub(super) fn state_frame(state: &ConversationState, hours: &BusinessHours) -> F
         open_again_at: now.open_again_at,
         alerted: hours.are_alerted(state.urgent_since),
         agent: state.agent.as_deref(),
+        claimed: state.is_claimed,
         closed: state.closed,
     })
 }

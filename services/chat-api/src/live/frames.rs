@@ -143,6 +143,9 @@ pub(crate) enum ServerFrame<'a> {
         can_notify: bool,
         /// Who answers.
         agent: Option<&'a str>,
+        /// Present once someone has claimed the conversation, even if `agent` is null.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        claimed: bool,
         /// Whether the conversation was ended; a further message opens it again.
         closed: bool,
     },

@@ -2,7 +2,7 @@
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::Nullable;
 use diesel::prelude::*;
@@ -23,11 +23,21 @@ type Columns = (
     conversations::status,
     conversations::urgent_since,
     Nullable<users::name>,
+    conversations::taker_id,
     conversations::seen_by_visitor,
     conversations::seen_by_agent,
 );
 
-type Row = (ConversationId, i64, ConversationStatus, Option<Timestamp>, Option<String>, i64, i64);
+type Row = (
+    ConversationId,
+    i64,
+    ConversationStatus,
+    Option<Timestamp>,
+    Option<String>,
+    Option<RecipientId>,
+    i64,
+    i64,
+);
 
 fn columns() -> Columns {
     (
@@ -36,14 +46,16 @@ fn columns() -> Columns {
         conversations::status,
         conversations::urgent_since,
         users::name.nullable(),
+        conversations::taker_id,
         conversations::seen_by_visitor,
         conversations::seen_by_agent,
     )
 }
 
 fn view(row: Row) -> LiveView {
-    let (id, last_seq, status, urgent_since, agent, seen_by_visitor, seen_by_agent) = row;
+    let (id, last_seq, status, urgent_since, agent, taker, seen_by_visitor, seen_by_agent) = row;
     LiveView {
+        is_claimed: status == ConversationStatus::Open && (agent.is_some() || taker.is_some()),
         id,
         last_seq,
         status,
