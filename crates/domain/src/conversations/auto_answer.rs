@@ -56,6 +56,8 @@ pub struct AutoFacts {
     pub urgent_since: Option<Timestamp>,
     /// Whether a provider has taken a text, an alert or a call about the emergency.
     pub is_alerted: bool,
+    /// Whether the customer left a number or an email address.
+    pub has_contact: bool,
     /// When a person last answered.
     pub answered_at: Option<Timestamp>,
     /// The latest automatic answers in this chat.

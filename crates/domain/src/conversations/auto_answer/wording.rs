@@ -17,7 +17,12 @@ impl AutoKind {
 impl AutoRules {
     /// What a customer would read now, if all goes well. Empty if no sentence is left.
     pub fn preview(&self, kind: AutoKind, language: &str, now: Timestamp) -> String {
-        let facts = AutoFacts { is_alerted: true, locale: Some(language.to_owned()), ..AutoFacts::default() };
+        let facts = AutoFacts {
+            is_alerted: true,
+            has_contact: true,
+            locale: Some(language.to_owned()),
+            ..AutoFacts::default()
+        };
         self.text(kind, &facts, now).unwrap_or_default()
     }
 
@@ -43,7 +48,10 @@ impl AutoRules {
                 .collect();
             Some(filled.trim().to_owned()).filter(|text| !text.is_empty())
         };
-        own.and_then(|text| filled(text)).or_else(|| filled(&language.standard(kind)))
+        let asks = kind == AutoKind::Late && !facts.has_contact;
+        let standard =
+            format!("{} {}", language.standard(kind), if asks { language.ask_for_number } else { "" });
+        own.and_then(|text| filled(text)).or_else(|| filled(&standard))
     }
 
     /// "tomorrow at 08:00", by the company's clock.

@@ -74,6 +74,7 @@ async fn facts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<AutoF
         urgent_since: chat.urgent_since,
         is_alerted,
         answered_at,
+        has_contact: chat.phone.is_some() || chat.email.is_some(),
         said: said.into_iter().filter_map(|(kind, at)| Some((kind?, at))).collect(),
         locale: chat.locale.clone(),
     }))
