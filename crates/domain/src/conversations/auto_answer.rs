@@ -1,6 +1,7 @@
 //! What a machine tells a waiting customer, and when. Each sentence is true when it is said, and none ends the wait.
 
 mod language;
+mod safety;
 mod settings;
 mod wording;
 
@@ -19,7 +20,7 @@ use crate::time::Timestamp;
 
 /// From the customer's message to the first look. Also the pause between looks for an emergency's notice.
 pub const PAUSE: Duration = Duration::from_secs(2);
-/// In one chat. No more than these ever stand in a row.
+/// In one chat, not counting safety advice.
 pub const A_DAY_MAX: u8 = 3;
 const DAY: Duration = Duration::from_secs(86_400);
 const CLOSED_GAP: Duration = Duration::from_secs(12 * 3_600);
@@ -33,9 +34,10 @@ pub enum AutoKind {
     Closed,
     Urgent,
     Late,
+    Safety,
 }
 
-crate::stable_names!(AutoKind { Closed = "closed", Urgent = "urgent", Late = "late" });
+crate::stable_names!(AutoKind { Closed = "closed", Urgent = "urgent", Late = "late", Safety = "safety" });
 
 /// All that the company has set and that bears on automatic answers.
 #[derive(Clone, Debug)]

@@ -93,7 +93,11 @@ impl UrgentWords {
 
     /// The first urgent word or phrase of the lists that is in the text, as the owner wrote it.
     pub fn matches(&self, text: &str) -> Option<&str> {
-        self.0.matcher.get_or_init(|| Matcher::new(&self.0.by_language)).find(text, |_| true)
+        self.matcher().find(text, |_| true)
+    }
+
+    fn matcher(&self) -> &Matcher {
+        self.0.matcher.get_or_init(|| Matcher::new(&self.0.by_language))
     }
 
     pub fn by_language(&self) -> &BTreeMap<String, Vec<String>> {
@@ -103,6 +107,11 @@ impl UrgentWords {
     pub fn is_default(&self) -> bool {
         *self == *DEFAULT
     }
+}
+
+/// Whether the text reports gas, carbon monoxide or fire. Uses the built-in phrases, whatever the owner's are.
+pub fn is_hazard(text: &str) -> bool {
+    DEFAULT.matcher().find(text, defaults::is_hazard).is_some()
 }
 
 fn is_word(word: &str) -> bool {
@@ -146,7 +155,7 @@ impl Matcher {
         let parts = LazyCell::new(|| Parts::of(text));
         let may_be_in =
             |candidate: &&Candidate| candidate.signs.iter().all(|row| row.iter().any(|sign| is_there[*sign]));
-        let mut candidates = self.rules.iter().filter(|rule| is_sought(&rule.word)).filter(may_be_in);
+        let mut candidates = self.rules.iter().filter(may_be_in).filter(|rule| is_sought(&rule.word));
         candidates.find(|candidate| candidate.rule.is_in(&parts)).map(|candidate| candidate.word.as_str())
     }
 }

@@ -29,7 +29,7 @@ use crate::sms::unlink::{is_email, unlink};
 use crate::sms::{count, gsm7};
 
 pub use call::CallText;
-pub use customer::{CustomerText, REPLY_CHARS_MAX, fits_a_text, receipt};
+pub use customer::{CustomerText, REPLY_CHARS_MAX, fits_a_text, receipt, safety_text};
 pub use mail::MailText;
 pub use push::PushText;
 

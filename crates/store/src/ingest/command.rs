@@ -222,13 +222,16 @@ fn decide_append(
     if command.needs_answer && !state.is_blocked {
         wait(state, command.now, auto_due_at);
     }
+    if command.urgent_event.is_some() && !state.is_blocked {
+        // It may need safety advice, even if it raises no event.
+        state.auto_due_at = auto_due_at.or(state.auto_due_at);
+    }
     plan.created_at = plan.created_at.max(command.now);
     if let Some(event) =
         command.urgent_event.filter(|_| !state.is_blocked && rings_as_urgent(state.urgent_since, command.now))
     {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
-        state.auto_due_at = auto_due_at.or(state.auto_due_at);
         // This message gets a notice of its own.
         state.added_due_at = added_before;
         plan.events.push(event.into_event(message.seq));

@@ -1,5 +1,5 @@
 diesel::table! {
-    use crate::sql::{Bool, Id, Instant, Integer, Nullable, Text};
+    use crate::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};
     conversation_extras (conversation_id) {
         conversation_id -> Id,
         asked_at -> Nullable<Instant>,
@@ -11,6 +11,7 @@ diesel::table! {
         customer_id -> Nullable<Text>,
         customer_name -> Nullable<Text>,
         imported_at -> Nullable<Instant>,
+        safety_seq -> Nullable<BigInt>,
     }
 }
 

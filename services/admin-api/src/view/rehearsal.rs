@@ -104,8 +104,13 @@ impl RehearsalView {
             locale: None,
         };
         let (rules, _) = state.store.auto_rules(state.site.default_country).await?;
+        let advice = rules.safety_advice(&[question.message.to_owned()], None, None, question.at);
         Ok(Self {
-            customer_reads: rules.rehearse(first).into_iter().map(|answer| answer.text).collect(),
+            customer_reads: advice
+                .into_iter()
+                .chain(rules.rehearse(first))
+                .map(|answer| answer.text)
+                .collect(),
             at: question.at,
             kind: rehearsal.first.kind,
             word: settings.urgent_words.matches(question.message).map(str::to_owned),

@@ -3,7 +3,7 @@ import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
 import { ok, problem, route } from "./route.ts";
 
-type Answers = Schemas["AutoAnswers"];
+type Answers = Required<Schemas["AutoAnswers"]>;
 
 const STORED = new WeakMap<Desk, Answers>();
 
@@ -11,14 +11,15 @@ const standard = (en: string) => ({ on: true, texts: {}, standard: { en } });
 const read = (one: Answers["late"]) => ({ ...one, reads_now: { ...one.standard, ...one.texts } });
 
 export function autoAnswersOf(desk: Desk): Answers {
-  const { closed, urgent, late, ...rest } = STORED.get(desk) ?? {
+  const { closed, urgent, late, safety, ...rest } = STORED.get(desk) ?? {
     version: 0,
     closed: standard("Your message is here and will be answered in the morning."),
     urgent: standard("We are being texted now, day or night."),
     late: standard("Nobody could answer yet, sorry."),
+    safety: standard("Get everyone outside now."),
     late_after_min: 10,
   };
-  return { ...rest, closed: read(closed), urgent: read(urgent), late: read(late) };
+  return { ...rest, closed: read(closed), urgent: read(urgent), late: read(late), safety: read(safety) };
 }
 
 export const AUTO_ANSWERS = [

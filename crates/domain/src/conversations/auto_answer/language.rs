@@ -11,6 +11,9 @@ pub(super) struct Language {
     pub(super) ask_for_number: &'static str,
     /// Ends each of the three.
     call: &'static str,
+    safety: &'static str,
+    /// Replaces the number in a country for which none is known.
+    pub(super) emergency_number: &'static str,
     pub(super) today: &'static str,
     pub(super) tomorrow: &'static str,
     /// From Monday.
@@ -41,6 +44,7 @@ impl Language {
             AutoKind::Closed => self.closed,
             AutoKind::Urgent => self.urgent,
             AutoKind::Late => self.late,
+            AutoKind::Safety => return self.safety.to_owned(),
         };
         format!("{words} {}", self.call)
     }
@@ -55,6 +59,8 @@ static LANGUAGES: [Language; 6] = [
         late: "Sorry for the wait. We'll reply as soon as we can.",
         ask_for_number: "Leave your number so we can reach you.",
         call: "If it cannot wait, call {phone}.",
+        safety: "If you smell gas, see fire or smoke, or hear a carbon monoxide alarm, get everyone outside now. Don't use switches or flames. Call {emergency} from outside. Don't wait for our reply.",
+        emergency_number: "your local emergency number",
         today: "today",
         tomorrow: "tomorrow",
         weekdays: ["on Monday", "on Tuesday", "on Wednesday", "on Thursday", "on Friday", "on Saturday", "on Sunday"],
@@ -69,6 +75,8 @@ static LANGUAGES: [Language; 6] = [
         late: "Disculpa la espera. Te responderemos lo antes posible.",
         ask_for_number: "Déjanos tu número para poder contactarte.",
         call: "Si no puede esperar, llama al {phone}.",
+        safety: "Si huele a gas, hay fuego o humo, o suena la alarma de monóxido de carbono, saca a todos ahora. No uses interruptores ni llamas. Llama al {emergency} desde afuera. No esperes nuestra respuesta.",
+        emergency_number: "número de emergencias",
         today: "hoy",
         tomorrow: "mañana",
         weekdays: ["el lunes", "el martes", "el miércoles", "el jueves", "el viernes", "el sábado", "el domingo"],
@@ -83,6 +91,8 @@ static LANGUAGES: [Language; 6] = [
         late: "Désolés pour l’attente. Nous vous répondrons dès que possible.",
         ask_for_number: "Laissez votre numéro pour que nous puissions vous joindre.",
         call: "Si cela ne peut pas attendre, appelez le {phone}.",
+        safety: "En cas d’odeur de gaz, de feu, de fumée ou d’alarme au monoxyde de carbone, faites sortir tout le monde immédiatement. N’utilisez ni interrupteur ni flamme. Appelez le {emergency} une fois dehors. N’attendez pas notre réponse.",
+        emergency_number: "numéro d’urgence",
         today: "aujourd’hui",
         tomorrow: "demain",
         weekdays: ["lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche"],
@@ -97,6 +107,8 @@ static LANGUAGES: [Language; 6] = [
         late: "Entschuldigen Sie die Wartezeit. Wir antworten so bald wie möglich.",
         ask_for_number: "Hinterlassen Sie Ihre Nummer, damit wir Sie erreichen können.",
         call: "Wenn es nicht warten kann, rufen Sie {phone} an.",
+        safety: "Verlassen Sie bei Gasgeruch, Feuer, Rauch oder Kohlenmonoxid-Alarm sofort mit allen das Gebäude. Benutzen Sie keine Schalter und kein offenes Feuer. Wählen Sie draußen {emergency}. Warten Sie nicht auf unsere Antwort.",
+        emergency_number: "den Notruf",
         today: "heute",
         tomorrow: "morgen",
         weekdays: ["am Montag", "am Dienstag", "am Mittwoch", "am Donnerstag", "am Freitag", "am Samstag", "am Sonntag"],
@@ -111,6 +123,8 @@ static LANGUAGES: [Language; 6] = [
         late: "Desculpe a demora. Responderemos assim que possível.",
         ask_for_number: "Deixe seu número para podermos falar com você.",
         call: "Se não puder esperar, ligue para {phone}.",
+        safety: "Se houver cheiro de gás, fogo, fumaça ou alarme de monóxido de carbono, saia agora com todos. Não use interruptores nem chamas. Do lado de fora, ligue para o {emergency}. Não espere nossa resposta.",
+        emergency_number: "número de emergência",
         today: "hoje",
         tomorrow: "amanhã",
         weekdays: ["na segunda-feira", "na terça-feira", "na quarta-feira", "na quinta-feira", "na sexta-feira", "no sábado", "no domingo"],
@@ -125,6 +139,8 @@ static LANGUAGES: [Language; 6] = [
         late: "نعتذر عن التأخير. سنرد في أقرب وقت ممكن.",
         ask_for_number: "اترك رقمك لنتمكن من التواصل معك.",
         call: "إذا كان الأمر لا يحتمل الانتظار، فاتصل على {phone}.",
+        safety: "إذا شممت رائحة غاز أو رأيت نارًا أو دخانًا أو سمعت إنذار أول أكسيد الكربون، فأخرج الجميع فورًا. لا تستخدم مفاتيح الكهرباء أو اللهب. اتصل على {emergency} من الخارج. لا تنتظر ردنا.",
+        emergency_number: "رقم الطوارئ",
         today: "اليوم",
         tomorrow: "غدًا",
         weekdays: ["يوم الاثنين", "يوم الثلاثاء", "يوم الأربعاء", "يوم الخميس", "يوم الجمعة", "يوم السبت", "يوم الأحد"],

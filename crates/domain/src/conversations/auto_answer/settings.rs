@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::AutoKind;
 use super::language::language_tags;
-use super::wording::{OPENS, PHONE};
+use super::wording::{EMERGENCY, OPENS, PHONE};
 
 const TEXT_CHARS_MAX: usize = 500;
 const LATE_AFTER_MIN: RangeInclusive<u32> = 2..=120;
@@ -18,6 +18,7 @@ pub struct AutoAnswers {
     pub closed: AutoText,
     pub urgent: AutoText,
     pub late: AutoText,
+    pub safety: AutoText,
     pub late_after_min: u32,
 }
 
@@ -47,7 +48,13 @@ impl AutoAnswers {
     /// The standard texts, all switched on or all off.
     pub fn all(on: bool) -> Self {
         let standard = || AutoText { on, texts: BTreeMap::new() };
-        Self { closed: standard(), urgent: standard(), late: standard(), late_after_min: 10 }
+        Self {
+            closed: standard(),
+            urgent: standard(),
+            late: standard(),
+            safety: standard(),
+            late_after_min: 10,
+        }
     }
 
     pub const fn of(&self, kind: AutoKind) -> &AutoText {
@@ -55,11 +62,12 @@ impl AutoAnswers {
             AutoKind::Closed => &self.closed,
             AutoKind::Urgent => &self.urgent,
             AutoKind::Late => &self.late,
+            AutoKind::Safety => &self.safety,
         }
     }
 
     pub const fn is_any_on(&self) -> bool {
-        self.closed.on || self.urgent.on || self.late.on
+        self.closed.on || self.urgent.on || self.late.on || self.safety.on
     }
 
     pub fn validate(&self) -> Result<(), InvalidAutoAnswer> {
@@ -88,7 +96,11 @@ fn fault(kind: AutoKind, text: &str) -> Option<String> {
     if text.trim().is_empty() || text.chars().count() > TEXT_CHARS_MAX || has_controls {
         return Some(format!("must have 1 to {TEXT_CHARS_MAX} characters of plain text"));
     }
-    let blanks: &[&str] = if kind == AutoKind::Closed { &[OPENS, PHONE] } else { &[PHONE] };
+    let blanks: &[&str] = match kind {
+        AutoKind::Closed => &[OPENS, PHONE],
+        AutoKind::Safety => &[EMERGENCY, PHONE],
+        AutoKind::Urgent | AutoKind::Late => &[PHONE],
+    };
     let rest = blanks.iter().fold(text.to_owned(), |text, blank| text.replace(*blank, ""));
     rest.contains(['{', '}'])
         .then(|| format!("can fill in only {}: write the rest without curly brackets", blanks.join(" and ")))

@@ -143,3 +143,36 @@ fn a_wrong_text_is_named_with_its_place() {
     }
     assert_eq!(refused("pl", "Hej").as_deref(), Some("late/texts"));
 }
+
+#[test]
+fn gas_carbon_monoxide_and_fire_get_safety_advice_in_each_language() {
+    let advice = |message: &str, locale, advised_at| {
+        rules().safety_advice(&[message.to_owned()], Some(locale), advised_at, at("10:00:00"))
+    };
+    for (locale, messages) in [
+        ("en", ["I smell gas", "Our CO alarm is going off", "The dryer is on fire"]),
+        ("es", ["Huele a gas", "Suena la alarma de monóxido", "Hay un incendio"]),
+        ("fr", ["Ça sent le gaz", "Le détecteur de monoxyde sonne", "La cuisine est en feu"]),
+        ("de", ["Es riecht nach Gas", "Der Kohlenmonoxidmelder piept", "Es brennt"]),
+        ("pt", ["Cheiro de gás", "O alarme de monóxido disparou", "Está pegando fogo"]),
+        ("ar", ["رائحة غاز", "إنذار أول أكسيد الكربون", "حريق في المطبخ"]),
+    ] {
+        for message in messages {
+            let expected = AutoKind::Safety.standard_text(locale).replace("{emergency}", "999");
+            assert_eq!(advice(message, locale, None).map(|advice| advice.text), Some(expected), "{message}");
+        }
+    }
+    assert_eq!(advice("I smell gas", "en", Some(at("09:00:00"))), None);
+    for message in ["A pipe has burst", "Do you install gas fireplaces?"] {
+        assert_eq!(advice(message, "en", None), None, "{message}");
+    }
+}
+
+#[test]
+fn only_a_customer_without_contact_details_is_asked_for_a_number() {
+    for has_contact in [true, false] {
+        let text =
+            rules().text(Late, &AutoFacts { has_contact, ..AutoFacts::default() }, at("10:00:00")).unwrap();
+        assert_eq!(text.contains("Leave your number"), !has_contact);
+    }
+}

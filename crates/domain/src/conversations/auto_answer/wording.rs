@@ -1,10 +1,12 @@
 //! Fills a text's blanks. A sentence with a blank that cannot be filled is left out.
 
 use super::language::Language;
+use super::safety::emergency_number;
 use super::{AutoFacts, AutoKind, AutoRules};
 use crate::time::Timestamp;
 
 pub(super) const OPENS: &str = "{opens}";
+pub(super) const EMERGENCY: &str = "{emergency}";
 pub(super) const PHONE: &str = "{phone}";
 
 impl AutoKind {
@@ -38,7 +40,9 @@ impl AutoRules {
 
         // The first sentence of `urgent` says that somebody is being told.
         let untrue = usize::from(kind == AutoKind::Urgent && !facts.is_alerted);
+        let emergency = emergency_number(self.settings.country.unwrap_or(self.default_country));
         let filled = |text: &str| {
+            let text = text.replace(EMERGENCY, emergency.unwrap_or(language.emergency_number));
             let filled: String = sentences(text.trim())
                 .into_iter()
                 .skip(untrue)

@@ -199,3 +199,12 @@ pub(super) fn by_language() -> BTreeMap<String, Vec<String>> {
     let phrases = |language| of(language).iter().map(|&phrase| phrase.to_owned()).collect();
     ["ar", "de", "en", "es", "fr", "pt"].map(|language| (language.to_owned(), phrases(language))).into()
 }
+
+/// Parts of the phrases about gas, carbon monoxide and fire, simplified.
+const HAZARDS: &str = "gas gaz monox alarm detect melder egg huevo oeuf eier ovo fire flame smok burn incendi fuego humo quema \
+    feu fum brule crame rauch qualm brenn brand fogo arder queima غاز الكربون حريق دخان نار شياط محروق بيض";
+
+pub(super) fn is_hazard(phrase: &str) -> bool {
+    let phrase = crate::text::simplify::simplify(phrase);
+    HAZARDS.split(' ').any(|part| phrase.contains(part))
+}

@@ -87,7 +87,11 @@ pub fn fits_a_text(answers: &str) -> bool {
     answers.chars().count() <= REPLY_CHARS_MAX
 }
 
-/// "We have it": the only text to a customer that no person has written.
+pub fn safety_text(business_name: &str, locale: &str, advice: &str) -> String {
+    format!("{}: {} {}", faithful(business_name), faithful(advice), Words::of(locale).stop)
+}
+
+/// Acknowledges a customer's first text.
 pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
     let [received, call] = match &*language(locale) {
         "es" => ["Recibido, te respondemos por SMS.", "¿Es urgente? Llama al"],

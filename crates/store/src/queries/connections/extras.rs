@@ -29,7 +29,7 @@ pub(crate) async fn of_one(conn: &mut Conn, id: ConversationId) -> QueryResult<E
     Ok(of(conn, &[id]).await?.remove(&id).unwrap_or_default())
 }
 
-async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
+pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
     diesel::insert_into(table::table)
         .values(table::conversation_id.eq(id))
         .on_conflict_do_nothing()

@@ -1,5 +1,7 @@
 //! Automatic answers. They take a number in the chat, and leave its wait and its place in the list as they are.
 
+use std::time::Duration;
+
 use deskbell_domain::conversations::auto_answer::{
     A_DAY_MAX, AutoAnswer, AutoFacts, AutoKind, AutoLook, AutoRules,
 };
@@ -12,13 +14,16 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::connections::extras;
 use super::{Conn, change, conversation, waits};
 use crate::model::conversation::{Conversation, Message};
-use crate::schema::{conversations, deliveries, messages};
+use crate::schema::{conversation_extras, conversations, deliveries, messages};
 
 const TAKEN_BY_PROVIDER: [DeliveryState; 3] =
     [DeliveryState::Accepted, DeliveryState::Sent, DeliveryState::Delivered];
 const NOTICES_MAX: i64 = 500;
+const JUST_SAID_MAX: i64 = 5;
+const ADVISED_WITHIN: Duration = Duration::from_secs(15 * 60);
 
 pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<ConversationId>> {
     conversations::table
@@ -40,7 +45,13 @@ pub(crate) async fn look(
     in_transaction!(conn, async |conn| {
         change::lock(conn, id).await?;
         let Some(chat) = conversation::find(conn, id).await? else { return Ok(None) };
-        let facts = facts(conn, &chat).await?;
+        let advised = conversation_extras::table.find(id).select(conversation_extras::safety_seq);
+        let safety_seq = advised.first::<Option<i64>>(conn).await.optional()?.flatten().unwrap_or_default();
+        // The chat stays due, so any other auto-reply follows the advice.
+        if let Some(advice) = advise(conn, &chat, safety_seq, rules, clock).await? {
+            return Ok(Some(advice));
+        }
+        let facts = facts(conn, &chat, safety_seq).await?;
         let AutoLook { say, again_at } =
             facts.map(|facts| rules.next(&facts, clock.now())).unwrap_or_default();
         let row = conversations::table.find(id);
@@ -53,13 +64,60 @@ pub(crate) async fn look(
     .await
 }
 
+async fn advise(
+    conn: &mut Conn,
+    chat: &Conversation,
+    safety_seq: i64,
+    rules: &AutoRules,
+    clock: &dyn Clock,
+) -> QueryResult<Option<Message>> {
+    let said = just_said(conn, chat, false, clock.now()).await?;
+    let advised_at = messages::table
+        .find((chat.id, safety_seq))
+        .select(messages::created_at)
+        .first(conn)
+        .await
+        .optional()?;
+    let Some(advice) = rules.safety_advice(&said, chat.locale.as_deref(), advised_at, clock.now()) else {
+        return Ok(None);
+    };
+    // During an upgrade, the previous release must still be able to read the chat.
+    let message = write(conn, chat, &AutoAnswer { kind: AutoKind::Urgent, ..advice }, clock).await?;
+    extras::ensure(conn, chat.id).await?;
+    diesel::update(conversation_extras::table.find(chat.id))
+        .set(conversation_extras::safety_seq.eq(message.seq))
+        .execute(conn)
+        .await?;
+    Ok(Some(message))
+}
+
+/// The customer's latest unanswered messages, either by text or in the widget.
+pub(crate) async fn just_said(
+    conn: &mut Conn,
+    chat: &Conversation,
+    by_text: bool,
+    now: Timestamp,
+) -> QueryResult<Vec<String>> {
+    let Some(since) = chat.needs_answer_since() else { return Ok(Vec::new()) };
+    messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
+        .filter(messages::via.is_not_null().eq(by_text))
+        .filter(messages::created_at.ge(since.max(now.minus(ADVISED_WITHIN))))
+        .order(messages::seq.desc())
+        .limit(JUST_SAID_MAX)
+        .select(messages::body)
+        .load(conn)
+        .await
+}
+
 /// `None` unless the customer waits and nobody has the chat.
-async fn facts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<AutoFacts>> {
+async fn facts(conn: &mut Conn, chat: &Conversation, safety_seq: i64) -> QueryResult<Option<AutoFacts>> {
     let is_left_alone =
         chat.status != ConversationStatus::Closed && !chat.is_blocked && chat.assignee().is_none();
     let Some(since) = chat.waiting_since.filter(|_| is_left_alone) else { return Ok(None) };
     let said: Vec<(Option<AutoKind>, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(chat.id))
+        .filter(messages::seq.ne(safety_seq))
         .filter(messages::auto.is_not_null())
         .order(messages::seq.desc())
         .limit(i64::from(A_DAY_MAX))
@@ -129,7 +187,7 @@ async fn write(
 
 /// The last of the automatic answers that directly follow `seq`, or else `seq`: who has seen that has missed nothing.
 pub(crate) async fn pass_over(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<i64> {
-    let near = between(conn, id, seq, seq.saturating_add(A_DAY_MAX.into())).await?;
+    let near = between(conn, id, seq, seq.saturating_add(i64::from(A_DAY_MAX) + 1)).await?;
     Ok(near.into_iter().fold(seq, |last, next| if next - 1 == last { next } else { last }))
 }
 

@@ -1,4 +1,4 @@
-//! The automatic receipt for a customer who started a chat by text and is waiting.
+//! Automatic texts: the receipt for a customer who started a chat by text, and safety advice.
 
 use std::time::Duration;
 
@@ -13,12 +13,13 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::company::site;
-use super::conversations::conversation;
+use super::company::auto_rules;
+use super::conversations::{auto_answers, conversation};
 use super::{Conn, reach};
 use crate::model::conversation::Conversation;
 use crate::model::reach::ReachRow;
 use crate::schema::{customer_reach, deliveries};
+use crate::sql::SqlJson;
 
 /// No receipt is sent within this time of any other text, so that two auto-responders cannot loop.
 const PAUSE: Duration = Duration::from_secs(86_400);
@@ -45,23 +46,27 @@ pub(crate) async fn plan(
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
         .filter(deliveries::created_at.gt(now.minus(PAUSE)));
-    if !waits || !began_by_text || diesel::select(diesel::dsl::exists(lately)).get_result(conn).await? {
+    let lately: Vec<SqlJson> = lately.select(deliveries::facts).load(conn).await?;
+    let (rules, _) = auto_rules::read(conn, default_country).await?;
+    let (business, locale) = (&rules.settings.business_name, chat.locale.as_deref().unwrap_or("en"));
+    let advice = rules
+        .safety_advice(&auto_answers::just_said(conn, chat, true, now).await?, Some(locale), None, now)
+        .map(|advice| wording::safety_text(business, locale, &advice.text))
+        .filter(|text| lately.iter().all(|facts| facts.0["preview"] != **text));
+    let is_acknowledged = waits && began_by_text && lately.is_empty() && rules.settings.acknowledge_texts;
+    if advice.is_none() && !is_acknowledged {
         return Ok(());
     }
 
     let setup = reach::setup(conn, default_country).await?;
-    if !setup.settings.acknowledge_texts || !setup.rules().is_on() {
+    if !setup.rules().is_on() {
         return Ok(());
     }
     let to = reach::destination(conn, &setup, row.phone.as_deref(), None).await?;
     let is_closed = !is_open(setup.settings.opening_hours.as_ref(), now);
-    let emergency_phone = site::section(conn).await?.0.emergency_phone.filter(|_| is_closed);
+    let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
     let facts = NoticeFacts {
-        preview: wording::receipt(
-            &setup.settings.business_name,
-            chat.locale.as_deref().unwrap_or("en"),
-            emergency_phone.as_deref(),
-        ),
+        preview: advice.unwrap_or_else(|| wording::receipt(business, locale, emergency_phone)),
         answer: Some(AnswerFacts { is_confirmed: true, answers_a_text: true, ..AnswerFacts::default() }),
         ..NoticeFacts::default()
     };

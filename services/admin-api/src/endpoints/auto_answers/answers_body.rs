@@ -11,7 +11,7 @@ use validator::Validate;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// The three automatic answers: while the company is `closed`, when a chat is `urgent`, and when an answer is `late`.
+/// Auto-replies: while the business is `closed`, when a chat is `urgent`, when a reply is `late`, and for `safety`.
 #[derive(Deserialize, Serialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 #[schema(as = AutoAnswers)]
@@ -22,6 +22,9 @@ pub(crate) struct AnswersBody {
     closed: AnswerBody,
     urgent: AnswerBody,
     late: AnswerBody,
+    /// Advice for gas, carbon monoxide and fire. `{emergency}` is the country's emergency number. Omit it to keep it.
+    #[schema(nullable = false)]
+    safety: Option<AnswerBody>,
     /// How long a new chat waits for `late`. An urgent one waits 5 minutes.
     #[schema(minimum = 2, maximum = 120, example = 10)]
     late_after_min: u32,
@@ -57,18 +60,22 @@ impl AnswersBody {
                 language_tags().map(|tag| (tag.to_owned(), rules.preview(kind, tag, state.now())));
             AnswerBody { on, texts, standard: standard.into(), reads_now: reads_now.into() }
         };
-        let [closed, urgent, late] = AutoKind::ALL.map(answer);
-        Ok(Self { version, closed, urgent, late, late_after_min: rules.answers.late_after_min })
+        let [closed, urgent, late, safety] = AutoKind::ALL.map(answer);
+        Ok(Self {
+            version,
+            closed,
+            urgent,
+            late,
+            safety: Some(safety),
+            late_after_min: rules.answers.late_after_min,
+        })
     }
-}
 
-impl TryFrom<AnswersBody> for AutoAnswers {
-    type Error = Problem;
-
-    fn try_from(body: AnswersBody) -> Result<Self, Problem> {
-        let [closed, urgent, late] =
-            [body.closed, body.urgent, body.late].map(|AnswerBody { on, texts, .. }| AutoText { on, texts });
-        let answers = Self { closed, urgent, late, late_after_min: body.late_after_min };
+    pub(super) fn apply_to(self, stored: AutoAnswers) -> Result<AutoAnswers, Problem> {
+        let text = |AnswerBody { on, texts, .. }| AutoText { on, texts };
+        let [closed, urgent, late] = [self.closed, self.urgent, self.late].map(text);
+        let safety = self.safety.map_or(stored.safety, text);
+        let answers = AutoAnswers { closed, urgent, late, safety, late_after_min: self.late_after_min };
         answers
             .validate()
             .map_err(|error| Problem::invalid_field(format!("/{}", error.field), error.expected))?;

@@ -1,5 +1,4 @@
 use actix_web::web::{Data, Json};
-use deskbell_domain::conversations::auto_answer::AutoAnswers;
 use deskbell_http::{JsonBody, Problem};
 use serde_json::json;
 
@@ -20,7 +19,8 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<AnswersBody>,
 ) -> Result<Json<AnswersBody>, Problem> {
     let version = body.version;
-    let answers = AutoAnswers::try_from(body)?;
+    let (stored, _) = state.store.auto_rules(state.site.default_country).await.map_err(store_problem)?;
+    let answers = body.apply_to(stored.answers)?;
     let entry = audit::entry(
         &*state.clock,
         &admin.actor(),

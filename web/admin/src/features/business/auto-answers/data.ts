@@ -3,13 +3,14 @@ import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions, useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../../api/client.ts";
 
-export type AutoAnswers = Schemas["AutoAnswers"];
-export type Kind = "closed" | "urgent" | "late";
+export type AutoAnswers = Required<Schemas["AutoAnswers"]>;
+export type Kind = "closed" | "urgent" | "late" | "safety";
 
 export const TITLES: Readonly<Record<Kind, string>> = {
   closed: "While you are closed",
   urgent: "In an emergency",
   late: "When nobody has answered",
+  safety: "Safety advice",
 };
 
 export const LANGUAGES: Readonly<Record<string, string>> = {
@@ -21,7 +22,7 @@ export const LANGUAGES: Readonly<Record<string, string>> = {
   ar: "Arabic",
 };
 
-const read = () => the<AutoAnswers>(api.GET("/api/v1/auto-answers"));
+const read = () => the(api.GET("/api/v1/auto-answers")) as Promise<AutoAnswers>;
 
 export const autoAnswersQuery = queryOptions({ queryKey: ["auto-answers"], queryFn: read, staleTime: 0 });
 
@@ -31,7 +32,7 @@ export function useChange() {
   return useMutation({
     scope: { id: "auto-answers" },
     mutationFn: async (change: (known: AutoAnswers) => AutoAnswers) =>
-      the<AutoAnswers>(api.PUT("/api/v1/auto-answers", { body: change(await read()) })),
+      the(api.PUT("/api/v1/auto-answers", { body: change(await read()) })) as Promise<AutoAnswers>,
     onSuccess: (stored) => queries.setQueryData(autoAnswersQuery.queryKey, stored),
     onError: () => void queries.invalidateQueries({ queryKey: autoAnswersQuery.queryKey }),
   });

@@ -28,6 +28,7 @@ export function AutoAnswersSection({ settings, canWrite }: Props) {
     closed: "When a customer begins to wait.",
     urgent: "As soon as a phone is alerted.",
     late: `After ${answers?.late_after_min} minutes while you are open, 5 in an emergency.`,
+    safety: "When a customer reports gas, carbon monoxide, or fire.",
   };
   return (
     <Section title="Automatic answers" anchor="automatic" text="The customer still waits for yours.">
@@ -35,7 +36,7 @@ export function AutoAnswersSection({ settings, canWrite }: Props) {
       <div className={styles.answers}>
         <NoPhone />
         {answers &&
-          (["closed", "urgent", "late"] as const).map((kind) => (
+          (["closed", "urgent", "late", "safety"] as const).map((kind) => (
             <Answer
               key={kind}
               kind={kind}

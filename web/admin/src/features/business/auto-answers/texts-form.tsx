@@ -16,6 +16,7 @@ const HELP: Readonly<Record<Kind, string>> = {
   closed: `{opens} becomes “tomorrow at 08:00”. ${PHONE}`,
   urgent: `The first sentence is left out if nobody could be alerted, so put advice after it. ${PHONE}`,
   late: PHONE,
+  safety: `{emergency} becomes your country's emergency number, such as 911. ${PHONE}`,
 };
 
 interface Props {

@@ -1,0 +1,56 @@
+//! Safety advice for gas, carbon monoxide and fire. It doesn't depend on who is notified or who has the chat.
+
+use std::time::Duration;
+
+use super::{AutoAnswer, AutoFacts, AutoKind, AutoRules};
+use crate::conversations::urgency::is_hazard;
+use crate::phone::Country;
+use crate::time::Timestamp;
+
+const REPEATED_AFTER: Duration = Duration::from_secs(12 * 3_600);
+
+/// The number that reaches the fire department, and where.
+const EMERGENCY_NUMBERS: [(&str, &str); 10] = [
+    ("911", "US CA MX PR AR CR DO EC JO PA PH UY"),
+    (
+        "112",
+        "AT BE BG CH CY CZ DE DK EE ES FI FR GR HR HU IE IN IS IT LI LT LU LV MT NL NO PL PT RO SE SI SK TR",
+    ),
+    ("999", "GB HK MY QA BH"),
+    ("000", "AU"),
+    ("111", "NZ"),
+    ("193", "BR"),
+    ("119", "JP KR"),
+    ("995", "SG"),
+    ("997", "AE"),
+    ("998", "SA"),
+];
+
+pub(super) fn emergency_number(country: Country) -> Option<&'static str> {
+    EMERGENCY_NUMBERS
+        .iter()
+        .find(|(_, countries)| countries.contains(country.code()))
+        .map(|(number, _)| *number)
+}
+
+impl AutoRules {
+    /// The advice for a customer's recent `messages`, unless they got it at `advised_at` already.
+    pub fn safety_advice(
+        &self,
+        messages: &[String],
+        locale: Option<&str>,
+        advised_at: Option<Timestamp>,
+        now: Timestamp,
+    ) -> Option<AutoAnswer> {
+        let is_due = self.answers.safety.on && advised_at.is_none_or(|at| now.since(at) >= REPEATED_AFTER);
+        if !is_due || !messages.iter().any(|message| is_hazard(message)) {
+            return None;
+        }
+        let facts = AutoFacts { locale: locale.map(str::to_owned), ..AutoFacts::default() };
+        self.text(AutoKind::Safety, &facts, now).map(|text| AutoAnswer {
+            kind: AutoKind::Safety,
+            at: now,
+            text,
+        })
+    }
+}
