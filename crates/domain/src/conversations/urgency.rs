@@ -6,7 +6,7 @@
 //! words match (`gas leak`, not `Vegas leakage`). All lists are searched whatever the customer's locale, because
 //! people in a panic may write in another language.
 //!
-//! Built-in phrases also match their synonyms (`synonyms`), and do not match when the customer speaks of another
+//! Built-in phrases also match synonyms and typos, and do not match when the customer speaks of another
 //! time or only asks a question (`calm`). Neither applies to an owner's own phrases.
 
 mod arabic;
@@ -14,6 +14,8 @@ mod calm;
 mod defaults;
 mod language;
 mod rule;
+mod situations;
+mod spelling;
 mod synonyms;
 
 use std::borrow::Cow;
@@ -143,6 +145,14 @@ impl Matcher {
 
     /// The first matching phrase among those that `is_sought` accepts.
     fn find(&self, text: &str, is_sought: impl Fn(&str) -> bool) -> Option<&str> {
+        self.find_as_spelled(text, |candidate| is_sought(&candidate.word)).or_else(|| {
+            self.find_as_spelled(&spelling::corrected(text)?, |candidate| {
+                candidate.rule.is_built_in() && is_sought(&candidate.word)
+            })
+        })
+    }
+
+    fn find_as_spelled(&self, text: &str, is_sought: impl Fn(&Candidate) -> bool) -> Option<&str> {
         let simplified = simplify(text);
         let without_digraphs = match without_digraphs(&simplified) {
             Cow::Owned(other) => other,
@@ -155,8 +165,13 @@ impl Matcher {
         let parts = LazyCell::new(|| Parts::of(text));
         let may_be_in =
             |candidate: &&Candidate| candidate.signs.iter().all(|row| row.iter().any(|sign| is_there[*sign]));
-        let mut candidates = self.rules.iter().filter(may_be_in).filter(|rule| is_sought(&rule.word));
-        candidates.find(|candidate| candidate.rule.is_in(&parts)).map(|candidate| candidate.word.as_str())
+        let mut candidates = self.rules.iter().filter(may_be_in).filter(|rule| is_sought(rule));
+        let can_wait = |candidate: &Candidate| {
+            candidate.rule.is_built_in() && calm::can_wait(&simplified, defaults::is_hazard(&candidate.word))
+        };
+        candidates
+            .find(|candidate| candidate.rule.is_in(&parts, &simplified) && !can_wait(candidate))
+            .map(|candidate| candidate.word.as_str())
     }
 }
 

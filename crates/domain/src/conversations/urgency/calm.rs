@@ -1,13 +1,14 @@
 //! Ignores phrases about another time, or in a mere question: "the flood last year", "what does a flood cost?"
 //!
-//! In doubt a message is urgent: a false alarm is better than a missed emergency. So only nearby words in the same
-//! clause can cancel a match, and never if they refer to the present.
+//! In doubt a message is urgent: a false alarm is better than a missed emergency. So apart from [`can_wait`], only
+//! nearby words in the same clause cancel a match, and never if they refer to the present.
 
 use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 
 use super::language::without_digraphs;
+use super::situations::ROUTINE;
 use crate::text::simplify::simplify;
 
 /// Words before a phrase that are searched for another time: "last week I smelled gas".
@@ -34,7 +35,12 @@ const OTHER_TIMES: &[&str] = &[
     "your prices",
     "by january", "by february", "by march", "by april", "by may", "by june", "by july", "by august", "by september",
     "by october", "by november", "by december", "in meetings", "in a meeting", "in traffic", "flood light", "flood lights", "tap won not stop dripping",
-    "faucet won not stop dripping",
+    "faucet won not stop dripping", "last fall", "ever floods", "ever bursts", "if we ever",
+    "bursting at the seams", "gushing about", "smoking hot summer", "smoking deal", "with calls", "with emails", "inbox",
+    "sticker shock", "by the bill", "by the price", "by the quote", "my account", "portal", "flood zone", "spark plug",
+    "spark plugs", "spark arrestor", "my interest", "with joy", "billing account", "online account", "bills are",
+    "bill is", "sale fell", "decade ago", "as a kid", "never came back", "never get", "ever goes",
+    "less likely", "were to", "how do i prevent", "how can i prevent", "what counts as", "on the news",
 
     "ano pasado", "mes pasado", "semana pasada", "invierno pasado", "verano pasado", "hace un ano", "hace dos anos",
     "hace anos", "enero", "febrero", "marzo", "abril", "mayo", "junio", "julio", "agosto", "septiembre", "octubre",
@@ -136,6 +142,25 @@ const REPAIRED: &[&str] = &[
     "remplacee", "repariert", "reparierte", "vom", "von", "consertaram", "arranjaram", "trocaram", "صلحتوه", "صلحتوها",
 ];
 
+/// Cues, anywhere in a message, that the customer is in no hurry.
+#[rustfmt::skip]
+const UNHURRIED: &[&str] = &[
+    "no rush", "no hurry", "any day works", "whenever works", "week is fine", "planning ahead", "just curious",
+    "hypothetically", "no need to send", "for future reference", "someday",
+    "sin prisa", "no hay prisa",
+];
+/// A message with one of these and one of [`PAPERWORK`] is about a finished job.
+#[rustfmt::skip]
+const PAST: &[&str] = &[
+    "last year", "last winter", "last spring", "last summer", "last fall", "last month", "years ago", "months ago", "back in",
+    "you fixed", "you repaired", "guys fixed", "for fixing", "ano pasado", "arreglaron",
+];
+#[rustfmt::skip]
+const PAPERWORK: &[&str] = &[
+    "copy of", "need the invoice", "need the receipt", "need a receipt", "resend", "send the invoice",
+    "leave a review", "necesito el recibo", "necesito la factura",
+];
+
 static SIGNS_OF_OTHER_TIMES: LazyLock<AhoCorasick> = LazyLock::new(|| signs(OTHER_TIMES));
 static SIGNS_OF_QUESTIONS: LazyLock<AhoCorasick> = LazyLock::new(|| signs(QUESTIONS));
 static SIGNS_OF_NOW: LazyLock<AhoCorasick> = LazyLock::new(|| signs(NOW));
@@ -166,4 +191,18 @@ pub(super) fn is_calm(words: &[String], place: usize, is_one_word: bool) -> bool
             || (is_one_word
                 && has(&SIGNS_OF_QUESTIONS, before, behind)
                 && !has(&SIGNS_OF_OWN, before, behind)))
+}
+
+pub(super) fn is_routine(simplified: &str) -> bool {
+    !SIGNS_OF_NOW.is_match(simplified)
+        && ROUTINE.split('|').any(|cue| simplified.contains(&format!(" {cue} ")))
+}
+
+/// Whether the message as a whole says that nothing is urgent. "No rush" doesn't make a gas leak safe.
+pub(super) fn can_wait(simplified: &str, is_hazard: bool) -> bool {
+    let has = |cues: &[&str]| cues.iter().any(|cue| simplified.contains(&format!(" {cue} ")));
+    !SIGNS_OF_NOW.is_match(simplified)
+        && ((has(UNHURRIED) && !is_hazard)
+            || simplified.contains(" school project ")
+            || (has(PAST) && has(PAPERWORK)))
 }

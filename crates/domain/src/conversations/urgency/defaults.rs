@@ -17,6 +17,8 @@ const EN: &[&str] = &[
     "pipe came off", "off in my hand", "filling up", "water rising", "won't turn off", "stopcock broken",
     "leaking all over", "dripping fuse",
     "water coming ceiling", "inches of water", "over the rim", "popped off",
+    "spraying everywhere", "geyser", "ankle deep", "knee deep", "pipe broke", "pipe snapped",
+    "won't quit filling", "can't find shutoff",
     // Gas, fire, electricity
     "gas leak", "gas smell", "smell gas", "rotten eggs", "alarm going off", "alarm goes off", "alarm beeping",
     "feel dizzy", "on fire", "caught fire", "house fire", "smell smoke", "smoke coming", "full of smoke",
@@ -24,7 +26,9 @@ const EN: &[&str] = &[
     "cable down", "no power", "power cut", "power outage", "lost power", "buzzing", "hot to touch", "small fire",
     "melted", "power out", "lights went out", "smoke from", "fire in kitchen", "gas hissing", "leaking gas",
     "monoxide beeping", "socket bang", "power broken", "power went", "power tripped", "is burning", "steam coming",
-    "smell eggs", "monoxide chirping", "outlet hot", "plug hot",
+    "smell eggs", "monoxide chirping", "outlet hot", "plug hot", "propane smell", "smell propane", "smell sulfur",
+    "flames rolling", "flames shooting", "see flames", "burnt smell", "smell burnt", "shocked me",
+    "filling with smoke", "electrical fire",
     // Heating and drains
     "no water", "shivering", "sewage", "toilet backing up", "drain backing up", "no heating", "boiler broken",
     "boiler is out", "boiler not working", "freezing cold", "we are freezing", "sewer coming up",
@@ -196,12 +200,16 @@ pub(super) fn of(language: &str) -> &'static [&'static str] {
 }
 
 pub(super) fn by_language() -> BTreeMap<String, Vec<String>> {
-    let phrases = |language| of(language).iter().map(|&phrase| phrase.to_owned()).collect();
+    let phrases = |language| {
+        let situations =
+            super::situations::SITUATIONS.iter().filter(|_| language == "en").map(|(example, _)| example);
+        of(language).iter().chain(situations).map(|&phrase| phrase.to_owned()).collect()
+    };
     ["ar", "de", "en", "es", "fr", "pt"].map(|language| (language.to_owned(), phrases(language))).into()
 }
 
 /// Parts of the phrases about gas, carbon monoxide and fire, simplified.
-const HAZARDS: &str = "gas gaz monox alarm detect melder egg huevo oeuf eier ovo fire flame smok burn incendi fuego humo quema \
+const HAZARDS: &str = "gas gaz propane sulfur monox alarm detect melder egg huevo oeuf eier ovo fire flame smok burn incendi fuego humo quema \
     feu fum brule crame rauch qualm brenn brand fogo arder queima غاز الكربون حريق دخان نار شياط محروق بيض";
 
 pub(super) fn is_hazard(phrase: &str) -> bool {

@@ -46,7 +46,7 @@ pub(super) static LANGUAGES: [Language; 6] = [
 /// fixed a burst pipe".
 #[rustfmt::skip]
 const NEGATIONS: &[&str] = &[
-    "no", "non", "not", "nothing", "never", "hardly", "without",
+    "no", "non", "not", "nothing", "never", "hardly", "without", "nobody",
     "fixed", "repaired", "replaced", "sorted", "service", "services", "servicio", "servicios", "servico", "atendimento",
     "ni", "nada", "ninguna", "ningun", "sin", "tampoco",
     "pas", "rien", "aucun", "aucune", "sans", "jamais",
@@ -58,7 +58,7 @@ const NEGATIONS: &[&str] = &[
 /// Words that may come between a negation and the phrase: "not an emergency", "nothing really urgent".
 #[rustfmt::skip]
 const FILLERS: &[&str] = &[
-    "a", "an", "the", "any", "at", "all", "so", "such", "that", "too", "very", "really", "super", "yet",
+    "a", "an", "the", "any", "at", "all", "so", "such", "that", "too", "very", "really", "super", "yet", "s",
     "es", "era", "de", "un", "una", "muy", "tan", "hay", "que", "sea",
     "d", "l", "du", "une", "le", "la", "tres", "si", "trop", "vraiment", "bien", "forcement",
     "sehr", "ganz", "wirklich", "besonders", "direkt", "der", "die", "das", "ein", "eine", "einen",
@@ -69,7 +69,7 @@ const FILLERS: &[&str] = &[
 /// Words after "emergency" that make it a service or a fixture.
 const OF_A_SERVICE: &[&str] = &[
     "callout", "callouts", "service", "services", "fee", "fees", "line", "number", "repairs", "work",
-    "light", "lighting", "lights", "exit",
+    "light", "lighting", "lights", "exit", "contact", "fund", "heat", "release",
 ];
 
 /// Words before "urgent" that make it a question.
@@ -78,6 +78,8 @@ const ASKED: [(&str, &str); 3] = [("is", "it"), ("est", "ce"), ("ist", "es")];
 /// Whether the context negates a phrase; `from` starts at its first word. Uses the lists of all languages,
 /// since "urgent" is a word in several.
 pub(super) fn deny(before: &[String], from: &[String]) -> bool {
+    // The "no" in "no sparks or smoke" covers both.
+    let is_listed = matches!(before, [.., no, _, or] if or == "or" && matches!(no.as_str(), "no" | "not"));
     let mut said = before.iter().rev().map(String::as_str).skip_while(|word| FILLERS.contains(word));
     let is_denied = said.next().is_some_and(|word| NEGATIONS.contains(&word));
     let is_cry = said.next().is_some_and(|word| matches!(word, "oh" | "ay" | "ah"));
@@ -85,7 +87,8 @@ pub(super) fn deny(before: &[String], from: &[String]) -> bool {
         matches!(from, [first, next, ..] if first == "emergency" && OF_A_SERVICE.contains(&next.as_str()));
     let is_asked = matches!(before, [.., verb, it] if ASKED.contains(&(verb.as_str(), it.as_str())))
         && matches!(from, [first, ..] if matches!(first.as_str(), "urgent" | "dringend"));
-    is_service || is_asked || (is_denied && !is_cry)
+    let is_clinic = matches!(from, [first, next, ..] if first == "urgent" && next == "care");
+    is_listed || is_clinic || is_service || is_asked || (is_denied && !is_cry)
 }
 
 /// Splits a simplified text into words; "cannot", "can't" and "cant" all become "can", "not".

@@ -3,8 +3,9 @@
 use std::cell::OnceCell;
 use std::iter;
 
-use super::calm::is_calm;
+use super::calm::{is_calm, is_routine};
 use super::language::{LANGUAGES, Language, deny, words};
+use super::situations::SITUATIONS;
 use super::{defaults, synonyms};
 use crate::text::simplify::{simplify, simplify_phrase};
 
@@ -17,6 +18,8 @@ pub(super) enum Rule {
     Exact(String),
     /// The words in order, in any inflection and with a few others between them, within one clause.
     Words(Phrase),
+    /// One of the [`SITUATIONS`].
+    Situation(&'static [&'static str]),
 }
 
 pub(super) struct Phrase {
@@ -63,6 +66,9 @@ impl Part {
 impl Rule {
     /// `None` when there is no letter or digit in it.
     pub(super) fn new(language: &str, phrase: &str) -> Option<Self> {
+        if let Some((_, rows)) = SITUATIONS.iter().find(|(example, _)| *example == phrase) {
+            return Some(Self::Situation(rows));
+        }
         let simplified = simplify_phrase(phrase)?;
         let is_row_of_words = simplified.starts_with(' ') && !phrase.contains(is_break);
         Some(match Language::find(language) {
@@ -77,6 +83,9 @@ impl Rule {
     pub(super) fn signs(&self) -> Vec<Vec<String>> {
         match self {
             Self::Exact(simplified) => vec![vec![simplified.clone()]],
+            Self::Situation(rows) => {
+                rows.iter().map(|row| row.split('|').map(|words| format!(" {words} ")).collect()).collect()
+            }
             Self::Words(phrase) => {
                 let before = if phrase.language.has_prefixes() { "" } else { " " };
                 let sign = |word: &Word| format!("{before}{}", word.sign);
@@ -87,9 +96,19 @@ impl Rule {
         }
     }
 
+    pub(super) const fn is_built_in(&self) -> bool {
+        matches!(self, Self::Situation(_) | Self::Words(Phrase { is_built_in: true, .. }))
+    }
+
     /// Assumes that the text has passed the prefilter.
-    pub(super) fn is_in(&self, Parts(parts): &Parts) -> bool {
-        let Self::Words(phrase) = self else { return true };
+    pub(super) fn is_in(&self, Parts(parts): &Parts, simplified: &str) -> bool {
+        let phrase = match self {
+            Self::Exact(_) => return true,
+            Self::Situation(_) => {
+                return !is_routine(simplified);
+            }
+            Self::Words(phrase) => phrase,
+        };
         // One word alone may mean something else in another language: "brand" is a fire in German.
         let may_be_in = |part: &Part| phrase.words.len() > 1 || phrase.language.may_have(&part.words);
         parts.iter().any(|part| phrase.is_said(part) && may_be_in(part))

@@ -67,6 +67,19 @@ fn the_defaults_tell_emergencies_from_everyday_questions() {
     }
 }
 
+/// The misjudged messages with this label. A model wrote and labelled both files without seeing the rules.
+fn misjudged<'a>(messages: &'a str, label: &str) -> Vec<&'a str> {
+    let texts = messages.lines().filter_map(|line| line.strip_prefix(label));
+    texts.filter(|text| UrgentWords::default().matches(text).is_some() != (label == "urgent")).collect()
+}
+
+#[test]
+fn accuracy_is_as_documented() {
+    let sets = [include_str!("tests/tuning.tsv"), include_str!("tests/held_out.tsv")];
+    let wrong = sets.map(|messages| ["urgent", "calm"].map(|label| misjudged(messages, label).len()));
+    assert_eq!(wrong, [[17, 19], [10, 6]], "misses and false alarms; update docs/benchmarks.md");
+}
+
 #[test]
 fn what_happens_now_is_urgent_whatever_else_is_said() {
     let defaults = UrgentWords::default();
@@ -98,6 +111,9 @@ fn what_happens_now_is_urgent_whatever_else_is_said() {
         "pipe burst 10 minutes ago",
         "need a burst pipe fixed",
         "it smells a bit of gas",
+        "watter evrywhere",
+        "AC is out, 105 degrees, my mother is 90",
+        "I smell gas, no rush",
     ] {
         assert!(defaults.matches(text).is_some(), "{text}");
     }
@@ -118,6 +134,14 @@ fn what_is_over_or_to_come_or_only_asked_is_calm() {
         "La douche siffle un peu",
         "Die Dusche zischt ein bisschen",
         "Do you sell fire doors?",
+        "Tree roots in my sewer line again, when are you free?",
+        "The pilot on the water heater blew out",
+        "I live in Oakland and need a wire run",
+        "The water is off at the meter",
+        "I'm outside, the key is under the mat",
+        "The smoke detector in the attic needs a battery",
+        "I'm leaving now, the water bill is on the table",
+        "We looked out the window and saw your van",
     ] {
         assert_eq!(defaults.matches(text), None, "{text}");
     }
@@ -168,7 +192,10 @@ fn no_phrase_of_the_defaults_is_found_by_another_one() {
         let mut superfluous = Vec::new();
         for word in &words {
             assert!(UrgentWords::default().matches(word).is_some(), "{word}");
-            let found = matcher.find(word, |other| other != word);
+            // A situation is broad, and an owner who removes it keeps the narrower phrases.
+            let is_situation = |other: &str| situations::SITUATIONS.iter().any(|(name, _)| *name == other);
+            let found =
+                matcher.find(word, |other| other != word && !is_situation(other) && !is_situation(word));
             superfluous.extend(found.map(|other| format!("{word} ({other})")));
         }
         assert_eq!(superfluous, <[String; 0]>::default(), "{language}");
@@ -183,7 +210,7 @@ fn words_match_whole_only() {
     {
         assert!(words.matches(text).is_some(), "{text:?}");
     }
-    for text in ["firefly", "misfire", "fire1", "firé1", "Vegas leak", "gasleak", "124h"] {
+    for text in ["firefly", "misfire", "fire1", "firé1", "Vegas leak", "gas leakproof", "124h"] {
         assert_eq!(words.matches(text), None, "{text:?}");
     }
     assert_eq!(words.matches("fire and gas leak"), Some("gas leak"), "the first of the list");
