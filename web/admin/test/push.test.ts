@@ -41,6 +41,7 @@ test("only one chat that waits has buttons, and “Sam has it” does not ring",
   expect(push({ kind: "follow_up" }).options.actions).toEqual([]);
   expect(push({ kind: "customer_reply", own: true }).options.actions).toMatchObject([{ action: "answer" }]);
   expect(push({ kind: "chat_taken" }).options).toMatchObject({ actions: [], renotify: false, silent: true });
+  expect(push({ kind: "new_chat" }).options.silent).toBe(false);
 });
 
 test.each([

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{Delivery, DeliveryPolicy, PUSH, ProviderStatus, Rejection, SendOutcome};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording::PushText;
 use deskbell_domain::people::device::{Device, DeviceFate};
 use deskbell_domain::reaching::SenderKind;
@@ -165,6 +166,8 @@ fn content(delivery: &Delivery, text: &PushText, device: &Device, waiting: usize
             "body": text.body,
             "lang": "en",
             "dir": "auto",
+            // macOS plays no sound unless this is explicit.
+            "silent": delivery.kind == NoticeKind::ChatTaken,
             "navigate": text.link,
             "tag": chat.map_or_else(|| format!("deskbell-{kind}"), |chat| format!("chat-{chat}")),
             "timestamp": written_at.as_unix_millis(),

@@ -67,7 +67,7 @@ export function readPush(
       icon: ICON,
       timestamp: countOf(timestamp) ?? now,
       renotify: rings,
-      ...(!rings && { silent: true }),
+      silent: !rings,
       actions: chat && WAITS.includes(kind) ? BUTTONS.filter(({ action }) => !own || action !== "take") : [],
       data: { path: pathOf(navigate) ?? (chat ? `/inbox/${chat}` : "/inbox"), chat, pushedAt: now },
     },
