@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Delivery, Message, TimelineEntry } from "../src/api/types.ts";
 import { streamOf } from "../src/features/inbox/chat/stream.ts";
+import { pendingFrom } from "../src/live/outbox.ts";
 
 const at = (hour: number, day = 2) => new Date(2026, 2, day, hour).toISOString();
 
@@ -74,4 +75,12 @@ test("a mailed chat is one line, also once its transcript is forgotten", () => {
   const mail = { id: "t", event: "transcript.agent", state: "done", attempts: 1 } as const;
   expect(kinds({ entries, transcripts: [{ ...mail, created_at: at(10) }] })).toEqual(["day", "transcript"]);
   expect(kinds({ entries })).toEqual(["day", "change"]);
+});
+
+test("a reply that is both stored and still queued is drawn once", () => {
+  const message = said(1, at(9), "agent");
+  const pending = [
+    pendingFrom({ conversationId: "c", clientId: message.client_message_id, body: "", writtenAt: 0 }),
+  ];
+  expect(kinds({ messages: [message], pending })).toEqual(["day", "message"]);
 });

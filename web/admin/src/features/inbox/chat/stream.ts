@@ -75,7 +75,10 @@ export function streamOf(parts: Parts): readonly Item[] {
     });
   }
   putUntil(Number.POSITIVE_INFINITY);
-  for (const one of pending) items.push({ kind: "pending", key: one.clientId, pending: one });
+  // After reconnecting, a reply can be in the history before the outbox learns that it was stored.
+  const stored = new Set(messages.map((message) => message.client_message_id));
+  for (const one of pending)
+    if (!stored.has(one.clientId)) items.push({ kind: "pending", key: one.clientId, pending: one });
   return items;
 }
 
