@@ -117,6 +117,14 @@ test("whoever has an emergency at night reads that phones ring", async ({ page, 
   await expect(notice).toContainText("We have your message, Maria. We alert the team right away.");
   await expect(notice).not.toContainText("away right now");
   await expect(page.locator(".who")).not.toContainText("Back Monday");
+
+  server.chat.setStatus({ can_notify: false });
+  await expect(notice).toContainText("We may not see this right away.");
+  await expect(page.getByText("We alert the team")).toHaveCount(0);
+  server.chat.setStatus({ claimed: true });
+  await expect(notice).toContainText("Someone on our team is on it.");
+  server.chat.agentSays("");
+  await expect(page.locator(".agent .bubble")).toContainText("this reply goes only to your phone");
 });
 
 test("an automatic answer says that it is one, and answers nothing", async ({ page, server, visitor }) => {

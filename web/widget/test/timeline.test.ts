@@ -6,7 +6,7 @@ const message = (seq: number, author: Message["author"] = "agent"): Message => (
   id: `m${seq}`,
   seq,
   author,
-  body: "",
+  body: "Hello",
   createdAt: "",
 });
 

@@ -40,5 +40,7 @@ export function hasGap(timeline: Timeline): boolean {
 
 /** How many of the agent's messages the visitor has not seen. */
 export function unreadAfter(timeline: Timeline, seen: number): number {
-  return timeline.messages.filter(({ author, seq }) => author === "agent" && seq > seen).length;
+  return timeline.messages.filter(
+    ({ author, seq, body, files }) => author === "agent" && seq > seen && (body || files),
+  ).length;
 }

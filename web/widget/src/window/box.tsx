@@ -1,9 +1,11 @@
 /** The one box in which a message is written, called urgent and sent. */
+
 import type { ComponentChildren, TargetedEvent } from "preact";
 import { canRecord } from "../../../files/record.js";
 import { Icon } from "./icons.tsx";
 import { Emergency } from "./notices.tsx";
 import type { View } from "./view.ts";
+import { urgentStatus } from "./view.ts";
 
 const HEIGHT_MAX_PX = 140;
 
@@ -36,8 +38,8 @@ export function Box({ state: { info }, words, files, urgent, setUrgent, idle, ch
   return (
     <>
       <p class="hint" role="status">
-        {urgent && words.urgentHint} {urgent && <Emergency {...{ info, words }} />}{" "}
-        {files?.stuck && files.asked && words.filesWait}
+        {urgent && urgentStatus({ info, presence: null }, words)}{" "}
+        {urgent && <Emergency {...{ info, words }} />} {files?.stuck && files.asked && words.filesWait}
       </p>
       <div class="box">
         {files?.part?.tray()}

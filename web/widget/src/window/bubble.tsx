@@ -43,7 +43,11 @@ export function Bubble({ item, newest, words, options, act, files, later, agent,
       )}
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
-          {body ? (later?.linked(body, author === "visitor") ?? body) : <i>{words.byText}</i>}
+          {body ? (
+            (later?.linked(body, author === "visitor") ?? body)
+          ) : (
+            <i>{author === "visitor" ? words.byText : words.textOnly}</i>
+          )}
         </p>
       )}
       {item.files &&

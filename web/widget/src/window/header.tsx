@@ -1,7 +1,7 @@
 /** Whom the visitor talks to, and whether somebody is there. */
 import { backAt, duration, fill } from "./format.ts";
 import { Icon } from "./icons.tsx";
-import { troubleOf, type View } from "./view.ts";
+import { troubleOf, urgentStatus, type View } from "./view.ts";
 
 export const TITLE_ID = "title";
 
@@ -40,7 +40,7 @@ export function Header({ state, options, words, sound, act }: View) {
 function statusLine({ state, options, words }: Pick<View, "state" | "options" | "words">, open?: boolean) {
   const { info, presence } = state;
   if (open === undefined || troubleOf(state)) return words.connecting;
-  if (presence?.alerted && !presence.agent) return words.urgentHint;
+  if (presence?.alerted && !presence.agent) return urgentStatus(state, words);
   const again = (presence ?? info)?.open_again_at;
   const answers = info?.answers_within_s;
   const more = open

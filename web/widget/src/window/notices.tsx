@@ -1,7 +1,7 @@
 /** What the visitor should know beside the messages. */
 import { fill } from "./format.ts";
 import { around } from "./links.tsx";
-import { troubleOf, type View } from "./view.ts";
+import { troubleOf, urgentStatus, type View } from "./view.ts";
 
 export function Notices({ state, options, words }: View) {
   const { info, presence, gone, timeline, identity } = state;
@@ -20,7 +20,7 @@ export function Notices({ state, options, words }: View) {
         <p class={open ? "notice" : "notice alert"}>
           {unanswered && <strong>{name ? fill(words.got, name) : words.gotIt} </strong>}
           {!open && `${words.away}. `}
-          {alerted && `${words.urgentHint} `}
+          {alerted && `${urgentStatus(state, words)} `}
           <Emergency {...{ info, words }} />
         </p>
       )}

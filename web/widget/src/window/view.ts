@@ -60,3 +60,12 @@ export const BODY_MAX_CHARS = 4_000;
 export function excess(text: string): number {
   return Math.max(0, [...text.trim()].length - BODY_MAX_CHARS);
 }
+
+/** What a customer with an urgent message can count on. */
+export function urgentStatus(
+  { info, presence }: Pick<View["state"], "info" | "presence">,
+  words: View["words"],
+): string {
+  if (presence?.alerted && presence.claimed) return words.claimed;
+  return (presence ?? info)?.can_notify === false ? words.notNotified : words.urgentHint;
+}
