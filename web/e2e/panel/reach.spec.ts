@@ -153,3 +153,29 @@ test("a text to a customer is never taken for an alert to a colleague", async ({
   await expect(sent.getByText("Details").first()).toBeVisible();
   await expect(page.getByRole("button", { name: "Mark as settled" })).toBeHidden();
 });
+
+test("a number typed in a message is saved with one click", async ({ page, server, desk }) => {
+  const { id } = desk.begins("Boris", "Order 123456789 leaks, call me on 415 555 2699");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await page.getByRole("button", { name: "Save 415 555 2699 as their number" }).click();
+  await expect.poll(() => desk.conversations.get(id)?.phone).toBe("415 555 2699");
+  await expect(page.getByRole("button", { name: /as their number/ })).toBeHidden();
+});
+
+test("the composer warns of a reply that would be shortened or undeliverable", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const next = { by: "text", text_only: false, max_chars: 400 } as const;
+  const id = answered(desk, { reach: { can_text: true, next } });
+  await page.goto(`${server.url}/inbox/${id}`);
+  await page.getByPlaceholder("Answer Boris by text").fill("a".repeat(401));
+  await expect(chatOf(page)).toContainText("only the first 400 characters");
+  desk.textMoves(id, {
+    can_text: true,
+    next: { ...next, by: null, reason: "bad_number", why: "It's a landline." },
+  });
+  await expect(chatOf(page)).toContainText("It's a landline.");
+  await expect(page.getByRole("link", { name: "Call them" })).toBeVisible();
+});

@@ -25,16 +25,20 @@ export const insteadOfPreview = (chat: Conversation) =>
 
 /** How the next answer goes if it is not read. `by` alone may tell of the last one. */
 export function nextWay({ reach }: Conversation): "text" | "mail" | null {
+  if (reach.next) return reach.next.by ?? null;
+  // A chat that an earlier release cached for offline use.
   if (reach.can_text) return "text";
   return reach.by === "mail" && !reach.why ? "mail" : null;
 }
 
 /** How far the latest answer has come, while the customer has not seen it. */
 export function progressOf({ reach, visitor_left_at, visitor_online }: Conversation): string {
-  const at = reach.at ? ` ${time(reach.at)}` : "";
+  const at = (reach.at ? ` ${time(reach.at)}` : "") + (reach.shortened ? " (shortened)" : "");
   const way = reach.by ?? "text";
   switch (reach.state) {
     case "follows":
+      if (reach.next && !reach.next.by) return "Not seen";
+      if (reach.next?.text_only) return "Sending by text…";
       return visitor_left_at
         ? `Left the website. A ${way} follows.`
         : `A ${way} follows unless they read it.`;

@@ -20,17 +20,35 @@ export function Away({ conversation, text }: Props) {
           : "This chat is closed. An answer opens it again."}
       </p>
     );
+  const { next } = reach;
+  if (next?.by === "text" && [...text.trim()].length > next.max_chars)
+    return (
+      <p className={styles.hint}>
+        A text shows only the first {next.max_chars} characters, with a link to the rest.
+      </p>
+    );
+  if (next?.text_only && !notReached(conversation))
+    return (
+      <p className={styles.hint}>
+        {next.by
+          ? "This number has texted you, so replies go by text and are hidden on the website."
+          : `Replies can only go by text, and can't be delivered. ${next.why}`}
+      </p>
+    );
   if (!visitor_left_at || reach.state === "night" || notReached(conversation) || nextWay(conversation))
     return null;
+  const { why } = next ?? reach;
+  const mustCall = ["silenced", "not_textable", "bad_number"].includes(next?.reason ?? "");
   const body = text && `?body=${encodeURIComponent(text)}`;
   return (
     <p className={styles.hint}>
       <span>
         <bdi>{nameOf(conversation)}</bdi> has left the website
         {call || mail ? "." : " and sees an answer when they come back."}
-        {reach.why && ` ${reach.why}`}
+        {why && ` ${why}`}
       </span>
-      {call && <a href={`${call.replace("tel:", "sms:")}${body}`}>Text them yourself</a>}
+      {call && mustCall && <a href={call}>Call them</a>}
+      {call && !mustCall && <a href={`${call.replace("tel:", "sms:")}${body}`}>Text them yourself</a>}
       {mail && !call && <a href={`${mail}${body}`}>Mail them yourself</a>}
     </p>
   );

@@ -1,4 +1,5 @@
 /** Where an answer or an internal note is written. What was begun is kept until it is sent. */
+
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type KeyboardEvent, lazy, useRef, useState } from "react";
 import { flushSync } from "react-dom";
@@ -22,6 +23,7 @@ import { Away } from "./away.tsx";
 import styles from "./composer.module.css";
 import { HeldUp } from "./held-up.tsx";
 import { QuickReplyList, QuickReplyRow } from "./quick-replies.tsx";
+import { SaveNumber } from "./save-number.tsx";
 import { Tools } from "./tools.tsx";
 import { useQuickReplies } from "./use-quick-replies.ts";
 
@@ -112,6 +114,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
   return (
     <footer className={styles.composer} data-kind={kind}>
       <HeldUp conversation={conversation} />
+      {!conversation.phone_uri && <SaveNumber conversation={conversation} />}
       {isReply && <Away conversation={conversation} text={text} />}
       {isReply && text === "" && chosen.all.length === 0 && !isRecording && !notReached(conversation) && (
         <QuickReplyRow replies={replies} />
@@ -173,7 +176,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
 
 function invitation(conversation: Conversation, isHeld: boolean): string {
   if (isHeld && HAS_KEYBOARD.matches) return `Click here to answer ${nameOf(conversation)}`;
-  const way = conversation.visitor_left_at && nextWay(conversation);
+  const way = (conversation.visitor_left_at || conversation.reach.next?.text_only) && nextWay(conversation);
   return ["Answer", firstName(conversation.name), way && `by ${way}`].filter(Boolean).join(" ");
 }
 

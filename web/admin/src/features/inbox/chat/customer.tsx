@@ -69,6 +69,7 @@ export function Customer(chat: ChatProps) {
 /** While the customer is not reached, `why` tells of the last answer and not of the number. */
 function phoneHint({ reach }: Conversation): string | null | undefined {
   if (reach.state === "not_reached") return null;
+  if (reach.next) return reach.next.by === "text" ? "Answers go here by text" : reach.next.why;
   return reach.can_text ? "Answers go here by text" : reach.why;
 }
 
