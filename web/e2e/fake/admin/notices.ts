@@ -39,6 +39,7 @@ export class Notices {
   /** Whether there is no provider. */
   isDry = false;
   canMail = false;
+  staffReach: Schemas["StaffReach"] = { by_text: 1, by_push: 0, by_email: 0, urgent: true };
   companyNumber: string | null = null;
   /** Whether somebody takes up what is to be sent. */
   isAwake = true;

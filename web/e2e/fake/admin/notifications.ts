@@ -16,6 +16,7 @@ export const NOTIFICATIONS = [
       recipients: recipients.map((one) => (isAdmin ? one : { ...one, phone: masked(one.phone) })),
       can_mail: canMail,
       can_text: !isDry,
+      staff_reach: noticesOf(desk).staffReach,
       company_number: companyNumber,
     });
   }),

@@ -1,5 +1,7 @@
 /** The log of changes, and how everything is. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
+import { noticesOf } from "./notices.ts";
 import { officeOf } from "./office.ts";
 import { nothing, ok, problem, route } from "./route.ts";
 
@@ -28,6 +30,7 @@ export const OPERATIONS = [
       ...(desk.files.storage && { files: desk.files.storage }),
       dead_letters: deadLetters.length,
       broker_ready: true,
+      staff_reach: noticesOf(desk).staffReach,
       unknown: 0,
       unpublished: 0,
       unsettled: 0,

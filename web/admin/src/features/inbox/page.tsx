@@ -18,6 +18,7 @@ import styles from "./page.module.css";
 const ShortcutHelp = lazy(
   part(() => import("./shortcut-help.tsx").then((module) => ({ default: module.ShortcutHelp }))),
 );
+const Warnings = lazy(part(() => import("./list/warnings.tsx")));
 const AppCard = lazy(part(() => import("../phone/card.tsx")));
 
 export function InboxPage() {
@@ -46,6 +47,9 @@ export function InboxPage() {
       <section className={styles.list} aria-label="Chats">
         <ListHeader inbox={inbox} />
         <DutyPlace />
+        <Late>
+          <Warnings />
+        </Late>
         {!HAS_KEYBOARD.matches && (
           <Late>
             <AppCard />

@@ -41,9 +41,10 @@ export const recipientsQuery = queryOptions({
   },
 });
 
-/** What this installation can send. It comes with the recipients, and does not change with them. */
+/** What this installation can send, and whether anyone is notified. Refetched with the recipients. */
 export const sendersQuery = queryOptions({
-  queryKey: ["senders"],
+  queryKey: ["recipients", "senders"],
+  refetchInterval: LOOK_AGAIN_MS,
   queryFn: ({ signal }): Promise<Senders> => the(api.GET("/api/v1/notifications/recipients", { signal })),
 });
 

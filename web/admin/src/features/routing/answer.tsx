@@ -30,7 +30,8 @@ export function Answer({ rehearsed, stored, hasGroups, isOld }: Props) {
   };
   const moments = timeline(steps);
   const [first] = moments;
-  const isAtOnce = !group && first?.notTold.length === 0 && first.told.every((one) => !one.waitsUntil);
+  const isAtOnce =
+    !group && first?.notTold.length === 0 && first.told.every((one) => !one.waitsUntil && !one.warning);
   const notices = steps.flatMap(({ told }) => told);
   const wordings = notices.filter(
     (one, index) => notices.findIndex(({ text }) => text === one.text) === index,
@@ -98,12 +99,13 @@ function Step({
     <li>
       <time dateTime={at}>{when(at)}</time>
       <div>
-        {told.map(({ by, waitsUntil, names }) => (
-          <p key={`${by} ${waitsUntil}`} className={styles.told}>
+        {told.map(({ by, waitsUntil, warning, names }) => (
+          <p key={`${by} ${waitsUntil} ${warning}`} className={styles.told}>
             <Icon name={by === "call" ? "phone" : "sms"} size={18} />
             <span>
               {by === "call" ? "Call" : "Text"} to <Names names={names} />
               {waitsUntil && `, held back until ${when(waitsUntil)}`}
+              {warning && <b> is unlikely to arrive. {warning}</b>}
             </span>
           </p>
         ))}

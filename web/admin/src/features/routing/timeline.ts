@@ -8,7 +8,7 @@ const AT_ONCE_MS = 60_000;
 export interface Moment {
   at: string;
   /** `waitsUntil`: for quiet hours, or to keep its distance from the one before. */
-  told: { by: "sms" | "call"; waitsUntil: string | null; names: string[] }[];
+  told: { by: "sms" | "call"; waitsUntil: string | null; warning?: string; names: string[] }[];
   notTold: { why: string; names: string[] }[];
   /** When the same happens again. */
   again: string[];
@@ -30,6 +30,7 @@ function momentOf({ at, told, not_told }: RehearsedStep): Moment {
     at,
     told: together(textsFirst, (one) => ({
       by: one.by,
+      ...(one.warning && { warning: one.warning }),
       waitsUntil: Date.parse(one.at) - Date.parse(at) >= AT_ONCE_MS ? one.at : null,
     })),
     notTold: together(not_told, ({ explanation }) => ({ why: explanation })),

@@ -1,11 +1,14 @@
 /** The owner's own number. */
+
 import { type FormEvent, useState } from "react";
 import { Problem } from "../../api/problem.ts";
 import type { Me } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/checkbox.tsx";
 import { showFault } from "../../ui/faults.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useAdd, useEdit } from "../notifications/recipients/changes.ts";
+import { useOwnPhone } from "../notifications/recipients/own-phone.ts";
 import { PhoneField } from "../notifications/recipients/phone-field.tsx";
 import { useTest } from "../notifications/test/run.ts";
 import type { Recipient } from "../notifications/types.ts";
@@ -27,6 +30,7 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
   const [pressed, setPressed] = useState(false);
   const [add, edit] = [useAdd(), useEdit()];
   const test = useTest();
+  const { setOwn } = useOwnPhone(me.id);
   const saving = changed ? edit : add;
   const isKnown = recipients.length > 0 && !changed;
   const change = (recipient: Recipient) => {
@@ -49,7 +53,7 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
     const element = event.currentTarget;
     const then = { onSuccess, onError: () => showFault(element) };
     if (changed) edit.mutate({ id: changed.id, change: number }, then);
-    else add.mutate({ name: me.name, role, ...number }, then);
+    else add.mutate({ name: me.name, role, ...number, ...(!isKnown && { user_id: me.id }) }, then);
   };
   const refused = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
   return (
@@ -73,6 +77,14 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
             </li>
           ))}
         </ul>
+      )}
+      {isKnown && own && (
+        <Checkbox
+          label={`${readable(own.phone)} is my phone`}
+          hint="Chats that you handle by text count as yours."
+          checked={own.user_id === me.id}
+          onChange={(isOwn) => setOwn(own, isOwn)}
+        />
       )}
       <PhoneField
         key={changed?.id}

@@ -36,7 +36,21 @@ export function reachOf(
     const who = counted(mailed, "person gets", "people get");
     return { by: "mail", words: `Nobody is texted, but ${who} a mail when a customer writes.` };
   }
-  if (hasPhones) return byText(recipients, types, hasGroups);
+  const actual = senders?.staff_reach;
+  if (actual?.by_text === 0 && actual.by_push + actual.by_email > 0)
+    return {
+      by: "mail",
+      words: `No one is texted. ${actual.by_push > 0 ? "Push notifications" : "Emails"} still go out.`,
+    };
+  // The settings on this page may be newer than the server's verdict on them.
+  if (hasPhones && actual?.why && actual.obstacle !== "turned_off" && actual.obstacle !== "no_recipients")
+    return { by: "text", words: `No one is notified. ${actual.why}` };
+  if (hasPhones)
+    return byText(
+      recipients.filter((one) => !actual || !one.texts_fail),
+      types,
+      hasGroups,
+    );
   return nobody(
     recipients.some(({ verified }) => verified)
       ? "Nobody is texted: no confirmed number takes texts any more. “Who gets a text” says what to do."

@@ -1,0 +1,31 @@
+import { expect } from "vitest";
+import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
+import { open, test } from "./panel.tsx";
+import { expectNoText, expectText, press } from "./user.ts";
+
+const NO_ACCOUNT = {
+  by_text: 0,
+  by_push: 0,
+  by_email: 0,
+  urgent: false,
+  obstacle: "texts_not_set_up",
+  why: "Texting isn't set up.",
+} as const;
+
+test("no page promises a text that can't be sent", async ({ desk }) => {
+  noticesOf(desk).recipient("Owner", "+14155552671");
+  noticesOf(desk).staffReach = NO_ACCOUNT;
+  await open("/inbox");
+  await expectText("No one is notified of new chats. Texting isn't set up.");
+  await open("/notifications");
+  await expectText("No one is notified. Texting isn't set up.");
+  await expectNoText("within seconds");
+});
+
+test("an admin links the owner's phone from Live Chat", async ({ desk }) => {
+  noticesOf(desk).recipient("Owner", "+14155552671", { role: "owner" });
+  await open("/inbox");
+  await press("Link phone");
+  await expectNoText("your phone?");
+  expect(noticesOf(desk).recipients[0]?.user_id).toBe(desk.me.id);
+});
