@@ -1,4 +1,5 @@
 /** Who the chat is with, where they are, and what can be done with it. */
+
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
@@ -7,6 +8,7 @@ import { useIsPhone, useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { useLive } from "../../../live/provider.tsx";
+import { Badge } from "../../../ui/badge.tsx";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ago } from "../../../ui/when.ts";
@@ -108,7 +110,7 @@ function State({ conversation }: { conversation: Conversation }) {
   ];
   return (
     <small>
-      {urgent_since && <span className={styles.urgent}>Urgent</span>}
+      {urgent_since && <Badge tone="urgent">Urgent</Badge>}
       {urgent_since && offer && " · "}
       {offer && <Offered offer={offer} />}
       {(urgent_since || offer ? " · " : "") + words.filter(Boolean).join(" · ")}

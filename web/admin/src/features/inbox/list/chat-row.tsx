@@ -38,6 +38,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
       className={styles.row}
       aria-current={open ? "true" : undefined}
       data-waits={waiting_since || isHandedOver ? "" : undefined}
+      data-urgent={conversation.urgent_since ? "" : undefined}
       preload={false}
     >
       <span className={styles.line}>
@@ -126,7 +127,7 @@ function Marks({ conversation }: { conversation: Conversation }) {
           {keeper}
         </Badge>
       )}
-      {urgent_since && <Badge tone="bad">Urgent</Badge>}
+      {urgent_since && <Badge tone="urgent">Urgent</Badge>}
     </>
   );
 }
