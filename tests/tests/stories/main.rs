@@ -27,6 +27,7 @@ mod privacy;
 mod reaching;
 mod recipients;
 mod releases;
+mod replies;
 mod routing;
 mod short_way;
 mod side_by_side;
