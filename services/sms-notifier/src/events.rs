@@ -43,10 +43,16 @@ pub struct BadField(&'static str);
 
 /// Limit for stored customer text; an SMS shows far less.
 const KEPT_CHARS: usize = 200;
+/// A receipt may list six customers to choose from.
+const RECEIPT_CHARS: usize = 400;
+
+fn kept(text: &str) -> String {
+    truncated(text, KEPT_CHARS)
+}
 
 /// Truncates untrusted text and strips NUL, which PostgreSQL rejects.
-fn kept(text: &str) -> String {
-    text.chars().filter(|letter| *letter != '\0').take(KEPT_CHARS).collect()
+fn truncated(text: &str, chars: usize) -> String {
+    text.chars().filter(|letter| *letter != '\0').take(chars).collect()
 }
 
 /// An [`Unreadable`] event becomes a dead letter with its reason.
@@ -102,7 +108,10 @@ fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
         Event::AnswerReceipt(receipt) => {
             let recipient = Some(id(&receipt.recipient_id, "recipient_id")?);
             let chat = optional_id(&receipt.conversation_id, "conversation_id")?;
-            let facts = NoticeFacts { is_in_thread: receipt.in_thread, ..says(kept(&receipt.receipt)) };
+            let facts = NoticeFacts {
+                is_in_thread: receipt.in_thread,
+                ..says(truncated(&receipt.receipt, RECEIPT_CHARS))
+            };
             to(NoticeKind::AnswerReceipt, recipient, chat, facts)
         }
     }))

@@ -183,9 +183,7 @@ kinds! {
         },
         /// The outcome of an answer sent by SMS, when it is not obvious.
         AnswerReceipt = "answer_receipt" => KindRules {
-            lists_names: true,
-            segments: 2,
-            reserve: Reserve::Whole,
+            lists_names: true, segments: 3, reserve: Reserve::Whole,
             ..plain("Your answer", ": ")
         },
         /// An answer, texted to the customer who has not seen it. `CustomerText` words it.

@@ -73,8 +73,10 @@ pub enum SettledAnswer {
     Asked {
         /// The candidates in display order, each with the number that selects them.
         offered: Vec<(usize, TextedCustomer)>,
-        /// Whether a text is held for the choice.
-        has_words: bool,
+        /// How many texts are held for the choice.
+        held: usize,
+        /// The oldest of them, unless it has only just arrived.
+        earlier: Option<String>,
         /// Whether the sender replied with something other than a number.
         wants_number_alone: bool,
         /// Whether that reply is discarded.

@@ -20,7 +20,7 @@ use crate::drafts::{NEW_CHAT, append, created, delivery, event, planned, recipie
 on_both_databases![
     of_many_who_settle_an_answer_one_does,
     a_chat_that_somebody_else_has_is_asked_about,
-    words_that_wait_go_together,
+    a_notification_in_between_separates_held_texts,
     words_that_waited_reach_nobody_who_came_later,
     withdrawn_links_end_answers_too,
     what_waits_for_too_long_is_not_sent_and_its_sender_knows,
@@ -89,23 +89,23 @@ async fn of_many_who_settle_an_answer_one_does(db: Db) {
     assert_eq!(messages[1].recipient_id, Some(person.id));
 }
 
-/// Two customers wait, and a third arrives after the recipient's first text. The recipient then sends `number`.
+/// Two customers wait, and a third arrives after the recipient's first text. The recipient then sends two more.
 /// Returns the answers that each customer got, and how many texts reached nobody.
-async fn chosen_of_three(db: &Db, number: &str) -> ([Vec<String>; 3], usize) {
+async fn chosen_of_three(db: &Db, [second, number]: [&str; 2]) -> ([Vec<String>; 3], usize) {
     let (person, first) = told(db).await;
     let mut chats = vec![first, told_of_another(db, &person).await];
     keep(db, &db.store, &person, "SM1", "On my way").await;
     assert!(matches!(settle(db, &db.store, "SM1").await, Some(SettledAnswer::Asked { .. })));
     db.advance_s(1);
     chats.push(told_of_another(db, &person).await);
-    keep(db, &db.store, &person, "SM2", "No, we do not").await;
+    keep(db, &db.store, &person, "SM2", second).await;
     let asked = settled(db, &db.store, "SM2").await.unwrap();
     let SettledAnswer::Asked { offered, .. } = &asked.settled else { panic!("{asked:?}") };
     let numbers: Vec<_> = offered.iter().map(|(number, who)| (*number, who.conversation.id)).collect();
     let ids: Vec<_> = chats.iter().map(|chat| chat.conversation_id).collect();
-    assert_eq!((numbers, asked.left), (vec![(1, ids[1]), (2, ids[0]), (3, ids[2])], 0));
+    assert_eq!(numbers, [(1, ids[1]), (2, ids[0]), (3, ids[2])]);
     keep(db, &db.store, &person, "SM3", number).await;
-    let left = settled(db, &db.store, "SM3").await.unwrap().left;
+    let left = asked.left + settled(db, &db.store, "SM3").await.unwrap().left;
     let mut read = [const { Vec::new() }; 3];
     for (read, id) in read.iter_mut().zip(ids) {
         let messages = db.store.messages(id, 0, 10).await.unwrap().messages;
@@ -114,14 +114,14 @@ async fn chosen_of_three(db: &Db, number: &str) -> ([Vec<String>; 3], usize) {
     (read, left)
 }
 
-async fn words_that_wait_go_together(db: Db) {
-    let (read, left) = chosen_of_three(&db, "2").await;
-    assert_eq!((read, left), ([vec!["On my way".to_owned(), "No, we do not".to_owned()], vec![], vec![]], 0));
+async fn a_notification_in_between_separates_held_texts(db: Db) {
+    let (read, left) = chosen_of_three(&db, ["No, we do not", "2"]).await;
+    assert_eq!((read, left), ([vec!["No, we do not".to_owned()], vec![], vec![]], 1));
 }
 
 async fn words_that_waited_reach_nobody_who_came_later(db: Db) {
-    let (read, left) = chosen_of_three(&db, "3").await;
-    assert_eq!((read, left), ([vec![], vec![], vec!["No, we do not".to_owned()]], 1), "its sender is told");
+    let (read, left) = chosen_of_three(&db, ["3", "3"]).await;
+    assert_eq!((read, left), ([vec![], vec![], vec![]], 1), "its sender is told");
 }
 
 async fn what_waits_for_too_long_is_not_sent_and_its_sender_knows(db: Db) {

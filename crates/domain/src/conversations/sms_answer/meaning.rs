@@ -75,6 +75,12 @@ impl Phone<'_> {
                     && !self.is_for_another(words, *id)
                     && !(is_doubtful && self.waiting.iter().any(|other| !self.is_doubtful(other)))
             }
+            // After a notification or a reply in between, the two texts may be for different customers.
+            Meaning::Ask(Question { words: Some(_), .. })
+                if self.known.iter().any(|chat| chat.at() > written_at) =>
+            {
+                false
+            }
             Meaning::Ask(Question { words: Some(_), wants_number_alone: false, .. }) => {
                 age < JUST_NOW && !self.has_other_topic()
             }

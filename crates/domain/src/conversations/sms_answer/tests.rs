@@ -280,11 +280,13 @@ fn a_number_with_words_behind_it_is_no_choice_unless_they_wait_already() {
     let asked = road.writes("2 hours");
     let Meaning::Ask(question) = &asked else { panic!("{asked:?}") };
     assert_eq!((question.wants_number_alone, question.words), (true, Some("2 hours")));
+    road.clock.advance(20 * MINUTE);
     assert!(
         road.phone().keeps(road.clock.now().minus(20 * MINUTE), "", &asked),
         "all that waits goes together"
     );
     road.waiting.push("2 hours");
+    road.asked(&[anna, boris]);
     assert_eq!(road.writes("1 day, perhaps"), Meaning::Wait("1 day, perhaps"), "it was said once");
     assert_eq!(road.writes("10:30"), Meaning::Wait("10:30"), "a time begins with no number");
 }
@@ -666,5 +668,21 @@ fn a_digit_after_an_earlier_question_can_be_a_reply() {
             _ => None,
         };
         assert_eq!(kept, Some(digit), "{is_settled} {minutes}");
+    }
+}
+
+#[test]
+fn a_held_text_is_not_combined_with_one_written_after_other_activity() {
+    for between in [Road::answered, Road::told_again] {
+        let (mut road, [ada, ben, cy]) = Road::of(["Ada", "Ben", "Cy"]);
+        road.asked(&[ada, ben, cy]);
+        road.waiting = vec!["Code is 4471"];
+        let written_at = road.clock.now();
+        road.clock.advance(MINUTE);
+        let is_kept =
+            |road: &Road| road.phone().keeps(written_at, "Code is 4471", &road.writes("90 dollars"));
+        assert!(is_kept(&road));
+        between(&mut road, ben);
+        assert!(!is_kept(&road));
     }
 }

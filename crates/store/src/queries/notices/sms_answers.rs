@@ -136,7 +136,7 @@ async fn act(
         Meaning::Ask(question) => {
             let asked = Choice { offered: question.offered.clone(), chosen: None, at: now };
             choose(conn, sms, &asked).await?;
-            ask(conn, &known, &question, sender.id, (is_held, !going.is_empty())).await?
+            ask(conn, &known, &question, sender.id, (is_held, &going)).await?
         }
         Meaning::For { chat, words, is_confirmed, .. } => {
             send(conn, &known, chat, (sender.id, &[(words, &sms.files)]), how, is_confirmed).await?
@@ -259,7 +259,7 @@ async fn ask(
     known: &[KnownChat],
     question: &Question<'_>,
     sender: RecipientId,
-    (is_held, others_are): (bool, bool),
+    (is_held, earlier): (bool, &[&SmsAnswerRow]),
 ) -> QueryResult<SettledAnswer> {
     let mut offered = Vec::with_capacity(question.shown.len());
     for number in &question.shown {
@@ -270,7 +270,8 @@ async fn ask(
     }
     Ok(SettledAnswer::Asked {
         offered,
-        has_words: is_held || others_are,
+        held: earlier.len() + usize::from(is_held),
+        earlier: earlier.first().map(|sms| sms.files.marked_in("en", &sms.body)),
         wants_number_alone: question.wants_number_alone,
         is_dropped: question.wants_number_alone && !is_held,
     })

@@ -64,14 +64,15 @@ fn outcome<'a>(
         SettledAnswer::Closed(customer) => {
             (Some(customer), format!("a colleague has closed the chat with {}", whole(customer)))
         }
-        SettledAnswer::Asked { offered, has_words, wants_number_alone, is_dropped } => {
+        SettledAnswer::Asked { offered, held, earlier, wants_number_alone, is_dropped } => {
             let holder = match &offered[..] {
                 [(_, one)] => colleague_with(&one.conversation, answer, names),
                 _ => String::new(),
             };
-            let asked = question(&choices(offered, clock), *has_words, *wants_number_alone);
+            let asked = question(&choices(offered, clock), *held > 0, *wants_number_alone);
             let dropped = if *is_dropped { "nobody gets that last text; " } else { "" };
-            let asked = format!("{holder}{dropped}{asked}");
+            let unsent = earlier.as_deref().map_or_else(String::new, |words| unsent(words, *held));
+            let asked = format!("{holder}{dropped}{asked}{unsent}");
             (offered.first().map(|(_, customer)| customer), asked)
         }
         SettledAnswer::NoChat if answer.is_in_thread => {
@@ -99,6 +100,12 @@ fn forwarded(name: &str, count: usize, outlook: ReplyOutlook, notes: &str, clock
         }
         ReplyOutlook::Undeliverable => format!("{count}saved in the chat with {name}{notes}"),
     }
+}
+
+/// Reminds the sender of what their choice will send.
+fn unsent(oldest: &str, held: usize) -> String {
+    let more = if held > 1 { format!(" and {} more", held - 1) } else { String::new() };
+    format!(". Unsent: {}{more}", sms_answer::quoted(oldest))
 }
 
 fn not_passed_on(customer: Option<&TextedCustomer>) -> String {
