@@ -686,3 +686,15 @@ fn a_held_text_is_not_combined_with_one_written_after_other_activity() {
         assert!(!is_kept(&road));
     }
 }
+
+#[test]
+fn only_another_emergency_interrupts_claiming_one() {
+    let (mut road, [ada, ben]) = Road::of(["Ada", "Ben"]);
+    road.chat(ben).is_new_emergency = true;
+    road.asked(&[ada, ben]);
+    road.clock.advance(MINUTE);
+    let cy = road.told_of("Cy");
+    assert_eq!(road.writes("2"), Meaning::Chosen(ben));
+    road.chat(cy).is_new_emergency = true;
+    assert_eq!(road.offers("2").len(), 3);
+}

@@ -1,6 +1,6 @@
 //! A lone digit can be a choice, a claim, or a reply to "What time?"
 
-use super::{IN_MIND, Meaning, Phone, Thread};
+use super::{Choice, IN_MIND, KnownChat, Meaning, Phone, Thread};
 use crate::ids::ConversationId;
 
 impl Phone<'_> {
@@ -32,6 +32,7 @@ impl Phone<'_> {
         };
         let is_told_of_others = self.here().any(|chat| chat.told_at > asked.at && !fits(&chat.id));
         Some(match asked.offered.get(number - 1).filter(|chosen| known.contains(chosen)) {
+            Some(chosen) if is_open && self.claims_emergency(*chosen, asked) => Meaning::Chosen(*chosen),
             Some(chosen) if is_told_of_others && is_open => self.ask(&[*chosen], None),
             _ if is_told_of_others => self.ask(&[], None),
             // There is nothing to send or claim, so it's either a repeated choice or a reply.
@@ -55,6 +56,15 @@ impl Phone<'_> {
             || (self.open_question(IN_MIND).is_some() && latest.answered_at.is_none());
         let may_claim = latest.is_new_emergency || (number == 1 && !latest.is_own);
         latest.told_at > asked.at && !is_choosing && !may_claim
+    }
+
+    /// With no text held, nothing can be misrouted. Only a newer emergency could be meant instead.
+    fn claims_emergency(&self, chosen: ConversationId, asked: &Choice) -> bool {
+        let is_rival =
+            |chat: &KnownChat| chat.id != chosen && chat.is_new_emergency && chat.told_at > asked.at;
+        self.waiting.is_empty()
+            && self.chat(chosen).is_some_and(|chat| chat.is_new_emergency)
+            && !self.known.iter().any(is_rival)
     }
 
     fn take<'w>(&self) -> Meaning<'w> {
