@@ -14,6 +14,7 @@ stories! {
     safety_advice_needs_no_notification with Setup::ordinary().without("TWILIO_ACCOUNT_SID").without("TWILIO_AUTH_TOKEN"),
     a_claim_by_text_shows_in_the_widget_and_counts_as_the_admins,
     the_owner_hears_of_a_shortened_reply_and_of_the_cap,
+    a_busy_owner_still_gets_receipts,
 }
 
 async fn text(deskbell: &Deployment, from: &str, body: &str) {
@@ -105,4 +106,16 @@ async fn the_owner_hears_of_a_shortened_reply_and_of_the_cap(deskbell: &mut Depl
     admin.post(&format!("/api/v1/conversations/{}/send-now", chat.id), &json!({})).await;
     text_with(deskbell, OWNER, "80% used for texts to customers").await;
     assert_eq!(reach_in(&admin, chat.id, "delivered").await["shortened"], true);
+}
+
+async fn a_busy_owner_still_gets_receipts(deskbell: &mut Deployment) {
+    let chat = deskbell.website.begin(Opening::saying("How much?").by("Tom")).await;
+    let mut widget = open(deskbell, &chat).await;
+    deskbell.first_text(OWNER).await;
+    for item in 1..=21 {
+        text(deskbell, OWNER, &format!("Tom: item {item}")).await;
+    }
+    while widget.frame_of("message").await["seq"] != 22 {}
+    text(deskbell, OWNER, "0").await;
+    text_with(deskbell, OWNER, "nothing was waiting").await;
 }

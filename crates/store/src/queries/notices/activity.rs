@@ -71,7 +71,7 @@ pub(super) async fn until(conn: &mut Conn, person: &Recipient, at: Timestamp) ->
         .select((deliveries::told_with, deliveries::conversation_id))
         .load(conn)
         .await?;
-    let mut history = replies(conn, person, at).await?;
+    let mut history = replies(conn, person, at, LOOK_BACK).await?;
     for sent in &sent {
         let others = bundled.iter().filter(|(bundle, _)| *bundle == Some(sent.id)).map(|(_, chat)| *chat);
         history.extend(others.chain([sent.chat]).map(|chat| sent.activity(chat)));
@@ -79,12 +79,17 @@ pub(super) async fn until(conn: &mut Conn, person: &Recipient, at: Timestamp) ->
     Ok(history)
 }
 
-async fn replies(conn: &mut Conn, person: &Recipient, at: Timestamp) -> QueryResult<Vec<Activity>> {
-    let active = conversations::table.filter(conversations::last_message_at.ge(at.minus(LOOK_BACK)));
+pub(super) async fn replies(
+    conn: &mut Conn,
+    person: &Recipient,
+    at: Timestamp,
+    within: Duration,
+) -> QueryResult<Vec<Activity>> {
+    let active = conversations::table.filter(conversations::last_message_at.ge(at.minus(within)));
     let replies: Vec<(ConversationId, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq_any(active.select(conversations::id)))
         .filter(messages::recipient_id.eq(person.id).or(messages::author_id.eq(person.user_id)))
-        .filter(messages::created_at.between(at.minus(LOOK_BACK), at))
+        .filter(messages::created_at.between(at.minus(within), at))
         .order(messages::created_at.desc())
         .limit(ROWS_MAX)
         .select((messages::conversation_id, messages::created_at))

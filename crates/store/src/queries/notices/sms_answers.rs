@@ -60,7 +60,7 @@ pub(crate) async fn settle(
         let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
         let row = is_new().select(SmsAnswerRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
-        let lately = sent_lately(conn, &sms).await?;
+        let lately = sent_lately(conn, &sms).await? - allowance(conn, &sender, sms.received_at).await?;
         let answer = match sms.conversation_id {
             Some(chat) => take_by_key(conn, sender, &sms, chat, how.clock.now()).await?,
             None => {
@@ -78,6 +78,12 @@ pub(crate) async fn settle(
         Ok(Some((answer, event)))
     })
     .await
+}
+
+/// Texts that don't count toward the limit: each reply to a customer may have taken two, with the choice.
+async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> QueryResult<i64> {
+    let replies = activity::replies(conn, sender, now, LATELY).await?.len();
+    Ok(2 * i64::try_from(replies).unwrap_or(i64::MAX).min(ANSWERED_MAX))
 }
 
 /// Recent texts from the phone in this thread, including this one.
