@@ -18,14 +18,19 @@ const ACTIVE_FOR: Duration = Duration::from_secs(2 * 86_400);
 pub struct Candidate {
     pub id: ConversationId,
     pub is_open: bool,
+    /// Whether the sender has used this chat and it is still urgent.
+    pub is_emergency: bool,
     /// The last text in either direction; `None` if the number was only typed.
     pub texted_at: Option<Timestamp>,
     pub last_message_at: Timestamp,
 }
 
-/// The chat with the most recent text, unless that has ended and the customer has since come back to the website.
+/// An open emergency. Otherwise the chat with the most recent text, unless that has ended and the customer has
+/// since come back to the website.
 pub fn chat_for_text(candidates: &[Candidate], now: Timestamp) -> Option<ConversationId> {
-    let texted = candidates.iter().max_by_key(|chat| (chat.texted_at, chat.is_open, chat.last_message_at))?;
+    let texted = candidates.iter().max_by_key(|chat| {
+        (chat.is_open && chat.is_emergency, chat.texted_at, chat.is_open, chat.last_message_at)
+    })?;
     let is_active = texted.is_open && texted.texted_at.is_some_and(|at| now.since(at) < ACTIVE_FOR);
     let newer = candidates
         .iter()
@@ -45,5 +50,29 @@ impl SharedThread {
     /// A visitor can't redirect replies by writing in between. Only the phone's owner can, by opting out.
     pub const fn is_text_only(self) -> bool {
         !(self.is_opted_out && self.has_visitor_returned)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::time::ManualClock;
+
+    #[test]
+    fn texts_stay_in_an_emergency_until_it_is_closed() {
+        let clock = ManualClock::new(Timestamp::default());
+        let [older, newer] = [1, 2].map(Timestamp::from_micros).map(|at| Candidate {
+            id: ConversationId::mint(&clock),
+            is_open: true,
+            is_emergency: false,
+            texted_at: Some(at),
+            last_message_at: at,
+        });
+        for (is_open, is_emergency, expected) in
+            [(true, true, older), (true, false, newer), (false, true, newer)]
+        {
+            let chats = [Candidate { is_open, is_emergency, ..older }, newer];
+            assert_eq!(chat_for_text(&chats, newer.last_message_at), Some(expected.id));
+        }
     }
 }

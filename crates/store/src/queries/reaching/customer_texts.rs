@@ -16,7 +16,7 @@ use super::company::{settings, site};
 use super::conversations::{blocking, conversation};
 use super::notices::budgets;
 use super::{Conn, files, reach};
-use crate::model::conversation::Message;
+use crate::model::conversation::{Conversation, Message};
 use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
@@ -58,13 +58,13 @@ pub(crate) async fn chat_of(
     let since = text.received_at.minus(CONTINUES_FOR);
     // Typing a number into a chat that gets blocked must not silence the number's owner.
     let is_sender_blocked = blocking::is_blocked(conn, &text.phone).await?;
-    let bound: Vec<(ReachRow, ConversationStatus, Timestamp)> = customer_reach::table
+    let bound: Vec<(ReachRow, Conversation)> = customer_reach::table
         .inner_join(conversations::table.on(conversations::id.eq(customer_reach::conversation_id)))
         .filter(customer_reach::phone.eq(&text.phone).and(customer_reach::texted_at.gt(since)))
         .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]))
         .order(customer_reach::texted_at.desc())
         .limit(CANDIDATES_MAX)
-        .select((ReachRow::as_select(), conversations::status, conversations::last_message_at))
+        .select((ReachRow::as_select(), Conversation::as_select()))
         .load(conn)
         .await?;
     // A link is created when a text is sent. A merely planned text must not draw replies from another chat.
@@ -84,16 +84,17 @@ pub(crate) async fn chat_of(
     } else {
         typed_in(conn, &text.phone, since, default_country).await?
     };
-    candidates.extend(bound.iter().map(|(row, status, last_message_at)| {
+    candidates.extend(bound.iter().map(|(row, chat)| {
         Candidate {
             id: row.conversation_id,
-            is_open: *status != ConversationStatus::Closed,
+            is_emergency: row.confirmed_at.is_some() && chat.is_urgent(text.received_at),
+            is_open: chat.status != ConversationStatus::Closed,
             texted_at: links
                 .iter()
                 .find(|(id, _)| *id == row.conversation_id)
                 .and_then(|(_, at)| *at)
                 .max(row.confirmed_at),
-            last_message_at: *last_message_at,
+            last_message_at: chat.last_message_at,
         }
     }));
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
@@ -134,7 +135,13 @@ async fn typed_in(
         |(_, typed, _)| texting.number(typed.as_deref()).is_ok_and(|number| number.as_e164() == phone),
     );
     Ok(same
-        .map(|(id, _, last_message_at)| Candidate { id, is_open: true, texted_at: None, last_message_at })
+        .map(|(id, _, last_message_at)| Candidate {
+            id,
+            is_open: true,
+            is_emergency: false,
+            texted_at: None,
+            last_message_at,
+        })
         .collect())
 }
 
