@@ -171,7 +171,7 @@ impl Chat {
         self.give(&json!({ "name": name })).await;
     }
 
-    async fn give(&self, contact: &Value) -> Value {
+    pub async fn give(&self, contact: &Value) -> Value {
         self.call(Method::PUT, "/contact", contact).await.succeeded().json()
     }
 

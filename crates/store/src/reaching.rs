@@ -1,6 +1,5 @@
 //! Answers that follow a customer by text or mail, and what customers send back.
 
-use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::token::TokenHash;
 use deskbell_domain::phone::Country;
@@ -9,7 +8,7 @@ use deskbell_domain::{Clock, ConversationId, Timestamp};
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
-use crate::model::reach::{InboundText, Reach, Silence, TextedChat};
+use crate::model::reach::{InboundText, Reach, Silence, TextedChat, VisitorReach};
 
 methods! {
     in reaching:
@@ -24,7 +23,7 @@ methods! {
 
     pub read reach_of(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<Reach> = reach::of;
     /// Channels that this chat has shown not to work. Other chats don't count, so visitors can't probe for opt-outs.
-    pub read channels_ruled_out(id: ConversationId) -> Vec<Via> = reach::ruled_out;
+    pub read reach_for_visitor(id: ConversationId) -> VisitorReach = reach::for_visitor;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
     pub change mark_seen_by_visitor(id: ConversationId, seq: i64, proven_after: Option<i64>) -> Option<i64>
         = privacy::mark_seen;

@@ -40,6 +40,7 @@ async fn only_the_phones_owner_reads_replies_to_its_texts(deskbell: &mut Deploym
     text(deskbell, TOM, "My code is 4471").await;
     eventually("it joins the chat", SOON, async || eve.read().await.into_iter().nth(1)).await;
     eve.write("Are you there?").await;
+    assert_eq!(eve.give(&json!({})).await["email"], json!(null));
     admin.answer_now(eve.id, "OK Tom, code 4471").await;
     let link = text_with(deskbell, TOM, "code 4471").await;
     assert!(!shows(&eve, "code 4471").await);

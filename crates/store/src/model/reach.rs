@@ -150,3 +150,11 @@ pub struct TextedChat {
     /// When the number was last texted about the chat, or started it.
     pub texted_at: Option<Timestamp>,
 }
+
+/// What a chat's visitor can be told about how they're reached.
+#[derive(Debug, Default)]
+pub struct VisitorReach {
+    pub ruled_out: Vec<Via>,
+    /// The number has texted, so details that staff saved may be about someone else.
+    pub is_text_only: bool,
+}

@@ -5,6 +5,7 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Via;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;
+use deskbell_store::model::reach::VisitorReach;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -13,7 +14,7 @@ use crate::problems::{conversation_not_found, read};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// What is known of the visitor, as it was typed.
+/// What is known of the visitor, as it was typed. `name` and `email` are null while replies go only by text.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Contact {
     #[schema(required = true)]
@@ -39,7 +40,8 @@ impl Contact {
         Conversation { id, name, phone, email, .. }: Conversation,
         state: &AppState,
     ) -> Result<Self, Problem> {
-        let ruled_out = read(state.store.channels_ruled_out(id)).await?;
+        let VisitorReach { ruled_out, is_text_only } = read(state.store.reach_for_visitor(id)).await?;
+        let (name, email) = if is_text_only { (None, None) } else { (name, email) };
         let settings = state.settings.current();
         let texting = state.texting(&settings);
         let answers_to = texting

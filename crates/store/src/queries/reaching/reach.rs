@@ -18,7 +18,7 @@ use super::people::recipients;
 use super::{Conn, checks, events, privacy, silenced};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::{CUSTOMER_ROLE, delivery_columns};
-use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup};
+use crate::model::reach::{Reach, ReachProgress, ReachRow, TextingSetup, VisitorReach};
 use crate::schema::{conversations, customer_reach, deliveries};
 
 pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, ConversationId> {
@@ -194,9 +194,9 @@ pub(crate) async fn of(
     Ok(reach.collect())
 }
 
-pub(crate) async fn ruled_out(conn: &mut Conn, id: ConversationId) -> QueryResult<Vec<Via>> {
+pub(crate) async fn for_visitor(conn: &mut Conn, id: ConversationId) -> QueryResult<VisitorReach> {
     let rows = rows(conn, vec![id]).await?;
-    let [row] = &rows[..] else { return Ok(Vec::new()) };
+    let [row] = &rows[..] else { return Ok(VisitorReach::default()) };
     let silenced = silenced::among(conn, row.phone.iter().chain(&row.email).cloned().collect()).await?;
     let is_opted_out = |used: &Option<String>| {
         silenced
@@ -207,8 +207,10 @@ pub(crate) async fn ruled_out(conn: &mut Conn, id: ConversationId) -> QueryResul
         && row.confirmed_at.is_none()
         && row.unreached_reason == Some(DeliveryReason::BadNumber);
     let text = is_opted_out(&row.phone) || is_landline;
-    let mail = is_opted_out(&row.email) || !privacy::text_only(conn, &rows).await?.is_empty();
-    Ok(text.then_some(Via::Text).into_iter().chain(mail.then_some(Via::Mail)).collect())
+    let is_text_only = !privacy::text_only(conn, &rows).await?.is_empty();
+    let mail = is_opted_out(&row.email) || is_text_only;
+    let ruled_out = text.then_some(Via::Text).into_iter().chain(mail.then_some(Via::Mail)).collect();
+    Ok(VisitorReach { ruled_out, is_text_only })
 }
 
 fn progress(chat: &Conversation, row: &ReachRow, texts: &[Delivery]) -> Option<ReachProgress> {
