@@ -92,6 +92,8 @@ async fn a_claim_by_text_shows_in_the_widget_and_counts_as_the_admins(deskbell: 
     let claimed = admin.get(&format!("/api/v1/conversations/{}", chat.id)).await;
     assert_eq!(claimed["assignee"]["id"], admin.get("/api/v1/me").await["id"]);
 
+    // An ordinary receipt may use only half of this.
+    admin.change_settings(|settings| settings["customer_texts"]["daily_cap_segments"] = 3.into()).await;
     text(deskbell, TOM, "The dryer is on fire").await;
     text_with(deskbell, TOM, "Call 911").await;
 }

@@ -116,6 +116,16 @@ pub fn is_hazard(text: &str) -> bool {
     DEFAULT.matcher().find(text, defaults::is_hazard).is_some()
 }
 
+/// The language in which the text reports a hazard: `usual` or English if either fits. An SMS has no locale.
+pub fn hazard_language(text: &str, usual: &str) -> Option<&'static str> {
+    let mut lists: Vec<_> = DEFAULT.by_language().iter().collect();
+    lists.sort_by_key(|(language, _)| (!usual.starts_with(*language), *language != "en"));
+    lists.into_iter().find_map(|(language, words)| {
+        let is_sought = |word: &str| defaults::is_hazard(word) && words.iter().any(|own| own == word);
+        DEFAULT.matcher().find(text, is_sought).map(|_| language.as_str())
+    })
+}
+
 fn is_word(word: &str) -> bool {
     let is_short = word.chars().count() <= WORD_MAX_CHARS;
     is_short && !word.chars().any(char::is_control) && simplify_phrase(word).is_some()

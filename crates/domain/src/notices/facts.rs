@@ -72,6 +72,8 @@ pub struct AnswerFacts {
     /// Whether no email may replace the text, because the address may be someone else's.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_text_only: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_safety_advice: bool,
 }
 
 impl NoticeFacts {

@@ -49,7 +49,8 @@ impl CustomerChecks<'_> {
             self.texting.mailbox(Some(&text.phone))?;
             return check_mail_limits(&this, &self.sent, self.texting.settings);
         }
-        if text.kind == NoticeKind::CustomerReceipt {
+        let is_advice = text.facts.answer.as_ref().is_some_and(|answer| answer.is_safety_advice);
+        if text.kind == NoticeKind::CustomerReceipt && !is_advice {
             if self.settled.contains(&chat) {
                 return Err(DeliveryReason::Answered);
             }

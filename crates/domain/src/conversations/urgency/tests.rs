@@ -289,3 +289,16 @@ proptest! {
         let _ = UrgentWords::default().matches(&text);
     }
 }
+
+#[test]
+fn a_hazard_shows_the_customers_language() {
+    for (text, usual, language) in [
+        ("Huele a gas en la cocina", "en", Some("es")),
+        ("I smell gas", "es", Some("en")),
+        ("Tem uma fuga de gás", "pt-BR", Some("pt")),
+        ("Es riecht nach Gas", "en", Some("de")),
+        ("A pipe has burst", "en", None),
+    ] {
+        assert_eq!(hazard_language(text, usual), language, "{text}");
+    }
+}

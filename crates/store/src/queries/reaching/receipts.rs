@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::Clock;
 use deskbell_domain::company::opening_hours::is_open;
+use deskbell_domain::conversations::urgency::hazard_language;
 use deskbell_domain::notices::facts::{AnswerFacts, NoticeFacts};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::wording;
@@ -49,10 +50,13 @@ pub(crate) async fn plan(
     let lately: Vec<SqlJson> = lately.select(deliveries::facts).load(conn).await?;
     let (rules, _) = auto_rules::read(conn, default_country).await?;
     let (business, locale) = (&rules.settings.business_name, chat.locale.as_deref().unwrap_or("en"));
+    let said = auto_answers::just_said(conn, chat, true, now).await?;
+    let language = said.iter().find_map(|text| hazard_language(text, locale)).unwrap_or(locale);
     let advice = rules
-        .safety_advice(&auto_answers::just_said(conn, chat, true, now).await?, Some(locale), None, now)
-        .map(|advice| wording::safety_text(business, locale, &advice.text))
-        .filter(|text| lately.iter().all(|facts| facts.0["preview"] != **text));
+        .safety_advice(&said, Some(language), None, now)
+        .map(|advice| wording::safety_text(business, language, &advice.text))
+        .filter(|_| lately.iter().all(|facts| facts.0["answer"]["is_safety_advice"] != true));
+    let is_safety_advice = advice.is_some();
     let is_acknowledged = waits && began_by_text && lately.is_empty() && rules.settings.acknowledge_texts;
     if advice.is_none() && !is_acknowledged {
         return Ok(());
@@ -67,7 +71,12 @@ pub(crate) async fn plan(
     let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
     let facts = NoticeFacts {
         preview: advice.unwrap_or_else(|| wording::receipt(business, locale, emergency_phone)),
-        answer: Some(AnswerFacts { is_confirmed: true, answers_a_text: true, ..AnswerFacts::default() }),
+        answer: Some(AnswerFacts {
+            is_confirmed: true,
+            answers_a_text: true,
+            is_safety_advice,
+            ..AnswerFacts::default()
+        }),
         ..NoticeFacts::default()
     };
     reach::deliver(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock).await.map(drop)

@@ -154,6 +154,7 @@ impl Pending {
             is_first: row.delivery_id.is_none() || row.phone.is_none(),
             answers_a_text,
             is_text_only: text_only.is_some(),
+            is_safety_advice: false,
         };
         Ok(Some(Self { row, setup, answers, seen, to, timing, facts }))
     }
