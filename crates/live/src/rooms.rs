@@ -41,6 +41,7 @@ pub struct ConversationState {
     /// The assignee.
     pub agent: Option<Box<str>>,
     pub is_claimed: bool,
+    pub safety_seq: Option<i64>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -205,6 +206,7 @@ impl ConversationState {
             closed: view.status == ConversationStatus::Closed,
             urgent_since: view.urgent_since,
             is_claimed: view.is_claimed,
+            safety_seq: view.safety_seq,
             agent: view.agent.as_deref().map(Box::from),
         }
     }

@@ -73,7 +73,9 @@ async fn safety_advice_needs_no_notification(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
     let chat = deskbell.website.begin(Opening::saying("A pipe has burst")).await;
     admin.post(&format!("/api/v1/conversations/{}/claim", chat.id), &json!({})).await;
+    let mut widget = open(deskbell, &chat).await;
     chat.write("Now I smell gas").await;
+    while widget.frame_of("status").await["safety_seq"].is_null() {}
     eventually("the advice appears", SOON, async || shows(&chat, "Call 911").await.then_some(())).await;
     assert_eq!(admin.get("/api/v1/health").await["staff_reach"]["obstacle"], "texts_not_set_up");
     assert_eq!(deskbell.website.get("/api/v1/widget").await.expect("a response").json()["can_notify"], false);

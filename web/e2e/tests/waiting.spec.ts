@@ -142,3 +142,17 @@ test("an automatic answer says that it is one, and answers nothing", async ({ pa
   server.chat.agentSays("On my way");
   await expect(page.getByRole("button", { name: /1 new/ })).toBeVisible();
 });
+
+test("safety advice stays in view until a person replies", async ({ page, server, visitor }) => {
+  await page.setViewportSize({ width: 360, height: 400 });
+  await page.goto(`${server.url}/demo`);
+  await visitor.begin("I smell gas");
+  await expect(page.locator(".visitor .meta")).toContainText("Sent");
+  server.chat.machineSays("Get outside and call 911.");
+  server.chat.setStatus({ safety_seq: 2 });
+  server.chat.machineSays("We are closed now. ".repeat(30));
+  await expect(page.getByText("We are closed now.")).toBeInViewport();
+  await expect(page.getByText("call 911")).toBeInViewport({ ratio: 1 });
+  server.chat.agentSays("On my way");
+  await expect(page.getByRole("log")).toContainText("call 911");
+});

@@ -99,6 +99,7 @@ impl World {
             seen_by_visitor: 0,
             seen_by_agent: 0,
             is_claimed: false,
+            safety_seq: None,
             is_opened_by_link: false,
             proven_after: None,
         }

@@ -12,6 +12,8 @@ pub struct LiveView {
     pub agent: Option<String>,
     /// Also true if a recipient claimed it by link, text or call.
     pub is_claimed: bool,
+    /// The latest message with safety advice.
+    pub safety_seq: Option<i64>,
     /// Sequence number of the last message seen; 0 for none. Likewise `seen_by_agent`.
     pub seen_by_visitor: i64,
     pub seen_by_agent: i64,

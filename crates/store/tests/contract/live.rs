@@ -42,6 +42,7 @@ async fn a_window_sees_how_its_conversation_stands(db: Db) {
         seen_by_visitor: 0,
         seen_by_agent: 0,
         is_claimed: false,
+        safety_seq: None,
         is_opened_by_link: false,
         proven_after: None,
     };

@@ -32,6 +32,8 @@ async fn look(state: &AppState) -> StoreResult<()> {
             Ok(Some(message)) => {
                 state.live.rooms.publish(&message);
                 hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
+                // Safety advice also changes the status that the widget shows.
+                hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
             }
             Ok(None) => {}
             Err(error) => result = Err(error),

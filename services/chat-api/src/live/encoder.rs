@@ -45,6 +45,7 @@ pub(super) fn state_frame(state: &ConversationState, hours: &BusinessHours) -> F
         alerted: hours.are_alerted(state.urgent_since),
         agent: state.agent.as_deref(),
         claimed: state.is_claimed,
+        safety_seq: state.safety_seq,
         closed: state.closed,
     })
 }

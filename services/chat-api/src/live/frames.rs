@@ -146,6 +146,9 @@ pub(crate) enum ServerFrame<'a> {
         /// Present once someone has claimed the conversation, even if `agent` is null.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         claimed: bool,
+        /// The latest message with safety advice, if any. Keep it in view until someone replies.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        safety_seq: Option<i64>,
         /// Whether the conversation was ended; a further message opens it again.
         closed: bool,
     },

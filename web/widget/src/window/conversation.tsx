@@ -7,7 +7,7 @@ import { Composer } from "./composer.tsx";
 import { day, fill } from "./format.ts";
 import { Hello } from "./hello.tsx";
 import { Icon } from "./icons.tsx";
-import { itemsOf } from "./items.ts";
+import { itemsOf, pinnedAdvice } from "./items.ts";
 import { Notices } from "./notices.tsx";
 import type { View } from "./view.ts";
 
@@ -20,7 +20,8 @@ export function Conversation(view: View) {
   const composer = useRef<HTMLTextAreaElement>(null);
   const complete = useRef(false);
   const [atEnd, setAtEnd] = useState(true);
-  const items = itemsOf(state);
+  const advice = pinnedAdvice(state);
+  const items = itemsOf(state).filter(({ key }) => key !== advice?.id);
   const own = items.filter((item) => item.author === "visitor");
   const newest = own[own.length - 1];
   const { presence, timeline, historyUpTo, agentTypes } = state;
@@ -69,6 +70,11 @@ export function Conversation(view: View) {
   };
   return (
     <>
+      {advice && (
+        <p class="advice alert" role="alert" dir="auto" tabIndex={0}>
+          {later?.linked(advice.body, false) ?? advice.body}
+        </p>
+      )}
       <div class="stage">
         <div
           class="scroll"

@@ -19,6 +19,13 @@ export interface Item {
   last?: boolean;
 }
 
+/** Safety advice stays above the chat until a person replies, so that nothing scrolls it out of view. */
+export function pinnedAdvice({ timeline: { messages }, presence }: ChatState): Message | undefined {
+  const advice = messages.filter(({ seq }) => seq === presence?.safety_seq)[0];
+  if (!advice || presence?.closed) return undefined;
+  return messages.some(({ author, seq }) => author === "agent" && seq > advice.seq) ? undefined : advice;
+}
+
 export function itemsOf({ timeline, outbox, seenByAgent }: ChatState): Item[] {
   const items: Item[] = [];
   for (const { clientId, id, author, body, files, createdAt, seq } of timeline.messages) {

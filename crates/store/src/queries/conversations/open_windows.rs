@@ -12,7 +12,7 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use super::reaching::{privacy, visitor_keys};
 use crate::model::live::{FirstAnswer, LiveView};
-use crate::schema::{conversations, settings, users};
+use crate::schema::{conversation_extras, conversations, settings, users};
 use crate::sql::SqlJson;
 
 const EPOCH: &str = "epoch";
@@ -26,6 +26,7 @@ type Columns = (
     conversations::taker_id,
     conversations::seen_by_visitor,
     conversations::seen_by_agent,
+    Nullable<conversation_extras::safety_seq>,
 );
 
 type Row = (
@@ -37,6 +38,7 @@ type Row = (
     Option<RecipientId>,
     i64,
     i64,
+    Option<i64>,
 );
 
 fn columns() -> Columns {
@@ -49,11 +51,12 @@ fn columns() -> Columns {
         conversations::taker_id,
         conversations::seen_by_visitor,
         conversations::seen_by_agent,
+        conversation_extras::safety_seq.nullable(),
     )
 }
 
 fn view(row: Row) -> LiveView {
-    let (id, last_seq, status, urgent_since, agent, taker, seen_by_visitor, seen_by_agent) = row;
+    let (id, last_seq, status, urgent_since, agent, taker, seen_by_visitor, seen_by_agent, safety_seq) = row;
     LiveView {
         is_claimed: status == ConversationStatus::Open && (agent.is_some() || taker.is_some()),
         id,
@@ -63,6 +66,7 @@ fn view(row: Row) -> LiveView {
         agent,
         seen_by_visitor,
         seen_by_agent,
+        safety_seq,
         is_opened_by_link: false,
         proven_after: None,
     }
@@ -75,6 +79,7 @@ pub(crate) async fn opened_by(
 ) -> QueryResult<Option<LiveView>> {
     let found: Option<(Vec<u8>, Row)> = conversations::table
         .left_join(users::table.on(conversations::assignee_id.eq(users::id.nullable())))
+        .left_join(conversation_extras::table.on(conversation_extras::conversation_id.eq(conversations::id)))
         .filter(conversations::id.eq(id))
         .select((conversations::token_hash, columns()))
         .first(conn)
@@ -94,6 +99,7 @@ pub(crate) async fn opened_by(
 pub(crate) async fn views(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<LiveView>> {
     let rows: Vec<Row> = conversations::table
         .left_join(users::table.on(conversations::assignee_id.eq(users::id.nullable())))
+        .left_join(conversation_extras::table.on(conversation_extras::conversation_id.eq(conversations::id)))
         .filter(conversations::id.eq_any(ids))
         .select(columns())
         .load(conn)
