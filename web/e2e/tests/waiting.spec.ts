@@ -156,3 +156,14 @@ test("safety advice stays in view until a person replies", async ({ page, server
   server.chat.agentSays("On my way");
   await expect(page.getByRole("log")).toContainText("call 911");
 });
+
+test("the message field keeps its width above a phone's keyboard", async ({ page, server, visitor }) => {
+  await page.setViewportSize({ width: 360, height: 400 });
+  await page.goto(`${server.url}/demo`);
+  await visitor.begin("Hello");
+  const field = page.locator(".composer textarea");
+  for (const text of ["", "Can you come on Friday?"]) {
+    await field.fill(text);
+    expect((await field.boundingBox())?.width).toBeGreaterThan(300);
+  }
+});
