@@ -32,6 +32,7 @@ export function spanOf(shift: Shift, known: Known): string {
 export function gapIn({ recipient, from }: Shift, { people, absences, now }: Known): string | undefined {
   const reached = people.filter((one) => one.verified && !one.disabled_reason && !one.texts_fail);
   if (reached.some(({ id }) => id === recipient?.id)) return undefined;
+  if (reached.length === 0) return "no one can be texted";
   const at = Math.max(now, Date.parse(from));
   const away = absences.filter((one) => Date.parse(one.from) <= at && at < Date.parse(one.until));
   const hasOwner = reached.some(
