@@ -29,6 +29,7 @@ mod check;
 mod provider;
 mod push_service;
 mod rehearsal;
+mod replies;
 mod totals;
 mod world;
 
