@@ -100,12 +100,12 @@ pub(crate) async fn pick_up(sim: &Sim, sid: &str, how: PickUp) -> Result<SimCall
     let (index, status) = {
         let state = sim.state();
         let index = state.calls.iter().position(|call| call.sid == sid && !call.is_over());
-        let index = index.ok_or("there is no such call, or it is over")?;
+        let index = index.ok_or("call not found or already ended")?;
         (index, state.calls[index].status.clone())
     };
     match how {
         PickUp::Press(key @ ('0'..='9' | '*' | '#')) => press(sim, index, key).await,
-        PickUp::Press(_) => return Err("a phone has the keys 0 to 9, * and #"),
+        PickUp::Press(_) => return Err("key must be 0-9, *, or #"),
         PickUp::RingOut if status == Ringing => end(sim, index, status, NoAnswer).await,
         PickUp::Busy if status == Ringing => end(sim, index, status, Busy).await,
         PickUp::Voicemail | PickUp::RingOut | PickUp::Busy => end(sim, index, status, Completed).await,

@@ -21,7 +21,7 @@ pub(crate) async fn answer(sim: &Sim, path: &str, request: &Request<Bytes>) -> R
 
 async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply, Refusal> {
     let segments: Vec<&str> = path.split('/').collect();
-    let unknown = || (StatusCode::NOT_FOUND, "there is no such path or method".to_owned());
+    let unknown = || (StatusCode::NOT_FOUND, "unknown path or method".to_owned());
     let content: Value = match (request.method().as_str(), &segments[..]) {
         ("GET", ["messages"]) => {
             let messages: Vec<_> = sim.state().messages.iter().map(AcceptedMessage::from).collect();

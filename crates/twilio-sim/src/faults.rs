@@ -115,7 +115,11 @@ impl FaultSpec {
             FaultKind::ResetBeforeReading => Err(io::ErrorKind::ConnectionReset.into()),
             FaultKind::ApiError => {
                 let status = StatusCode::from_u16(self.status.unwrap_or(400)).expect("it is an HTTP status");
-                self.refuse(ApiError::new(status, self.code.unwrap_or(20422), "Refused by a fault"))
+                self.refuse(ApiError::new(
+                    status,
+                    self.code.unwrap_or(20422),
+                    "Rejected by a simulated fault",
+                ))
             }
         }
     }

@@ -73,13 +73,13 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
 
 fn message_of(sms: &NewInbound, account: Option<&str>, state: &mut State) -> Result<Message, &'static str> {
     if !is_phone_number(&sms.from) {
-        return Err("from must be a phone number in international form");
+        return Err("from must be a phone number in international format");
     }
     let sid = state.new_sid();
     let media = sms.media.iter().map(|new| Media::new(state.new_sid().replace("SM", "ME"), new)).collect();
     let last = state.messages.iter().rfind(|message| message.to == sms.from);
     let to = sms.to.as_ref().or(last.map(|last| &last.from));
-    let to = to.ok_or("to is missing, and nobody has texted this phone yet")?;
+    let to = to.ok_or("to is required because this phone hasn't received any texts yet")?;
     let account = account.or(last.map(|last| last.account_sid.as_str())).unwrap_or(DEFAULT_ACCOUNT);
     Ok(Message {
         service_sid: last.and_then(|last| last.service_sid.clone()),

@@ -29,9 +29,9 @@ async fn main() -> anyhow::Result<()> {
         .with_ansi(std::io::IsTerminal::is_terminal(&std::io::stdout()))
         .init();
     let provider = rustls::crypto::ring::default_provider();
-    provider.install_default().map_err(|_| anyhow!("a TLS provider is installed already"))?;
+    provider.install_default().map_err(|_| anyhow!("a TLS provider is already installed"))?;
     let sim = TwilioSim::start(SimSettings::from_variables(std::env::vars())?).await?;
-    tracing::info!(url = %sim.url, "the stand-in for Twilio listens; open it in a browser to see the phones");
+    tracing::info!(url = %sim.url, "Twilio simulator listening; open the URL in a browser to see the phones");
     let mut terminate = signal(SignalKind::terminate())?;
     tokio::select! {
         _ = tokio::signal::ctrl_c() => {}

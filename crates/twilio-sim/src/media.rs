@@ -80,9 +80,9 @@ pub(crate) fn download(state: &State, sid: &str, request: &Request<Bytes>) -> Re
     let found = state.messages.iter().flat_map(|message| &message.media).find(|media| media.sid == sid);
     match found.and_then(|media| media.bytes.clone()) {
         _ if request.headers().contains_key(AUTHORIZATION) => {
-            reply(StatusCode::BAD_REQUEST, "text/plain", "No credentials here.\n")
+            reply(StatusCode::BAD_REQUEST, "text/plain", "Don't send credentials to this URL.\n")
         }
         Some(bytes) => reply(StatusCode::OK, "application/octet-stream", bytes),
-        None => reply(StatusCode::NOT_FOUND, "text/plain", "There is no such media.\n"),
+        None => reply(StatusCode::NOT_FOUND, "text/plain", "Media not found.\n"),
     }
 }

@@ -30,7 +30,7 @@ pub(crate) fn answer(sim: &Sim, path: &str) -> Reply {
         "/phones" => reply(StatusCode::OK, HTML, fragment(sim)),
         "/sim.js" => reply(StatusCode::OK, "text/javascript; charset=utf-8", include_str!("page/sim.js")),
         "/sim.css" => reply(StatusCode::OK, "text/css; charset=utf-8", include_str!("page/sim.css")),
-        _ => reply(StatusCode::NOT_FOUND, "text/plain", "There is nothing here.\n"),
+        _ => reply(StatusCode::NOT_FOUND, "text/plain", "Not found.\n"),
     };
     for (name, value) in [
         (CONTENT_SECURITY_POLICY, POLICY),
@@ -59,7 +59,7 @@ fn fragment(sim: &Sim) -> String {
     let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
     calls::push_latest(&mut html, &state.calls);
     if phones.is_empty() && state.calls.is_empty() {
-        html.push_str("<p class=\"none\">No SMS yet. The first one will appear here by itself.</p>");
+        html.push_str("<p class=\"none\">No texts yet. New texts appear here automatically.</p>");
     }
     for phone in &phones {
         push_phone(&mut html, phone);
@@ -107,9 +107,9 @@ fn push_phone(html: &mut String, phone: &Phone<'_>) {
     }
     let _ = write!(
         html,
-        "</ol><form><label><span>Answer as {number}</span><input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" \
-         placeholder=\"Answer\"></label><button>Send</button><input type=\"file\" name=\"media\" multiple \
-         aria-label=\"Pictures\"></form></section>"
+        "</ol><form><label><span>Reply as {number}</span><input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" \
+         placeholder=\"Reply\"></label><button>Send</button><input type=\"file\" name=\"media\" multiple \
+         aria-label=\"Photos\"></form></section>"
     );
 }
 

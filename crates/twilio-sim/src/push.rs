@@ -41,7 +41,7 @@ pub struct Push {
 
 pub(crate) fn subscribe(sim: &Sim, server_key: &[u8]) -> (usize, Value) {
     let (secret, auth): ([u8; 31], [u8; 16]) = rand::random();
-    let key = SecretKey::from_slice(&secret).expect("so short a number is a key");
+    let key = SecretKey::from_slice(&secret).expect("a small number is a valid key");
     let keys = json!({ "p256dh": BASE64.encode(key.public_key().to_sec1_point(false)), "auth": BASE64.encode(auth) });
     let devices = &mut sim.state().devices;
     devices.push(Device {
@@ -92,7 +92,7 @@ impl Device {
         ];
         rules.into_iter().try_for_each(|(holds, refusal)| holds.then_some(()).ok_or(refusal))?;
         let ttl = header("ttl").parse().map_err(|_| (400, "no TTL"))?;
-        let content = self.decrypt(request.body()).ok_or((400, "the device cannot read it"))?;
+        let content = self.decrypt(request.body()).ok_or((400, "the device can't decrypt the payload"))?;
         if self.status == Some(201) {
             self.pushes.push(Push { ttl, bytes: request.body().len(), content });
         }

@@ -34,7 +34,7 @@ pub(crate) async fn accept(listener: TcpListener, sim: Arc<Sim>) {
             Ok((stream, _)) => sim.spawn(serve(stream, Arc::clone(&sim))),
             Err(error) => {
                 // Probably out of file descriptors: let other connections finish.
-                tracing::warn!(%error, "cannot accept a connection");
+                tracing::warn!(%error, "failed to accept connection");
                 tokio::task::yield_now().await;
             }
         }

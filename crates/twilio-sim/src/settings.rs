@@ -40,7 +40,7 @@ impl SimSettings {
         for (key, value) in variables {
             let value = value.trim();
             if let Some(name) = key.strip_prefix("TWILIO_SIM_").filter(|_| !value.is_empty()) {
-                settings.set(name, value).with_context(|| format!("cannot use {key}"))?;
+                settings.set(name, value).with_context(|| format!("invalid setting {key}"))?;
             }
         }
         Ok(settings)
@@ -53,7 +53,7 @@ impl SimSettings {
             "AUTH_TOKEN" => self.auth_token = value.into(),
             "CALLBACK_TARGET" => self.callback_target = Some(value.parse()?),
             "INBOUND_URL" => self.behaviour.inbound_url = Some(value.parse::<Url>()?.into()),
-            _ => bail!("there is no such setting"),
+            _ => bail!("unknown setting"),
         }
         Ok(())
     }

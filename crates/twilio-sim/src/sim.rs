@@ -32,7 +32,7 @@ pub(crate) struct Sim {
 
 impl Sim {
     pub fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().expect("nothing panics while it holds the state")
+        self.state.lock().expect("state lock is not poisoned")
     }
 
     /// The task ends when the handle is dropped.

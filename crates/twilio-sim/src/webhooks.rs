@@ -81,7 +81,7 @@ impl Webhooks {
     /// Returns the status and body of the answer, if there is one.
     pub async fn post(&self, url: &str, form: &Form, forged: bool) -> Option<(u16, String)> {
         let Some(target) = self.destination(url) else {
-            tracing::warn!(url, "not posted: only loopback addresses are called");
+            tracing::warn!(url, "skipping webhook: only loopback addresses are allowed");
             return None;
         };
         let token = if forged { &SecretString::from("somebody else's token") } else { &self.auth_token };
@@ -94,7 +94,7 @@ impl Webhooks {
             Err(error) if error.is_connect() => send().await,
             sent => sent,
         };
-        let response = sent.inspect_err(|error| tracing::warn!(%error, "a webhook did not answer")).ok()?;
+        let response = sent.inspect_err(|error| tracing::warn!(%error, "webhook request failed")).ok()?;
         Some((response.status().as_u16(), response.text().await.unwrap_or_default()))
     }
 

@@ -14,7 +14,7 @@ const MEDIA_MAX: usize = 10;
 
 /// A required parameter is missing or empty.
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
-#[error("the callback has no {field}")]
+#[error("the callback is missing {field}")]
 pub struct CallbackError {
     pub field: &'static str,
 }

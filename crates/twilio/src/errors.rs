@@ -80,7 +80,7 @@ pub struct Explanation {
 }
 
 /// The remedy for an unknown code.
-pub const LOOK_UP_CODE: &str = "Look the error code up at www.twilio.com/docs/api/errors.";
+pub const LOOK_UP_CODE: &str = "Look up the error code at www.twilio.com/docs/api/errors.";
 
 pub fn known(code: u32) -> Option<Explanation> {
     let index = table::TABLE.binary_search_by_key(&code, |row| row.code).ok()?;
@@ -119,7 +119,7 @@ pub fn explain_in(code: Option<u32>, phase: Phase) -> Explanation {
         (Some(known), _) => known,
         (None, Phase::Create { status }) => unknown_at_create(status),
         (None, Phase::Delivery) => Explanation {
-            title: "The message failed after Twilio had taken it.",
+            title: "Twilio accepted the message but couldn't deliver it.",
             remedy: LOOK_UP_CODE,
             class: ErrorClass::PermanentRequest,
         },
@@ -129,21 +129,21 @@ pub fn explain_in(code: Option<u32>, phase: Phase) -> Explanation {
 fn unknown_at_create(status: u16) -> Explanation {
     let (title, remedy, class) = match status {
         401 | 403 | 404 | 407 => (
-            "Twilio refused access.",
-            "Check the account SID, the credentials and the API base URL in the settings.",
+            "Twilio denied access.",
+            "Check the account SID, credentials, and API base URL in the server configuration.",
             ErrorClass::Config,
         ),
         429 => (
-            "Twilio asked to slow down.",
-            "Nothing to do: it is sent again after a pause.",
+            "Twilio's rate limit was reached.",
+            "No action needed. We'll retry shortly.",
             ErrorClass::Backoff,
         ),
         400..=499 if status != 408 => {
-            ("Twilio refused the request.", LOOK_UP_CODE, ErrorClass::PermanentRequest)
+            ("Twilio rejected the request.", LOOK_UP_CODE, ErrorClass::PermanentRequest)
         }
         _ => (
-            "Twilio gave no clear answer; the message may have been taken.",
-            "Nothing to do: the message is looked up before anything is sent again.",
+            "Twilio didn't confirm whether it accepted the message.",
+            "No action needed. We'll check the message's status before resending it.",
             ErrorClass::Ambiguous,
         ),
     };

@@ -1,6 +1,6 @@
 //! Request outcomes, tested against a scripted server.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 mod script;
 

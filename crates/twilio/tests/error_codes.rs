@@ -1,6 +1,6 @@
 //! Every code of the fixture is known with its class, and unknown ones have a sensible default.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 use deskbell_twilio::{ErrorClass, Phase, explain, explain_in, repeat_after};
 

@@ -1,6 +1,6 @@
 //! The signature check agrees with Twilio's own library, whose results are the fixture.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 use deskbell_twilio::{callback, signature};
 use proptest::prelude::*;

@@ -1,6 +1,6 @@
 //! The stand-in from outside, mostly through Deskbell's own client.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot be set up has failed")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 mod api;
 mod calls;

@@ -8,7 +8,7 @@ use crate::setup::{FROM, OTHER, TO, client, http, inbound, start, text};
 async fn each_pair_of_numbers_has_a_thread_with_links_and_nothing_executable() {
     let sim = start().await;
     let get = async |path| http().get(format!("{}{path}", sim.url)).send().await.unwrap();
-    assert!(get("/phones").await.text().await.unwrap().contains("No SMS yet"));
+    assert!(get("/phones").await.text().await.unwrap().contains("No texts yet"));
     let second = NewMessage { sender: Sender::From(OTHER.to_owned()), ..text(TO, "second") };
     for message in [text(TO, "<script>alert(1)</script> see https://a.example/r/x."), second] {
         client(&sim).create_message(&message).await.unwrap();

@@ -20,10 +20,10 @@ const RETRY_AFTER_MAX: Duration = Duration::from_hours(1);
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SendError {
     /// No byte of the request was sent: DNS, connection or TLS failure. Safe to retry.
-    #[error("no connection to Twilio: {reason}")]
+    #[error("couldn't connect to Twilio: {reason}")]
     NotSent { reason: String },
     /// HTTP 429: nothing was accepted. Safe to retry later.
-    #[error("Twilio asked to slow down (code {})", shown(*.code))]
+    #[error("rate limited by Twilio (code {})", shown(*.code))]
     RateLimited {
         /// At most an hour.
         retry_after: Option<Duration>,
@@ -33,7 +33,7 @@ pub enum SendError {
         class: ErrorClass,
     },
     /// Twilio refused the request (4xx): nothing was sent, and the same request will be refused again.
-    #[error("Twilio refused the request (HTTP {status}, code {})", shown(*.code))]
+    #[error("Twilio rejected the request (HTTP {status}, code {})", shown(*.code))]
     Rejected {
         status: u16,
         /// `None` if the response did not come from Twilio.
@@ -43,7 +43,7 @@ pub enum SendError {
         class: ErrorClass,
     },
     /// The message may have been accepted: look it up before retrying.
-    #[error("Twilio's answer is unknown: {reason}")]
+    #[error("Twilio request outcome unknown: {reason}")]
     Ambiguous { reason: String },
 }
 
@@ -67,7 +67,7 @@ impl SendError {
 /// Reads have no side effects, so any of these is safe to retry.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
-    #[error("Twilio answered HTTP {status} (code {})", shown(*.code))]
+    #[error("Twilio returned HTTP {status} (code {})", shown(*.code))]
     Api {
         status: u16,
         /// `None` if the response did not come from Twilio.
@@ -75,9 +75,9 @@ pub enum ReadError {
         /// At most an hour.
         retry_after: Option<Duration>,
     },
-    #[error("no answer from Twilio: {0}")]
+    #[error("no response from Twilio: {0}")]
     Transport(String),
-    #[error("Twilio's answer cannot be read: {0}")]
+    #[error("invalid response from Twilio: {0}")]
     Unreadable(String),
 }
 
@@ -115,7 +115,7 @@ fn accepted<T: DeserializeOwned>(status: StatusCode, body: Result<Vec<u8>, Strin
         |why: String| SendError::Ambiguous { reason: format!("HTTP {}, but {why}", status.as_u16()) };
     let body = body.map_err(ambiguous)?;
     serde_json::from_slice(&body)
-        .map_err(|error| ambiguous(format!("the body is no message or call: {error}")))
+        .map_err(|error| ambiguous(format!("the body is not a valid message or call: {error}")))
 }
 
 fn rate_limited(retry_after: Option<Duration>, error: &ApiError) -> SendError {

@@ -38,7 +38,7 @@ pub(super) async fn parse_read_response<T: DeserializeOwned>(
 
 /// The next page must have the same origin, because the request carries the credentials.
 pub(super) fn next_page(base: &Url, uri: &str) -> Result<Url, ReadError> {
-    let refused = || ReadError::Unreadable("the next page lies elsewhere".to_owned());
+    let refused = || ReadError::Unreadable("the next page URL has a different origin".to_owned());
     let prefix = base.path().trim_end_matches('/');
     let url = if uri.starts_with('/') { base.join(&format!("{prefix}{uri}")) } else { base.join(uri) };
     let url = url.map_err(|_| refused())?;

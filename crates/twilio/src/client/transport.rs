@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 #[derive(Debug, thiserror::Error)]
-#[error("cannot build the HTTP client for Twilio")]
+#[error("failed to build the Twilio HTTP client")]
 pub struct BuildError(#[from] reqwest::Error);
 
 /// Shorter than any sensible total timeout, so that an unreachable peer counts as not sent, not as ambiguous.
