@@ -50,7 +50,7 @@ pub(crate) struct BodyHead {
 /// Rejects a request by its headers, before the body is read.
 pub(crate) fn check_head(request: &HttpRequest) -> Result<BodyHead, Problem> {
     let BodyLimit(limit) = request.app_data::<BodyLimit>().copied().unwrap_or_default();
-    let BodyTimeout(timeout) = *request.app_data().expect("the edge sets how long a body may take");
+    let BodyTimeout(timeout) = *request.app_data().expect("the edge middleware sets the body timeout");
     let headers = request.headers();
     if headers
         .get(header::CONTENT_ENCODING)
@@ -71,8 +71,7 @@ pub(crate) async fn read(payload: Payload, head: BodyHead) -> Result<Bytes, Prob
 
 /// Fails as soon as the limit is exceeded, whatever `Content-Length` said.
 async fn read_all(mut payload: Payload, head: BodyHead) -> Result<Bytes, Problem> {
-    let broken =
-        |_error| Problem::bad_request("broken_body", "the body ended early or was not framed properly");
+    let broken = |_error| Problem::bad_request("broken_body", "the request body is incomplete or malformed");
     let Some(first) = payload.next().await.transpose().map_err(broken)? else { return Ok(Bytes::new()) };
     if first.len() > head.limit {
         return Err(Problem::too_large(head.limit));

@@ -20,7 +20,7 @@ impl DocumentedRoute {
             [HttpMethod::Put] => Method::PUT,
             [HttpMethod::Patch] => Method::PATCH,
             [HttpMethod::Delete] => Method::DELETE,
-            _ => unreachable!("handlers have one method, and it is one of these"),
+            _ => unreachable!("each handler has exactly one of these methods"),
         };
         Self { method, path: Operation::path(), handler }
     }

@@ -81,7 +81,7 @@ where
             if status.is_client_error() || status.is_server_error() {
                 response = as_problem(response);
                 let id =
-                    HeaderValue::try_from(trace.to_string()).expect("hexadecimal digits are a header value");
+                    HeaderValue::try_from(trace.to_string()).expect("hex digits are a valid header value");
                 response.headers_mut().insert(REQUEST_ID, id);
             }
             if let Some(strict) = response.request().app_data().and_then(StrictTransport::header) {
@@ -135,7 +135,7 @@ fn as_problem(response: ServiceResponse) -> ServiceResponse {
     }
     let allow = inner.headers().get(header::ALLOW).and_then(|allow| allow.to_str().ok());
     let problem = problem_of(response.status(), allow);
-    let json = serde_json::to_vec(&problem.body()).expect("a problem is texts and numbers only");
+    let json = serde_json::to_vec(&problem.body()).expect("a problem serializes to JSON");
     let mut response = response.map_body(|_, _| BoxBody::new(json));
     response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(PROBLEM_JSON));
     response
@@ -143,10 +143,10 @@ fn as_problem(response: ServiceResponse) -> ServiceResponse {
 
 fn problem_of(status: StatusCode, allow: Option<&str>) -> Problem {
     match status {
-        StatusCode::NOT_FOUND => Problem::not_found("there is nothing at this address"),
+        StatusCode::NOT_FOUND => Problem::not_found("no resource exists at this URL"),
         StatusCode::METHOD_NOT_ALLOWED => Problem::method_not_allowed(allow.unwrap_or("another method")),
         StatusCode::REQUEST_TIMEOUT => Problem::request_timeout(),
-        status if status.is_server_error() => Problem::new(status, "internal", "An internal error"),
-        status => Problem::new(status, "bad_request", "The request cannot be understood"),
+        status if status.is_server_error() => Problem::new(status, "internal", "Internal server error"),
+        status => Problem::new(status, "bad_request", "Bad request"),
     }
 }

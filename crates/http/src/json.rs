@@ -59,11 +59,11 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
     let value: T = serde_json::from_str(text).map_err(|error| explain::<T>(text, &error))?;
     match check(&value) {
         Ok(()) => Ok(value),
-        Err(fields) => {
-            Err(fields.into_iter().fold(Problem::invalid("some fields are not valid"), |problem, field| {
+        Err(fields) => Err(fields
+            .into_iter()
+            .fold(Problem::invalid("one or more fields are invalid"), |problem, field| {
                 problem.with_field(field.pointer, field.message)
-            }))
-        }
+            })),
     }
 }
 
@@ -82,7 +82,7 @@ fn explain<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Proble
         }
         Category::Eof if text.trim().is_empty() => Problem::bad_request("invalid_json", "the body is empty"),
         Category::Eof | Category::Syntax | Category::Io => {
-            Problem::bad_request("invalid_json", format!("the body is not JSON: {error}"))
+            Problem::bad_request("invalid_json", format!("the body is not valid JSON: {error}"))
         }
     }
 }

@@ -45,10 +45,10 @@ pub fn start(
     let monitored = Monitored { services, metrics: metrics::install() };
     let server = bind(&listener, shutdown, move |routes| configure(routes, monitored.clone()))?;
     let address = server.addr();
-    tracing::info!(%address, "metrics and the reasons of /readyz are served");
+    tracing::info!(%address, "serving metrics and /readyz details");
     tokio::spawn(async move {
         if let Err(error) = server.run_until_stopped().await {
-            tracing::error!(%error, "metrics are served no more");
+            tracing::error!(%error, "monitoring server stopped");
         }
     });
     Ok(Some(address))

@@ -142,10 +142,11 @@ where
                 let problem = Problem::new(
                     StatusCode::FORBIDDEN,
                     "origin_not_allowed",
-                    "This website may not call this API",
+                    "Origin not allowed",
                 )
                 .with_detail(format!(
-                    "allow {origin} in the panel, under Chat window, or in ALLOWED_ORIGINS if the site is yours"
+                    "if this is your website, add {origin} under Settings > Chat widget > Allowed websites, \
+                     or to ALLOWED_ORIGINS"
                 ));
                 // `error_response` keeps the error for the request log.
                 Either::Right(ready(Ok(request.error_response(problem).map_into_right_body())))

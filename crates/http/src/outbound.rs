@@ -20,19 +20,20 @@ const LOOKUP_MAX: Duration = Duration::from_secs(8);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
-    #[error("Enter the whole address, beginning with https://.")]
+    #[error("Enter the full URL, starting with https://.")]
     NoAddress,
-    #[error("The address must begin with https://.")]
+    #[error("The URL must start with https://.")]
     Unencrypted,
-    #[error("Leave user name and password out of the address.")]
+    #[error("Remove the username and password from the URL.")]
     Credentials,
-    #[error("There is no server of this name. Check its spelling.")]
+    #[error("Couldn't find this host. Check the URL for typos.")]
     Unknown,
     #[error(
-        "This address is in a private network. Whoever runs the server can allow its host in DESKBELL__OUTGOING__PRIVATE_HOSTS."
+        "This URL points to a private network. Your server administrator can allow the host in \
+         DESKBELL__OUTGOING__PRIVATE_HOSTS."
     )]
     Private,
-    #[error("This address is never called. Enter another one.")]
+    #[error("This URL isn't allowed. Enter a different one.")]
     Closed,
 }
 

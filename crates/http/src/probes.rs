@@ -56,7 +56,7 @@ impl Dependency {
         let detail = match result {
             Ok(Ok(())) => None,
             Ok(Err(detail)) => Some(detail),
-            Err(_elapsed) => Some(format!("no answer within {} s", CHECK_TIMEOUT.as_secs())),
+            Err(_elapsed) => Some(format!("timed out after {} s", CHECK_TIMEOUT.as_secs())),
         };
         DependencyState {
             name: self.name,
@@ -88,7 +88,7 @@ impl Readiness {
         for state in self.dependencies.iter().filter(|state| state.detail.is_some()) {
             let detail = state.detail.as_deref().unwrap_or_default();
             let remedy = state.remedy.unwrap_or_default();
-            tracing::warn!("{} is not ready, {}: {detail}. What to do: {remedy}", self.service, state.name);
+            tracing::warn!("{} is not ready ({}): {detail}. To fix: {remedy}", self.service, state.name);
         }
     }
 
@@ -118,8 +118,7 @@ struct DependencyState {
 }
 
 const READY: &str = "ok";
-const WARNING: &str =
-    "something fails that the service can do without for now; /readyz of MONITORING_BIND says what";
+const WARNING: &str = "a noncritical dependency is failing; see /readyz on MONITORING_BIND for details";
 
 pub(crate) const fn outcome(is_ready: bool) -> (&'static str, StatusCode) {
     if is_ready { (READY, StatusCode::OK) } else { ("unavailable", StatusCode::SERVICE_UNAVAILABLE) }

@@ -37,38 +37,38 @@ struct Inner {
     cause: Option<Arc<dyn Error + Send + Sync>>,
 }
 
-/// What is wrong with one field of a request.
+/// A validation error for one request field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
 pub struct FieldProblem {
-    /// Where the field stands: a JSON pointer (RFC 6901) into the body, or the parameter's name.
+    /// The field's location: a JSON pointer (RFC 6901) into the body, or a parameter name.
     #[schema(example = "/body")]
     pub pointer: String,
-    /// What is expected of it.
+    /// The requirement the field failed.
     #[schema(example = "must have 1 to 4000 characters")]
     pub message: Cow<'static, str>,
 }
 
-/// The JSON of an error answer (RFC 9457).
+/// An error response (RFC 9457).
 #[derive(Serialize, ToSchema)]
 #[schema(as = Problem)]
 pub struct ProblemBody<'a> {
-    /// Identifies the kind of problem: `urn:deskbell:problem:` and the code.
+    /// The error type: `urn:deskbell:problem:` followed by the code.
     #[serde(rename = "type")]
     #[schema(value_type = String, example = "urn:deskbell:problem:invalid_body")]
     kind: ProblemType<'a>,
-    /// The kind of problem in words; the same for every problem of the kind.
-    #[schema(example = "The request's body is not valid")]
+    /// A human-readable summary, the same for all errors of this type.
+    #[schema(example = "Invalid request body")]
     title: &'a str,
-    /// The HTTP status of this answer.
+    /// The HTTP status code.
     #[schema(example = 422)]
     status: u16,
-    /// The kind of problem for programs; never changes its meaning.
+    /// A stable, machine-readable error code.
     #[schema(example = "invalid_body")]
     code: &'a str,
-    /// What is wrong this time.
+    /// Details about this specific error.
     #[serde(skip_serializing_if = "Option::is_none")]
     detail: Option<&'a str>,
-    /// The fields at fault.
+    /// The fields that failed validation.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     errors: &'a [FieldProblem],
 }
@@ -97,20 +97,19 @@ impl Problem {
     }
 
     pub fn bad_request(code: &'static str, detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, code, "The request cannot be understood").with_detail(detail)
+        Self::new(StatusCode::BAD_REQUEST, code, "Bad request").with_detail(detail)
     }
 
     pub(crate) fn request_timeout() -> Self {
-        Self::new(StatusCode::REQUEST_TIMEOUT, "request_timeout", "The request took too long to arrive")
+        Self::new(StatusCode::REQUEST_TIMEOUT, "request_timeout", "Request timeout")
     }
 
     pub fn unauthorized(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Valid credentials are needed")
-            .with_detail(detail)
+        Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Authentication required").with_detail(detail)
     }
 
     pub fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::FORBIDDEN, "forbidden", "This is not allowed").with_detail(detail)
+        Self::new(StatusCode::FORBIDDEN, "forbidden", "Forbidden").with_detail(detail)
     }
 
     /// Also for a resource that the caller may not see.
@@ -119,37 +118,30 @@ impl Problem {
     }
 
     pub fn method_not_allowed(allow: &str) -> Self {
-        let mut problem = Self::new(
-            StatusCode::METHOD_NOT_ALLOWED,
-            "method_not_allowed",
-            "The address does not take this method",
-        )
-        .with_detail(format!("use {allow}"));
+        let mut problem =
+            Self::new(StatusCode::METHOD_NOT_ALLOWED, "method_not_allowed", "Method not allowed")
+                .with_detail(format!("use {allow}"));
         problem.0.allow = Some(allow.to_owned());
         problem
     }
 
     pub fn conflict(code: &'static str, detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::CONFLICT, code, "The request contradicts the present state").with_detail(detail)
+        Self::new(StatusCode::CONFLICT, code, "Conflict").with_detail(detail)
     }
 
     pub fn too_large(limit_bytes: usize) -> Self {
-        Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", "The request's body is too large")
-            .with_detail(format!("at most {limit_bytes} bytes are taken"))
+        Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", "Request body too large")
+            .with_detail(format!("the limit is {limit_bytes} bytes"))
     }
 
     pub fn unsupported_media_type(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(
-            StatusCode::UNSUPPORTED_MEDIA_TYPE,
-            "unsupported_media_type",
-            "The kind of body is not supported",
-        )
-        .with_detail(detail)
+        Self::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported_media_type", "Unsupported media type")
+            .with_detail(detail)
     }
 
     /// 422; name the fields with [`Self::with_field`].
     pub fn invalid(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid_body", "The request's body is not valid")
+        Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid_body", "Invalid request body")
             .with_detail(detail)
     }
 
@@ -173,14 +165,13 @@ impl Problem {
         detail: impl Into<Cow<'static, str>>,
         cause: impl Into<Box<dyn Error + Send + Sync>>,
     ) -> Self {
-        let problem =
-            Self::new(StatusCode::SERVICE_UNAVAILABLE, "unavailable", "Not available at the moment");
+        let problem = Self::new(StatusCode::SERVICE_UNAVAILABLE, "unavailable", "Service unavailable");
         problem.with_detail(detail).with_retry_after(Duration::from_secs(1)).with_cause(cause)
     }
 
     /// 500. The cause is logged and never shown to the client.
     pub fn internal(cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
-        Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "An internal error").with_cause(cause)
+        Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "Internal server error").with_cause(cause)
     }
 
     #[must_use]
@@ -262,7 +253,7 @@ impl ResponseError for Problem {
     }
 
     fn error_response(&self) -> HttpResponse {
-        let json = serde_json::to_vec(&self.body()).expect("a problem is texts and numbers only");
+        let json = serde_json::to_vec(&self.body()).expect("a problem serializes to JSON");
         let mut response = HttpResponse::build(self.0.status);
         response.insert_header((header::CONTENT_TYPE, HeaderValue::from_static(PROBLEM_JSON)));
         response.insert_header((header::CACHE_CONTROL, HeaderValue::from_static("no-store")));

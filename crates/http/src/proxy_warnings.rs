@@ -60,8 +60,8 @@ pub(crate) fn notice_untrusted(peer: IpAddr, headers: &HeaderMap) {
     if is_proxy && UNTRUSTED.set(peer).is_ok() {
         tracing::warn!(
             proxy = %peer,
-            "all visitors count as one and are limited together: they come through a proxy that is not trusted. Add {peer} \
-             to DESKBELL__HTTP__TRUSTED_PROXIES"
+            "requests are coming through an untrusted proxy, so all customers share one rate limit; add \
+             {peer} to DESKBELL__HTTP__TRUSTED_PROXIES"
         );
     }
 }
@@ -92,8 +92,8 @@ pub(crate) fn notice_cdn(client: IpAddr, headers: &HeaderMap) {
     if is_cdn && CDN.set(client).is_ok() {
         tracing::warn!(
             proxy = %client,
-            "several visitors come through {client} and count as one. If it belongs to your CDN, let its networks be trusted, \
-             as deploy/README.md shows"
+            "multiple customers are connecting through {client} and share one rate limit; if it belongs to \
+             your CDN, trust the CDN's networks (see deploy/README.md)"
         );
     }
 }
@@ -108,8 +108,8 @@ pub fn notice_handshake(headers: &HeaderMap) {
     let was_stripped = DROPS_WEBSOCKETS.swap(is_stripped, Ordering::Relaxed);
     if is_stripped && !was_stripped {
         tracing::warn!(
-            "the proxy in front does not pass WebSockets on, so chats are only looked at every few seconds. Let it pass on \
-             the headers Upgrade and Connection, as docs/hosting.md shows for nginx"
+            "reverse proxy is not forwarding WebSockets, so chats fall back to polling every few seconds; \
+             forward the Upgrade and Connection headers (see the nginx example in docs/hosting.md)"
         );
     }
 }

@@ -25,11 +25,10 @@ impl<T: DeserializeOwned + Validate> FromRequest for QueryParams<T> {
 }
 
 fn parse<T: DeserializeOwned + Validate>(query: &str) -> Result<QueryParams<T>, Problem> {
-    let Query(params) = Query::<T>::from_query(query).map_err(|error| {
-        Problem::bad_request("invalid_query", format!("the query string is not valid: {error}"))
-    })?;
+    let Query(params) = Query::<T>::from_query(query)
+        .map_err(|error| Problem::bad_request("invalid_query", format!("invalid query string: {error}")))?;
     check(&params).map_err(|errors| {
-        let problem = Problem::bad_request("invalid_query", "some parameters are not valid");
+        let problem = Problem::bad_request("invalid_query", "one or more parameters are invalid");
         errors.into_iter().fold(problem, |problem, field| {
             problem.with_field(field.pointer.trim_start_matches('/'), field.message)
         })
@@ -40,5 +39,5 @@ fn parse<T: DeserializeOwned + Validate>(query: &str) -> Result<QueryParams<T>, 
 /// A path parameter that does not parse, such as a malformed id, is a 404.
 pub(crate) fn path_config() -> PathConfig {
     PathConfig::default()
-        .error_handler(|_error, _request| Problem::not_found("there is nothing at this address").into())
+        .error_handler(|_error, _request| Problem::not_found("no resource exists at this URL").into())
 }

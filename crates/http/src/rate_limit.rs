@@ -78,7 +78,7 @@ impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
         let cell = inner.cell(key);
         let counted = inner.governor.check_key_n(&cell, uses.min(inner.times));
         counted
-            .expect("no more than the whole share")
+            .expect("the cost does not exceed the quota")
             .map_err(|refused| Problem::too_many_requests(refused.wait_time_from(inner.clock.now())))
     }
 

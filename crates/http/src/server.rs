@@ -44,12 +44,17 @@ impl BindError {
         let setting = listener.bind_setting;
         let advice = match source.kind() {
             io::ErrorKind::AddrInUse => {
-                format!("port {} is taken; stop what listens there or set {setting}", listener.bind.port())
+                format!(
+                    "port {} is already in use; stop the process using it or set {setting}",
+                    listener.bind.port()
+                )
             }
-            io::ErrorKind::AddrNotAvailable => format!("this machine has no such address; set {setting}"),
+            io::ErrorKind::AddrNotAvailable => {
+                format!("the address is not available on this machine; set {setting}")
+            }
             io::ErrorKind::PermissionDenied => {
                 format!(
-                    "this user may not take port {}; set {setting} to one above 1023",
+                    "permission denied for port {}; set {setting} to use a port above 1023",
                     listener.bind.port()
                 )
             }

@@ -96,7 +96,7 @@ async fn refuse(mut connection: Framed<TcpStream, Codec>, response: Response<Box
     let body = match to_bytes_limited(body, ANSWER_MAX_BYTES).await {
         Ok(Ok(body)) => body,
         Ok(Err(error)) => return Err(io::Error::other(error.to_string())),
-        Err(_too_large) => return Err(io::Error::other("the answer is too large")),
+        Err(_too_large) => return Err(io::Error::other("the response is too large")),
     };
     let size = if matches!(size, BodySize::Stream) { BodySize::Sized(body.len() as u64) } else { size };
     connection.feed(Message::Item((head, size))).await?;

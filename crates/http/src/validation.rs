@@ -52,9 +52,9 @@ fn describe(error: &ValidationError) -> Cow<'static, str> {
         ("range", Some(min), Some(max), _) => format!("must be between {min} and {max}").into(),
         ("range", Some(min), None, _) => format!("must be at least {min}").into(),
         ("range", None, Some(max), _) => format!("must be at most {max}").into(),
-        ("email", ..) => "must be a mail address".into(),
+        ("email", ..) => "must be an email address".into(),
         ("url", ..) => "must be a URL".into(),
-        ("required", ..) => "is needed".into(),
+        ("required", ..) => "is required".into(),
         (code, ..) => format!("is not valid ({code})").into(),
     }
 }

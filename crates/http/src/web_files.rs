@@ -38,7 +38,7 @@ impl WebFiles {
     pub fn answer(&self, request: &HttpRequest, path: &str, cached: &'static str) -> HttpResponse {
         match self.find(path) {
             Some(file) => file.answer(request, cached),
-            None => Problem::not_found("there is nothing at this address").error_response(),
+            None => Problem::not_found("no resource exists at this URL").error_response(),
         }
     }
 }

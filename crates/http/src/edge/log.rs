@@ -34,7 +34,7 @@ pub(super) fn request(
         let reason: String = reason.chars().take(REASON_MAX_CHARS).collect();
         tracing::info!(
             http.method = method, http.route = route, http.status = status.as_u16(), request.id = %trace, duration_ms, reason,
-            "{method} {route} refused"
+            "{method} {route} rejected"
         );
     } else {
         tracing::debug!(

@@ -33,7 +33,9 @@ fn unwrapped(ip: IpAddr) -> IpAddr {
 }
 
 fn is_in(networks: &str, ip: IpAddr) -> bool {
-    networks.split(' ').any(|network| network.parse::<IpNet>().expect("they are written above").contains(&ip))
+    networks
+        .split(' ')
+        .any(|network| network.parse::<IpNet>().expect("hardcoded networks are valid").contains(&ip))
 }
 
 #[cfg(test)]

@@ -77,10 +77,10 @@ async fn every_field_at_fault_is_named_in_order() {
         problem,
         json!({
             "type": "urn:deskbell:problem:invalid_body",
-            "title": "The request's body is not valid",
+            "title": "Invalid request body",
             "status": 422,
             "code": "invalid_body",
-            "detail": "some fields are not valid",
+            "detail": "one or more fields are invalid",
             "errors": [
                 {"pointer": "/body", "message": "must have 1 to 10 characters or items"},
                 {"pointer": "/count", "message": "must be between 1 and 5"},

@@ -26,7 +26,7 @@ async fn nobody_is_believed_unless_configured() {
     assert_eq!(
         ProxyWarnings::so_far().untrusted,
         Some(IpAddr::from([127, 0, 0, 1])),
-        "but the operator hears of it"
+        "the operator is still warned"
     );
 }
 
@@ -93,9 +93,9 @@ async fn a_cdn_that_counts_as_one_visitor_is_noticed() {
     };
     let (one, other) = ("198.51.100.1", "198.51.100.2");
     for made_up in [one, "127.0.0.1", "203.0.113.8", "203.0.113.9"] {
-        assert_eq!(through(one, made_up).await, None, "anybody may say so");
+        assert_eq!(through(one, made_up).await, None, "any client can set this header");
     }
-    assert_eq!(through(other, "203.0.113.9").await, None, "a visitor who has moved on");
+    assert_eq!(through(other, "203.0.113.9").await, None, "a visitor whose address changed");
     assert_eq!(through(other, "203.0.113.10").await, Some(other.parse().unwrap()));
 }
 

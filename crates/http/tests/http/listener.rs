@@ -19,7 +19,8 @@ async fn a_taken_port_is_named_with_the_setting_to_change() {
     assert_eq!(
         error.to_string(),
         format!(
-            "cannot listen on 127.0.0.1:{port}: port {port} is taken; stop what listens there or set TEST_BIND"
+            "cannot listen on 127.0.0.1:{port}: port {port} is already in use; stop the process using it or \
+             set TEST_BIND"
         )
     );
     assert_eq!(deskbell_runtime::exit::code_of(&error.into()), deskbell_runtime::exit::UNAVAILABLE);

@@ -1,6 +1,6 @@
 //! Tests against a real server on a free port, with a real client.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 mod bodies;
 mod clients;

@@ -52,7 +52,7 @@ async fn strangers_learn_whether_the_service_is_ready_and_nothing_else() {
     let server = public(&probes(vec![broken_database()])).await;
     let (status, text) = answer(&server, &format!("{}/readyz", server.url)).await;
     assert_eq!((status, text.as_str()), (503, r#"{"status":"unavailable"}"#));
-    assert_eq!(server.get("/healthz").await.status(), 200, "the process itself is well");
+    assert_eq!(server.get("/healthz").await.status(), 200, "the process is still alive");
     assert_eq!(server.get("/metrics").await.status(), 404);
 
     let server = public(&probes(Vec::new())).await;
@@ -130,7 +130,7 @@ async fn a_dependency_that_does_not_answer_fails_in_time() {
     let silent = Dependency::new("broker", "start RabbitMQ", std::future::pending::<Result<(), String>>);
     let (status, told) = reasons(&probes(vec![silent])).await;
     assert_eq!(status, 503);
-    assert_eq!(told["services"][0]["dependencies"][0]["detail"], "no answer within 2 s");
+    assert_eq!(told["services"][0]["dependencies"][0]["detail"], "timed out after 2 s");
 }
 
 #[tokio::test]

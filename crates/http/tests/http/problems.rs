@@ -16,7 +16,7 @@ async fn an_unknown_address_is_a_404_problem() {
             "title": "Not found",
             "status": 404,
             "code": "not_found",
-            "detail": "there is nothing at this address",
+            "detail": "no resource exists at this URL",
         })
     );
 }

@@ -36,7 +36,7 @@ async fn trickle(mut connection: TcpStream, head: &str, piece: &[u8]) -> String 
     };
     let ended = timeout(PATIENCE, until_closed).await;
     let answer = String::from_utf8(answer).unwrap();
-    ended.unwrap_or_else(|_| panic!("{head:?} holds its connection; it was answered {answer:?}"));
+    ended.unwrap_or_else(|_| panic!("{head:?} kept its connection open; response: {answer:?}"));
     answer
 }
 
@@ -126,6 +126,8 @@ async fn an_answer_that_nobody_reads_ends_with_its_connection() {
     let mut beginning = [0; 12];
     connection.read_exact(&mut beginning).await.unwrap();
     assert_eq!(&beginning, b"HTTP/1.1 200");
-    timeout(PATIENCE, ended.recv()).await.expect("the answer is held for a client that does not read it");
+    timeout(PATIENCE, ended.recv())
+        .await
+        .expect("the server kept a response open for a client that isn't reading");
     drop(connection);
 }
