@@ -76,7 +76,7 @@ fn outcome(kind: FileKind, status: ExitStatus, output: &[u8]) -> Result<Remade, 
     let signal = status.signal().and_then(Signal::from_named_raw);
     let was_stopped = matches!(signal, Some(Signal::TERM | Signal::INT | Signal::HUP | Signal::KILL));
     let Some(output) = output.strip_prefix(output::STARTED).filter(|_| !was_stopped) else {
-        return Err(FileError::Decoder(io::Error::other(format!("it ended with {status}"))));
+        return Err(FileError::Decoder(io::Error::other(format!("decoder exited with {status}"))));
     };
     if let Some(result) = output::parse(output).filter(|_| status.success()) {
         return Ok(result?);

@@ -13,27 +13,27 @@ const RETRY_AFTER: Duration = Duration::from_secs(5);
 pub enum FileError {
     #[error(transparent)]
     Refused(#[from] Refusal),
-    #[error("It has more than 25 MB. Send a smaller one.")]
+    #[error("This file is over 25 MB. Choose a smaller one.")]
     TooLarge,
-    #[error("It broke off on the way. Send it again.")]
+    #[error("The upload was interrupted. Try again.")]
     Broken,
-    #[error("No message of yours has this file. Send the message first.")]
+    #[error("This file isn't attached to any of your messages. Send the message first.")]
     NotAnnounced,
-    #[error("Files cannot be sent here. Describe it in words.")]
+    #[error("Attachments aren't available in this chat. Send a message instead.")]
     Off,
-    #[error("There is no room for more files. Describe it in words.")]
+    #[error("We can't store any more files right now. Send a message instead.")]
     Full,
-    #[error("This chat has as many files as it can hold. Describe it in words.")]
+    #[error("This chat has reached its attachment limit. Send a message instead.")]
     ChatFull,
-    #[error("Too many files are coming in. Send it again in a moment.")]
+    #[error("Too many uploads are in progress. Try again in a moment.")]
     Busy,
     #[error("You've reached today's upload limit. Describe it in a message instead.")]
     OverQuota,
     #[error("We can't process this file right now. Try again in a moment.")]
     Decoder(#[source] io::Error),
-    #[error("It cannot be saved right now. Send it again in a moment.")]
+    #[error("Couldn't save this file. Try again in a moment.")]
     Storage(#[from] io::Error),
-    #[error("It cannot be saved right now. Send it again in a moment.")]
+    #[error("Couldn't save this file. Try again in a moment.")]
     Database(#[from] StoreError),
 }
 
@@ -68,7 +68,7 @@ impl From<FileError> for Problem {
                 (StatusCode::SERVICE_UNAVAILABLE, "storage_unavailable")
             }
         };
-        let mut problem = Self::new(status, code, "The file was not taken").with_detail(error.to_string());
+        let mut problem = Self::new(status, code, "Upload failed").with_detail(error.to_string());
         if status.is_server_error() {
             problem = problem.with_retry_after(RETRY_AFTER);
         }

@@ -42,7 +42,11 @@ impl Files {
     pub fn open(settings: &Settings, store: Store, bus: Bus, clock: Arc<dyn Clock>) -> anyhow::Result<Self> {
         let storage = settings.file_place().map(Storage::open).transpose()?;
         if let Some(Err(error)) = storage.as_ref().map(Storage::prepare) {
-            tracing::warn!(error = %error, "photos cannot be kept: let Deskbell write there, or set DESKBELL__FILES__STORE");
+            tracing::warn!(
+                error = %error,
+                "can't store attachments; give Deskbell write access to the storage location or set \
+                 DESKBELL__FILES__STORE"
+            );
         }
         let addresses =
             FileAddresses { chat_url: settings.public.chat_url.as_str().trim_end_matches('/').into(), clock };

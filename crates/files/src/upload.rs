@@ -31,7 +31,7 @@ static ON_DISK: Semaphore = Semaphore::const_new(500_000_000);
 /// Each takes a file descriptor and a connection's buffers.
 static UPLOADS: Semaphore = Semaphore::const_new(200);
 
-/// The file itself, of at most 25 MB.
+/// The file contents, up to 25 MB.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = Binary)]
 pub struct FileBytes(());

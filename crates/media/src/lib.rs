@@ -23,13 +23,13 @@ pub struct Remade {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
 pub enum Refusal {
-    #[error("This is not a photo or a PDF, or it is damaged. Take a screenshot of it and send that.")]
+    #[error("This file is damaged or isn't a photo or PDF. Send a screenshot instead.")]
     Unreadable,
-    #[error("This photo's format (HEIC) cannot be read here. Take a screenshot of it and send that.")]
+    #[error("We can't open this HEIC photo. Send a screenshot instead.")]
     Heic,
-    #[error("This photo is too large to be opened here. Take a screenshot of it and send that.")]
+    #[error("This photo is too large to open. Send a screenshot instead.")]
     TooManyPixels,
-    #[error("This is not a voice message of at most two minutes. Record it again.")]
+    #[error("This voice message is unreadable or longer than two minutes. Record it again.")]
     NoRecording,
 }
 

@@ -83,7 +83,7 @@ async fn send(request: RequestBuilder) -> io::Result<Response> {
     // A mistyped bucket must not pass for "deleted".
     let is_missing = status == StatusCode::NOT_FOUND && code == "NoSuchKey";
     let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
-    Err(io::Error::new(kind, format!("the bucket's server answered {status} {code}").trim_end()))
+    Err(io::Error::new(kind, format!("the storage server returned {status} {code}").trim_end()))
 }
 
 fn unreached(error: reqwest::Error) -> io::Error {
