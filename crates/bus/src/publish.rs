@@ -19,10 +19,10 @@ pub enum PublishError {
     #[error("the broker is blocking publishers")]
     Blocked,
     /// No queue is bound for an event of this name.
-    #[error("no queue takes an event of this name")]
+    #[error("no queue is bound to this event name")]
     Unroutable,
     /// Nacked: a queue is full or could not store the event.
-    #[error("the broker refused the event")]
+    #[error("the broker rejected the event")]
     Refused,
     /// No confirm arrived in time; the event may still have been queued.
     #[error("the broker did not confirm the event in time")]

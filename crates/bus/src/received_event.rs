@@ -5,7 +5,7 @@ use crate::{memory, rabbit};
 /// A received event, to be settled with [`ack`](Self::ack), [`retry`](Self::retry) or [`reject`](Self::reject).
 /// Dropping it unsettled, for instance in a panic, retries it.
 #[derive(Debug)]
-#[must_use = "a delivery that is dropped comes back"]
+#[must_use = "a dropped delivery is redelivered"]
 pub struct ReceivedEvent {
     /// The encoded envelope, as it arrived.
     pub body: Bytes,
@@ -32,7 +32,7 @@ pub(crate) enum Settlement {
 
 /// The delivery's session has ended, so the broker will redeliver it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("the session of this delivery is over; it will be delivered again")]
+#[error("the broker session ended; the event will be redelivered")]
 pub struct SettleError;
 
 impl ReceivedEvent {

@@ -115,11 +115,11 @@ pub(crate) enum Endpoint {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BusSettingsError {
     #[error(
-        "AMQP_URL is not a valid URL: it looks like amqp://user:password@host:5672/vhost or memory:, with @ / ? # % in a \
-         password written as %40 %2F %3F %23 %25"
+        "AMQP_URL is not a valid URL: expected amqp://user:password@host:5672/vhost or memory: (in the \
+         password, encode @ / ? # % as %40 %2F %3F %23 %25)"
     )]
     InvalidUrl,
-    #[error("AMQP_URL has the unknown scheme `{0}`; use amqp, amqps or memory")]
+    #[error("AMQP_URL has an unsupported scheme `{0}`; use amqp, amqps, or memory")]
     UnknownScheme(String),
 }
 

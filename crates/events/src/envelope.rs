@@ -16,7 +16,7 @@ const NANOS_PER_MICRO: i32 = 1_000;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
     /// Longer than [`MAX_ENVELOPE_BYTES`]; not parsed.
-    #[error("the envelope has {bytes} bytes, at most {MAX_ENVELOPE_BYTES} are read")]
+    #[error("the envelope is {bytes} bytes; the limit is {MAX_ENVELOPE_BYTES}")]
     TooLarge { bytes: usize },
     #[error("the envelope is malformed: {0}")]
     Malformed(#[from] prost::DecodeError),
@@ -24,7 +24,7 @@ pub enum DecodeError {
     #[error("the envelope's event_id is not a UUID")]
     InvalidEventId,
     /// A valid envelope with an event unknown to this build. Acknowledge and keep it; do not raise an alarm.
-    #[error("event {event_id} is of a kind that this build does not know")]
+    #[error("event {event_id} has a type that this version doesn't support")]
     UnknownEvent { event_id: Uuid },
 }
 

@@ -23,9 +23,8 @@ where
     F: Future<Output = ()> + 'static,
 {
     verify(request)?;
-    let key =
-        request.headers().get(header::SEC_WEBSOCKET_KEY).expect("a handshake that was verified has a key");
-    let accept = HeaderValue::from_bytes(&hash_key(key.as_bytes())).expect("base64 is a header value");
+    let key = request.headers().get(header::SEC_WEBSOCKET_KEY).expect("a verified handshake has a key");
+    let accept = HeaderValue::from_bytes(&hash_key(key.as_bytes())).expect("base64 is a valid header value");
     on_upgrade(request, next);
     Ok(HttpResponse::SwitchingProtocols()
         .upgrade("websocket")
@@ -36,8 +35,8 @@ where
 fn refused(error: HandshakeError) -> Problem {
     match error {
         HandshakeError::NoWebsocketUpgrade | HandshakeError::NoConnectionUpgrade => {
-            Problem::new(StatusCode::UPGRADE_REQUIRED, "websocket_required", "This address speaks WebSocket")
-                .with_detail("connect to it with a WebSocket client")
+            Problem::new(StatusCode::UPGRADE_REQUIRED, "websocket_required", "WebSocket upgrade required")
+                .with_detail("connect with a WebSocket client")
         }
         error => Problem::bad_request("bad_handshake", format!("{error}")),
     }

@@ -108,7 +108,7 @@ impl Mailbox {
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().expect("nothing panics while it holds the mailbox")
+        self.state.lock().expect("mailbox lock is not poisoned")
     }
 }
 

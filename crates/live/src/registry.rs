@@ -177,7 +177,7 @@ impl ConnectionRegistry {
     }
 
     fn lock(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().expect("nothing panics while it holds the list")
+        self.inner.lock().expect("registry lock is not poisoned")
     }
 }
 

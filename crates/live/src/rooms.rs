@@ -84,7 +84,7 @@ impl Rooms {
 
     /// The epoch of the database's sequence numbers.
     pub fn epoch(&self) -> Arc<str> {
-        Arc::clone(&self.epoch.lock().expect("nothing panics while it holds the epoch"))
+        Arc::clone(&self.epoch.lock().expect("epoch lock is not poisoned"))
     }
 
     pub fn subscribe(self: &Arc<Self>, id: ConversationId, mailbox: &Arc<Mailbox>) -> Subscription {
@@ -177,7 +177,7 @@ impl Rooms {
     }
 
     fn set_epoch(&self, epoch: &str) {
-        *self.epoch.lock().expect("nothing panics while it holds the epoch") = epoch.into();
+        *self.epoch.lock().expect("epoch lock is not poisoned") = epoch.into();
     }
 
     /// Runs `work` on the room, if it exists, then queues a database read if one is needed.
@@ -192,12 +192,12 @@ impl Rooms {
 
     fn shard(&self, id: ConversationId) -> MutexGuard<'_, HashMap<ConversationId, Room>> {
         let shard = self.hasher.hash_one(id) % SHARDS as u64;
-        lock(&self.shards[usize::try_from(shard).expect("it is less than the number of shards")])
+        lock(&self.shards[usize::try_from(shard).expect("the index is less than the shard count")])
     }
 }
 
 fn lock(shard: &Mutex<HashMap<ConversationId, Room>>) -> MutexGuard<'_, HashMap<ConversationId, Room>> {
-    shard.lock().expect("nothing panics while it holds rooms")
+    shard.lock().expect("rooms lock is not poisoned")
 }
 
 impl ConversationState {

@@ -87,7 +87,7 @@ impl Transcript {
 
     async fn next_page(&self, store: &Store) -> StoreResult<MessagePage> {
         let page = store.messages(self.conversation_id(), self.sent_seq, PAGE);
-        let late = |_| StoreError::Unavailable(format!("no answer within {} s", READ_TIMEOUT.as_secs()));
+        let late = |_| StoreError::Unavailable(format!("timed out after {} s", READ_TIMEOUT.as_secs()));
         timeout(READ_TIMEOUT, page).await.map_err(late)?
     }
 }

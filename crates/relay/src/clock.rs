@@ -48,11 +48,12 @@ impl SharedClock {
         let before = self.correction.swap(if is_right { 0 } else { behind_us }, Ordering::Relaxed);
         match (before == 0, is_right) {
             (true, false) => tracing::warn!(
-                "this machine's clock is {} s {} the database's, which counts instead: set the wrong one right, for instance with NTP",
+                "system clock is {} s {} the database clock; using database time. Sync both clocks, for \
+                 example with NTP",
                 behind.as_secs(),
                 if behind_us > 0 { "behind" } else { "ahead of" },
             ),
-            (false, true) => tracing::info!("this machine's clock is right again"),
+            (false, true) => tracing::info!("system clock is back in sync with the database"),
             _ => {}
         }
     }

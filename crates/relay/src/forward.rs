@@ -47,12 +47,16 @@ async fn record_results(
     if !taken.is_empty()
         && let Err(error) = store.mark_published(taken, clock.now()).await
     {
-        tracing::warn!(error = %error, events = taken.len(), "published events could not be marked and will be published again");
+        tracing::warn!(
+            error = %error,
+            events = taken.len(),
+            "failed to mark events as published; they will be republished"
+        );
     }
     let Some((_, error)) = failed.first() else { return };
     metrics::counter!("outbox_publish_failed_total")
         .increment(u64::try_from(failed.len()).unwrap_or(u64::MAX));
-    let message = "events could not be published and stay in the outbox";
+    let message = "failed to publish events; they remain in the outbox";
     match error {
         // The bus has already logged this.
         PublishError::NotConnected | PublishError::Blocked | PublishError::ConnectionLost => {
@@ -62,6 +66,9 @@ async fn record_results(
     }
     let ids: Vec<EventId> = failed.iter().map(|(id, _)| *id).collect();
     if let Err(error) = store.release_outbox(&ids, clock.now().plus(RETRY_AFTER)).await {
-        tracing::warn!(error = %error, "the lease of unpublished events stays until it runs out");
+        tracing::warn!(
+            error = %error,
+            "failed to release the lease on unpublished events; waiting for it to expire"
+        );
     }
 }

@@ -22,10 +22,10 @@ pub async fn beat(store: Store, clock: Arc<dyn Clock>, service: &'static str, st
             }
             Err(error) if was_written => tracing::error!(
                 error = %error,
-                "the database takes nothing new, and no chat either: free its disk, or see that DATABASE_URL names the server \
-                 that may be written to"
+                "database is rejecting writes, so chats can't be saved; free up disk space or check that \
+                 DATABASE_URL points to a writable server"
             ),
-            Ok(()) if !was_written => tracing::info!("the database takes chats again"),
+            Ok(()) if !was_written => tracing::info!("database is accepting writes again"),
             _ => {}
         }
         was_written = beat.is_ok();

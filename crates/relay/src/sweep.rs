@@ -52,10 +52,7 @@ impl Sweeper {
         let again = store.republish_unrecorded(self.settings.republish_after, now).await?;
         if again > 0 {
             metrics::counter!("outbox_republished_total").increment(u64::try_from(again).unwrap_or(u64::MAX));
-            tracing::warn!(
-                events = again,
-                "published events that no consumer has recorded are published again"
-            );
+            tracing::warn!(events = again, "republishing events that no consumer has recorded");
         }
         Ok(())
     }

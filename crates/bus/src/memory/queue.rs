@@ -50,6 +50,6 @@ impl MemoryQueue {
     }
 
     fn lock(&self) -> MutexGuard<'_, VecDeque<(Message, Slot)>> {
-        self.messages.lock().expect("no code panics while it holds this lock")
+        self.messages.lock().expect("lock is not poisoned")
     }
 }

@@ -46,7 +46,7 @@ impl RabbitConsumer {
             match subscription.deliveries.next().await {
                 Some(Ok(delivery)) => return Some(wrap(delivery, &subscription.channel, &self.bus)),
                 Some(Err(error)) => subscription.link.fail(&error),
-                None => subscription.link.fail(&"the broker has cancelled the consumer"),
+                None => subscription.link.fail(&"the broker canceled the consumer"),
             }
             self.subscription = None;
         }

@@ -11,8 +11,8 @@ pub(super) const HINTS_MAX: usize = 64;
 pub(super) fn encode(hints: &[Hint]) -> Bytes {
     let mut body = BytesMut::new();
     for hint in hints {
-        let topic_length = u8::try_from(hint.topic.len()).expect("a hint that is sent keeps its bounds");
-        let body_length = u16::try_from(hint.body.len()).expect("a hint that is sent keeps its bounds");
+        let topic_length = u8::try_from(hint.topic.len()).expect("outgoing hints are within the size limits");
+        let body_length = u16::try_from(hint.body.len()).expect("outgoing hints are within the size limits");
         body.put_u8(topic_length);
         body.put_u16(body_length);
         body.put_slice(hint.topic.as_bytes());

@@ -130,7 +130,7 @@ impl Publisher {
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Channel>> {
-        self.free.lock().expect("no code panics while it holds this lock")
+        self.free.lock().expect("lock is not poisoned")
     }
 }
 

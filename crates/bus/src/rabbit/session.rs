@@ -113,7 +113,7 @@ impl Supervisor {
     async fn open(&self) -> Result<Session, String> {
         timeout(self.connect_timeout, self.try_open())
             .await
-            .map_err(|_| "the broker did not answer in time".to_owned())?
+            .map_err(|_| "timed out waiting for the broker".to_owned())?
             .map_err(|error| error.to_string())
     }
 
@@ -175,11 +175,11 @@ impl Supervisor {
     fn on_connection_event(&self, link: &OpenConnection, event: Option<Event>) -> Option<String> {
         match event {
             Some(Event::ConnectionBlocked(reason)) => {
-                tracing::warn!(bus.reason = %reason, "the broker blocks publishers");
+                tracing::warn!(bus.reason = %reason, "broker is blocking publishers");
                 self.outlets.health.send_modify(|health| health.blocked = Some(reason));
             }
             Some(Event::ConnectionUnblocked) => {
-                tracing::info!("the broker takes messages again");
+                tracing::info!("broker unblocked publishers");
                 self.outlets.health.send_modify(|health| health.blocked = None);
             }
             Some(Event::Error(error)) if !link.is_usable() => return Some(error.to_string()),
@@ -224,7 +224,7 @@ impl Supervisor {
             bus.port = self.uri.authority.port,
             bus.error = %end,
             retry_in_ms = retry_in.as_millis(),
-            "no session with the broker",
+            "broker connection unavailable",
         );
         metrics::gauge!("bus_connected").set(0.0);
         self.outlets.health.send_replace(Health { connected: false, blocked: None, last_error: Some(end) });

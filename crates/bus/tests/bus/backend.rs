@@ -43,7 +43,7 @@ pub fn settings(url: impl Into<String>) -> BusSettings {
 }
 
 pub async fn connect(settings: &BusSettings) -> Bus {
-    let bus = Bus::open(settings).expect("the settings are sound");
+    let bus = Bus::open(settings).expect("the settings are valid");
     soon("a session", bus.wait_connected()).await;
     bus
 }
@@ -74,5 +74,5 @@ pub async fn take(consumer: &mut EventConsumer, count: usize) -> Vec<Bytes> {
 }
 
 pub async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(SOON, future).await.unwrap_or_else(|_| panic!("waited in vain for {what}"))
+    tokio::time::timeout(SOON, future).await.unwrap_or_else(|_| panic!("timed out waiting for {what}"))
 }

@@ -38,7 +38,7 @@ async fn a_process_that_only_follows_hints_is_told_when_it_may_have_missed_some(
     vhost.broker().delete(&format!("/api/exchanges/{}/{LIVE_EXCHANGE}", vhost.name())).unwrap();
     bus.send_hint(Hint { topic: "lost".into(), body: "{}".into() });
 
-    assert!(soon("the word of the new session", hints.recv()).await.unwrap().is_resync());
+    assert!(soon("the new session notification", hints.recv()).await.unwrap().is_resync());
     bus.send_hint(Hint { topic: "after".into(), body: "{}".into() });
     assert_eq!(soon("the hint", hints.recv()).await.unwrap().topic, "after");
 }

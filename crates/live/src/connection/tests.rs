@@ -195,7 +195,7 @@ async fn of_a_frame_that_never_ends_no_more_is_kept_than_a_message_may_have() {
     };
     tokio::select! {
         event = connection.next() => closed_with(&event, CloseCode::TOO_BIG),
-        () = saying => panic!("nobody hangs up here"),
+        () = saying => panic!("unexpected disconnect"),
     }
 }
 
@@ -206,7 +206,7 @@ async fn mail_waits_for_a_slow_reader_until_it_is_too_much() {
     let mailbox = Arc::clone(connection.guard().mailbox());
     let frame = Frame::json(&"x".repeat(100_000));
     mailbox.post(Mail { room: None, seq: 1, frame: frame.clone() });
-    let Event::Mail(mail) = connection.next().await else { panic!("there is mail") };
+    let Event::Mail(mail) = connection.next().await else { panic!("expected a queued frame") };
     mail.into_iter().for_each(|mail| connection.send(mail.frame));
     for seq in 2..=MAIL_MAX as i64 + 1 {
         mailbox.post(Mail { room: None, seq, frame: frame.clone() });

@@ -159,7 +159,7 @@ impl World {
         let waiting = self.members.iter_mut().filter(|member| member.known.is_none()).nth(which);
         if let Some(member) = waiting {
             let (settled, _) = member.subscription.settle(view);
-            assert!(settled.last_seq <= self.committed, "nobody is told of what is not there");
+            assert!(settled.last_seq <= self.committed, "no update is sent for missing data");
             // The member reads these from the database.
             member.known = Some(settled.last_seq);
         }
@@ -213,6 +213,6 @@ proptest! {
             prop_assert_eq!(member.known, Some(world.committed));
         }
         world.members.clear();
-        prop_assert!(world.rooms.followed().is_empty(), "an empty room is no room");
+        prop_assert!(world.rooms.followed().is_empty(), "empty rooms are removed");
     }
 }

@@ -128,7 +128,7 @@ impl Reader<'_> {
     async fn look(&self, registry: &ConnectionRegistry) -> StoreResult<()> {
         let epoch = self.store.epoch().await?;
         if *epoch != *self.rooms.epoch() {
-            tracing::warn!("the database has another epoch; every chat window reads its chat anew");
+            tracing::warn!("database epoch changed; all chat widgets will reload their chats");
             self.rooms.set_epoch(&epoch);
             registry.close_all(CloseCode::RESTART);
         }
@@ -165,7 +165,7 @@ impl Reader<'_> {
         if let Err(error) = read
             && !was_failing
         {
-            tracing::warn!(error = %error, "followed chats cannot be read, trying again");
+            tracing::warn!(error = %error, "failed to load subscribed chats; retrying");
         }
     }
 }
