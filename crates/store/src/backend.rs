@@ -109,14 +109,16 @@ impl Store {
         let migrations = self.migrations().await?;
         if let Some(missing) = migrations.pending.first() {
             return Err(StoreError::Schema(format!(
-                "the database lacks the migration {missing}: run `deskbell migrate` with the same DATABASE_URL"
+                "the database is missing migration {missing}: run `deskbell migrate` with the same \
+                 DATABASE_URL"
             )));
         }
         // A later release may have extended the schema; only removals matter here. Such a migration has "contract"
         // in the version part of its name: `2027-01-31-000001-contract_drop_names`.
         match migrations.unknown.iter().find(|version| version.contains("contract")) {
             Some(newer) => Err(StoreError::Schema(format!(
-                "the database has the migration {newer}, which this release does not know: run a newer release"
+                "the database has migration {newer}, which this release doesn't recognize: upgrade to a \
+                 newer release"
             ))),
             None => Ok(()),
         }
@@ -127,7 +129,7 @@ impl From<GetError> for StoreError {
     fn from(error: GetError) -> Self {
         match error {
             GetError::Backend(PoolError::QueryError(error)) => error.into(),
-            GetError::Timeout(_) => Self::Unavailable("no connection within the time allowed".to_owned()),
+            GetError::Timeout(_) => Self::Unavailable("timed out waiting for a connection".to_owned()),
             other if other.to_string().contains("disk image is malformed") => {
                 Self::Schema(DAMAGED.to_owned())
             }

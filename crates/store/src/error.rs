@@ -1,13 +1,13 @@
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
-    #[error("DATABASE_URL must begin with postgres:// or sqlite://, not with {0:?}")]
+    #[error("DATABASE_URL must start with postgres:// or sqlite://, not {0:?}")]
     UnknownScheme(String),
     #[error("DATABASE_URL: {0}")]
     BadUrl(String),
-    #[error("the database cannot be reached: {0}")]
+    #[error("the database is unreachable: {0}")]
     Unavailable(String),
     /// The database is reachable but rejects writes.
-    #[error("the database takes nothing new: {0}")]
+    #[error("the database is rejecting writes: {0}")]
     Refuses(String),
     /// The schema does not match this release, or the database file is damaged.
     #[error("{0}")]
@@ -68,16 +68,17 @@ const TRANSACTION_POOLING: &str = ". This happens behind a pooler in transaction
 pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
     match error.to_string() {
         text if text.contains("permission denied") => {
-            ". Commands need the database's owner. A service needs its own user: apply deploy/postgres/roles.sql after each migration"
+            ". Run commands as the database owner. Run each service as its own user, and apply \
+             deploy/postgres/roles.sql after every migration"
         }
-        text if text.contains("has no equivalent in encoding") => ". The database needs the encoding UTF8",
+        text if text.contains("has no equivalent in encoding") => ". The database must use UTF8 encoding",
         text if text.contains("prepared statement \"") => TRANSACTION_POOLING,
         _ => "",
     }
 }
 
 pub(crate) const DAMAGED: &str =
-    "the SQLite file is damaged: stop Deskbell, and run `deskbell restore FILE` with the newest backup";
+    "the SQLite file is damaged: stop Deskbell and run `deskbell restore FILE` with the latest backup";
 
 /// Transient failures that have no error kind of their own: shutdown, startup, lost connection, locks, full disk.
 fn is_transient_message(message: &str) -> bool {

@@ -28,7 +28,7 @@ impl Store {
     pub async fn beat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
         let beat = self.write_beat(service, now);
         let beat = tokio::time::timeout(BEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
-            Err(StoreError::Unavailable(format!("nothing was written within {} s", BEAT_TIMEOUT.as_secs())))
+            Err(StoreError::Unavailable(format!("write timed out after {} s", BEAT_TIMEOUT.as_secs())))
         });
         if let (Backend::Pg(pool), Err(error)) = (&self.backend, &beat)
             && error.is_read_only()

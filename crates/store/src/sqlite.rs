@@ -155,7 +155,7 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
     let in_memory = in_memory(&path);
     if !in_memory {
         let shown = std::path::absolute(&path).unwrap_or_else(|_| (&path).into());
-        tracing::info!("the database is {}", shown.display());
+        tracing::info!("using database {}", shown.display());
         make_private(&shown);
     }
     let pool = |size| {
@@ -192,7 +192,7 @@ fn file_of(url: &str) -> StoreResult<String> {
     }
     if let Some(folder) = Path::new(path).parent().filter(|folder| !folder.as_os_str().is_empty()) {
         std::fs::create_dir_all(folder).map_err(|error| {
-            StoreError::BadUrl(format!("cannot make the folder {}: {error}", folder.display()))
+            StoreError::BadUrl(format!("failed to create directory {}: {error}", folder.display()))
         })?;
     }
     Ok(path.to_owned())
@@ -210,7 +210,8 @@ fn make_private(path: &Path) {
     let is_public = || std::fs::metadata(path).is_ok_and(|file| file.is_file() && file.mode() & 0o004 != 0);
     if created.is_err() && is_public() {
         tracing::warn!(
-            "every user of this machine may read the database. Unless a backup needs that: chmod o= {}*",
+            "database is readable by all users on this machine; unless backups require that, run: chmod o= \
+             {}*",
             path.display()
         );
     }

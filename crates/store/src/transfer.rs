@@ -64,12 +64,14 @@ impl Store {
         target.batch_execute(&format!("BEGIN; LOCK heartbeats; {NO_LIMITS}")).await?;
         if sql::<Bool>(IS_IN_USE).get_result(&mut target).await? {
             return Err(StoreError::Schema(
-                "Deskbell has already run on that PostgreSQL database, so it is not overwritten: name a new, empty one".to_owned(),
+                "Deskbell has already run on that PostgreSQL database and won't overwrite it: specify a \
+                 new, empty database"
+                    .to_owned(),
             ));
         }
         if sql::<Text>("SHOW server_encoding").get_result::<String>(&mut target).await? != "UTF8" {
             return Err(StoreError::Schema(
-                "that database needs the encoding UTF8: make it anew with that".to_owned(),
+                "the target database must use UTF8 encoding: recreate it with that encoding".to_owned(),
             ));
         }
         let mut source = SqliteConnection::establish(&file.to_string_lossy())
@@ -86,7 +88,7 @@ impl Store {
             let table = &tables[index];
             let inserted = sql_query(table.insert()).bind::<Text, _>(rows).execute(&mut target).await;
             inserted.map_err(|error| {
-                StoreError::Schema(format!("the table {} was refused: {error}", table.name))
+                StoreError::Schema(format!("failed to copy table {}: {error}", table.name))
             })?;
         }
         reading.await.map_err(|error| StoreError::Unavailable(error.to_string()))??;
@@ -151,9 +153,7 @@ async fn compare(
     for (name, in_sqlite) in counts {
         let in_postgres = sql::<BigInt>(&format!("SELECT count(*) FROM {name}")).get_result(target).await?;
         if in_postgres != in_sqlite {
-            return Err(StoreError::Schema(format!(
-                "{in_postgres} of the {in_sqlite} rows of {name} arrived"
-            )));
+            return Err(StoreError::Schema(format!("copied {in_postgres} of {in_sqlite} rows from {name}")));
         }
         copied.push(CopiedTable { name, in_sqlite, in_postgres });
     }

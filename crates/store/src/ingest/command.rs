@@ -104,7 +104,7 @@ pub enum Ingested {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IngestError {
     /// The client id was already used for another text or by another customer.
-    #[error("the client message id was used for something else")]
+    #[error("the client message ID was already used for a different message")]
     Conflict,
     /// No such conversation, or the token does not match.
     #[error("no such conversation for this token")]
@@ -112,7 +112,7 @@ pub enum IngestError {
     #[error("too many messages are waiting to be stored")]
     Overloaded,
     /// The database did not answer. The message may or may not be stored; retrying is safe.
-    #[error("the message could not be stored: {0}")]
+    #[error("failed to store the message: {0}")]
     Unavailable(String),
 }
 

@@ -153,21 +153,22 @@ impl Writing {
                     return;
                 }
                 if Instant::now() >= give_up {
-                    return refuse(
-                        held,
-                        &IngestError::Unavailable("somebody holds the conversation".to_owned()),
-                    );
+                    return refuse(held, &IngestError::Unavailable("the conversation is locked".to_owned()));
                 }
                 tokio::time::sleep(HELD_PAUSE).await;
                 Box::pin(self.write(held, give_up)).await;
             }
             Err(error) if count > 1 && (!error.is_transient() || error.is_lock_timeout()) => {
-                tracing::warn!(error = %error, messages = count, "a batch of messages is stored one by one");
+                tracing::warn!(
+                    error = %error,
+                    messages = count,
+                    "batch write failed; storing messages individually"
+                );
                 let alone = |job| Box::pin(self.clone().write(vec![job], give_up));
                 stream::iter(jobs).for_each_concurrent(ALONE_MAX, alone).await;
             }
             Err(error) => {
-                tracing::error!(error = %error, messages = count, "a batch of messages could not be stored");
+                tracing::error!(error = %error, messages = count, "failed to store message batch");
                 refuse(jobs, &error.into());
             }
         }

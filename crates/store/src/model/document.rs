@@ -49,7 +49,7 @@ fn say_once(name: &str, error: &serde_json::Error) {
         tracing::warn!(
             setting = name,
             error = %error,
-            "a setting of another release cannot be read and counts as not set; bring all services to the same release"
+            "ignoring an unreadable setting from another release; run the same release on all services"
         );
     });
 }

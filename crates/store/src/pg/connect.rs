@@ -32,14 +32,14 @@ const CHEAP_INDEXES: &str = "SET random_page_cost = 1.1";
 const SILENT_FOR: Duration = Duration::from_secs(20);
 
 /// Does not quote the URL: if the password is not escaped properly, any part of the URL may belong to it.
-const UNREADABLE: &str = "expected postgres://user:password@host:5432/database, with @ / ? # % in a password written as \
-                          %40 %2F %3F %23 %25";
+const UNREADABLE: &str = "expected postgres://user:password@host:5432/database (in the password, encode @ / \
+    ? # % as %40 %2F %3F %23 %25)";
 
 /// Connection tasks run on the runtime that opened the pool, not on the caller's. That way they outlive a web
 /// server worker, and tasks on that runtime reach them without a thread switch.
 pub(super) fn manager(url: &str) -> StoreResult<AsyncDieselConnectionManager<AsyncPgConnection>> {
     let (mut settings, roots) = read(url)?;
-    tracing::info!("the database is {}", place(&settings));
+    tracing::info!("using database {}", place(&settings));
     if settings.get_tcp_user_timeout().is_none() {
         settings.tcp_user_timeout(SILENT_FOR);
     }
@@ -153,8 +153,10 @@ fn tls(file: Option<&str>) -> StoreResult<MakeRustlsConnect> {
     roots.add_parsable_certificates(found.certs);
     if roots.is_empty() {
         let remedy = match file {
-            Some(file) => format!("sslrootcert: there is no certificate in {file}"),
-            None => "TLS needs authorities to trust: install ca-certificates, or name a PEM file with sslrootcert=".to_owned(),
+            Some(file) => format!("sslrootcert: no certificate found in {file}"),
+            None => "no trusted CA certificates found for TLS: install ca-certificates, or specify a \
+                     PEM file with sslrootcert="
+                .to_owned(),
         };
         return Err(StoreError::BadUrl(remedy));
     }

@@ -92,12 +92,12 @@ impl Deref for PooledConnection {
     type Target = Conn;
 
     fn deref(&self) -> &Conn {
-        self.0.as_deref().expect("it is there until it is given back")
+        self.0.as_deref().expect("the connection is present until it is returned")
     }
 }
 
 impl DerefMut for PooledConnection {
     fn deref_mut(&mut self) -> &mut Conn {
-        self.0.as_deref_mut().expect("it is there until it is given back")
+        self.0.as_deref_mut().expect("the connection is present until it is returned")
     }
 }

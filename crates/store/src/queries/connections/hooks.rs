@@ -65,10 +65,8 @@ pub(super) async fn save(conn: &mut Conn, hook: &Hook) -> QueryResult<()> {
     if hook.off_reason.is_some() {
         let waiting =
             outgoing::table.filter(outgoing::hook_id.eq(hook.id).and(outgoing::next_at.is_not_null()));
-        let given_up = (
-            outgoing::next_at.eq(None::<Timestamp>),
-            outgoing::last_error.eq("The connection was switched off."),
-        );
+        let given_up =
+            (outgoing::next_at.eq(None::<Timestamp>), outgoing::last_error.eq("The webhook was turned off."));
         diesel::update(waiting).set(given_up).execute(conn).await?;
     }
     Ok(())

@@ -135,7 +135,7 @@ async fn tell_owner(
         .iter()
         .min_by_key(|person| (person.is_lost(), person.role != RecipientRole::Owner, person.position));
     let Some(owner) = by_rank else { return Ok(()) };
-    let why = if reason == OffReason::Gone { "says that it is gone" } else { "has failed for 5 days" };
+    let why = if reason == OffReason::Gone { "returned 410 Gone" } else { "has failed for 5 days" };
     let planned = notices(&setup, NoticeKind::HookOff, owner.id, &format!("{host} {why}."), clock);
     events::insert_deliveries(conn, &planned).await
 }

@@ -25,7 +25,7 @@ pub(crate) async fn daily_secret(
     let secret =
         daily_secrets::table.filter(daily_secrets::ends_at.eq(ends_at)).select(daily_secrets::secret);
     let secret: Vec<u8> = secret.first(conn).await?;
-    DailySecret::from_bytes(&secret).ok_or_else(|| DeserializationError("a secret has 32 bytes".into()))
+    DailySecret::from_bytes(&secret).ok_or_else(|| DeserializationError("the secret must be 32 bytes".into()))
 }
 
 pub(crate) async fn forget_secrets(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {

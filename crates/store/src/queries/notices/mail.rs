@@ -53,7 +53,10 @@ async fn give_up(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
                 end.state = DeliveryState::Unknown;
             }
             mail.apply(&end, now);
-            tracing::warn!(delivery.id = %mail.id, "a mail is given up: no sms-notifier with MAIL_URL is running");
+            tracing::warn!(
+                delivery.id = %mail.id,
+                "giving up on email: no sms-notifier is running with MAIL_URL set"
+            );
         }
         write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await
     })
