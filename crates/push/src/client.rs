@@ -56,14 +56,14 @@ impl Client {
     pub async fn push(&self, key: &[u8], device: &Device, message: &Message<'_>, now: Timestamp) -> Answer {
         let Some(request) = self.request(key, device, message, now) else {
             return Answer::Refused(
-                "this device's push service is not allowed, or a key is damaged".to_owned(),
+                "this device's push service is not allowed, or a key is invalid".to_owned(),
             );
         };
         let service = service_name(&device.endpoint);
         match request.send().await {
             Ok(response) => meaning(response, service).await,
-            Err(error) if error.is_timeout() => Answer::Unavailable(format!("{service} did not answer")),
-            Err(_) => Answer::Unavailable(format!("{service} could not be reached")),
+            Err(error) if error.is_timeout() => Answer::Unavailable(format!("{service} didn't respond")),
+            Err(_) => Answer::Unavailable(format!("{service} was unreachable")),
         }
     }
 
@@ -104,10 +104,10 @@ async fn meaning(response: Response, service: &str) -> Answer {
         404 | 410 => Answer::Gone,
         // Microsoft throttles with 406.
         406 | 429 => Answer::Busy(seconds.map(Duration::from_secs)),
-        408 | 500.. => Answer::Unavailable(format!("{service} answered {status}")),
+        408 | 500.. => Answer::Unavailable(format!("{service} returned {status}")),
         _ => {
             let words = preview(&outbound::beginning(response).await, REFUSAL_MAX);
-            Answer::Refused(format!("{service} answered {status} {words}").trim_end().to_owned())
+            Answer::Refused(format!("{service} returned {status} {words}").trim_end().to_owned())
         }
     }
 }

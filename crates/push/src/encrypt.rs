@@ -44,7 +44,8 @@ fn record(content: &[u8], padded_to: usize, secret: &[u8], salt: [u8; 16], key_i
     let nonce: [u8; 12] = derive(&salt, secret, b"Content-Encoding: nonce\0");
     let mut plain = [content, &[LAST_RECORD]].concat();
     plain.resize(plain.len().max(padded_to), 0);
-    let sealed = Aes128Gcm::new(&key.into()).encrypt(&nonce.into(), &*plain).expect("an alert is short");
+    let sealed =
+        Aes128Gcm::new(&key.into()).encrypt(&nonce.into(), &*plain).expect("the push payload is small");
     let key_id_length = u8::try_from(key_id.len()).expect("a key has 65 bytes");
     [&salt[..], &RECORD_SIZE.to_be_bytes(), &[key_id_length], key_id, &sealed].concat()
 }

@@ -49,9 +49,9 @@ async fn a_device_reads_what_was_sent_and_each_answer_has_its_meaning() {
         got.iter().map(|push| push.content.clone()).collect::<Vec<_>>(),
         sent.map(|words| json!(words))
     );
-    assert_eq!((got[0].ttl, got[0].bytes), (90, got[2].bytes), "its length tells nothing");
+    assert_eq!((got[0].ttl, got[0].bytes), (90, got[2].bytes), "padding hides the payload length");
 
-    let refused = |words: &str| Answer::Refused(format!("The push service answered {words}"));
+    let refused = |words: &str| Answer::Refused(format!("The push service returned {words}"));
     assert_eq!(push(&patient, &generate_key().0, "").await, refused("403 subscribed with another key"));
     let local = client(&here, "mailto:sam@localhost", 30_000);
     assert_eq!(push(&local, &key, "").await, refused("403 no public contact"));
@@ -62,13 +62,13 @@ async fn a_device_reads_what_was_sent_and_each_answer_has_its_meaning() {
         (413, refused("413")),
         (307, refused("307")),
         (429, Answer::Busy(Some(Duration::from_secs(2)))),
-        (500, Answer::Unavailable("The push service answered 500".to_owned())),
+        (500, Answer::Unavailable("The push service returned 500".to_owned())),
     ] {
         sim.answer_pushes(phone, Some(status));
         assert_eq!(push(&patient, &key, "").await, meaning);
     }
     sim.answer_pushes(phone, None);
     let silent = push(&client(&here, "mailto:sam@example.com", 50), &key, "").await;
-    assert_eq!(silent, Answer::Unavailable("The push service did not answer".to_owned()));
+    assert_eq!(silent, Answer::Unavailable("The push service didn't respond".to_owned()));
     assert_eq!(sim.pushes(phone).len(), got.len());
 }

@@ -134,38 +134,38 @@ impl Application {
                 .lanes
                 .map(|lane| LaneOptions { in_flight: if lane.urgent_only { 1 } else { 2 }, ..lane });
             let ([lane, urgent_lane], settling) = dispatcher::open(&engine, lanes);
-            tasks.spawn("sending mails", lane.run(Arc::clone(&wake), stop()));
-            tasks.spawn("sending urgent mails", urgent_lane.run(Arc::clone(&wake), stop()));
-            tasks.spawn("writing down what became of mails", settling);
-            tasks.spawn("looking after mails", maintenance::run_beside_texts(engine, stop()));
+            tasks.spawn("email sender", lane.run(Arc::clone(&wake), stop()));
+            tasks.spawn("urgent email sender", urgent_lane.run(Arc::clone(&wake), stop()));
+            tasks.spawn("email result recorder", settling);
+            tasks.spawn("email maintenance", maintenance::run_beside_texts(engine, stop()));
         }
         let ([lane, urgent_lane], settling) = dispatcher::open(&self.push_engine, self.lanes);
         let planned = || Arc::clone(&self.engine.alerts_planned);
-        tasks.spawn("sending alerts", lane.run(planned(), stop()));
-        tasks.spawn("sending urgent alerts", urgent_lane.run(planned(), stop()));
-        tasks.spawn("writing down what became of alerts", settling);
-        tasks.spawn("looking after alerts", maintenance::run_beside_texts(self.push_engine, stop()));
+        tasks.spawn("push sender", lane.run(planned(), stop()));
+        tasks.spawn("urgent push sender", urgent_lane.run(planned(), stop()));
+        tasks.spawn("push result recorder", settling);
+        tasks.spawn("push maintenance", maintenance::run_beside_texts(self.push_engine, stop()));
         if let Some(engine) = self.call_engine {
             let ([lane, urgent_lane], settling) = dispatcher::open(&engine, self.lanes);
-            tasks.spawn("making test calls", lane.run(planned(), stop()));
-            tasks.spawn("making calls", urgent_lane.run(planned(), stop()));
-            tasks.spawn("writing down what became of calls", settling);
-            tasks.spawn("looking after calls", maintenance::run_for_calls(engine, stop()));
+            tasks.spawn("test call dialer", lane.run(planned(), stop()));
+            tasks.spawn("call dialer", urgent_lane.run(planned(), stop()));
+            tasks.spawn("call result recorder", settling);
+            tasks.spawn("call maintenance", maintenance::run_for_calls(engine, stop()));
         }
         let ([lane, urgent_lane], settling) = dispatcher::open(&self.engine, self.lanes);
         let taking_up = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
-        tasks.spawn("taking up events", taking_up);
-        tasks.spawn("taking up dead letters", consumer::run_dead(engine(), bus(), Arc::clone(&wake), stop()));
-        tasks.spawn("sending texts", lane.run(Arc::clone(&wake), stop()));
-        tasks.spawn("sending urgent texts", urgent_lane.run(wake, stop()));
-        tasks.spawn("writing down what became of texts", settling);
-        tasks.spawn("reading which SMS came in", self.reception.read_list(engine(), stop()));
+        tasks.spawn("event consumer", taking_up);
+        tasks.spawn("dead letter consumer", consumer::run_dead(engine(), bus(), Arc::clone(&wake), stop()));
+        tasks.spawn("SMS sender", lane.run(Arc::clone(&wake), stop()));
+        tasks.spawn("urgent SMS sender", urgent_lane.run(wake, stop()));
+        tasks.spawn("SMS result recorder", settling);
+        tasks.spawn("inbound SMS poller", self.reception.read_list(engine(), stop()));
         if let Some(mms) = self.mms {
-            tasks.spawn("fetching pictures", mms.run(stop()));
+            tasks.spawn("MMS fetcher", mms.run(stop()));
         }
         let store = self.engine.store().clone();
-        tasks.spawn("trying to write", beat(store, self.clock, "sms-notifier", stop()));
-        tasks.spawn("looking after texts", maintenance::run(engine(), self.oldest_due_alarm, stop()));
+        tasks.spawn("database write check", beat(store, self.clock, "sms-notifier", stop()));
+        tasks.spawn("SMS maintenance", maintenance::run(engine(), self.oldest_due_alarm, stop()));
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());
@@ -192,7 +192,7 @@ fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration
                 async move { store.ping().await.and_then(|()| store.check_writes()) }
             },
         ),
-        Dependency::new("broker", "Start RabbitMQ, or mend AMQP_URL.", move || {
+        Dependency::new("broker", "Check that RabbitMQ is running and AMQP_URL is correct.", move || {
             let health = bus.health();
             async move {
                 if health.is_ready() {
@@ -204,14 +204,16 @@ fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration
         }),
         Dependency::new(
             "notices",
-            "See the delivery log for why notices wait, and the log of this service.",
+            "Check the delivery log and this service's logs to see why notifications are delayed.",
             move || {
                 let (store, clock) = (notices.clone(), Arc::clone(&clock));
                 async move {
                     let now = clock.now();
                     let health = store.notice_health(now).await.map_err(|error| error.to_string())?;
                     match health.oldest_due_at.map(|due_at| now.since(due_at)).filter(|age| *age > alarm) {
-                        Some(age) => Err(format!("the oldest due notice has waited for {} s", age.as_secs())),
+                        Some(age) => {
+                            Err(format!("the oldest queued notification is {} s overdue", age.as_secs()))
+                        }
                         None => Ok(()),
                     }
                 }

@@ -40,7 +40,7 @@ pub(crate) async fn run(
                 Ok(taken) => break taken,
                 Err(error) => error,
             };
-            tracing::error!(error = %error, events = batch.len(), "events could not be recorded, trying again");
+            tracing::error!(error = %error, events = batch.len(), "failed to record events; retrying");
             // Retry without claiming, so a failing claim neither blocks recording nor holds slots.
             slots = lane.no_slots();
             if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
@@ -84,7 +84,7 @@ pub(crate) async fn run_dead(engine: Engine, bus: Bus, wake: Arc<Notify>, shutdo
     let mut dead = bus.dead_letters();
     while let Some(Some(delivery)) = shutdown.run_until_cancelled(dead.next()).await {
         while let Err(error) = consume_dead(&engine, &delivery).await {
-            tracing::error!(error = %error, "a dead letter could not be taken up, trying again");
+            tracing::error!(error = %error, "failed to consume dead letter; retrying");
             if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
                 return;
             }
@@ -100,11 +100,11 @@ pub async fn consume_dead(engine: &Engine, delivery: &ReceivedEvent) -> Result<(
     if delivery.delivery_count < TRIES_MAX {
         match engine.take_up(&[event], 0).await {
             Err(error) if !error.is_transient() => {
-                tracing::warn!(error = %error, "an event cannot be recorded");
+                tracing::warn!(error = %error, "failed to record event");
             }
             recorded => return recorded.map(drop),
         }
     }
     let reason = delivery.death_reason.as_deref().unwrap_or("rejected");
-    engine.dead_letter(&event, &format!("the broker gave up delivering it ({reason})")).await
+    engine.dead_letter(&event, &format!("the broker stopped trying to deliver this event ({reason})")).await
 }

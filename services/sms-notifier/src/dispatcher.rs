@@ -102,7 +102,7 @@ impl Lane {
                 drop(slots);
                 let _stopped = self.ended.send(end).await;
             }
-            Err(crash) => tracing::error!(error = %crash, "a request was given up at a fault point"),
+            Err(crash) => tracing::error!(error = %crash, "request aborted at a fault point"),
         }
     }
 
@@ -148,7 +148,7 @@ impl Lane {
 }
 
 fn pause_for(error: &dyn std::fmt::Display) -> Duration {
-    tracing::error!(error = %error, "due notices could not be claimed, trying again");
+    tracing::error!(error = %error, "failed to claim due notifications; retrying");
     PAUSE
 }
 
@@ -158,7 +158,11 @@ async fn settle(engine: Engine, mut queue: mpsc::Receiver<Ended>) {
     let mut batch = Vec::with_capacity(SETTLE_BATCH_MAX);
     while queue.recv_many(&mut batch, SETTLE_BATCH_MAX).await > 0 {
         while let Err(error) = engine.settle(&batch).await {
-            tracing::error!(error = %error, requests = batch.len(), "ended requests could not be written down, trying again");
+            tracing::error!(
+                error = %error,
+                requests = batch.len(),
+                "failed to record request results; retrying"
+            );
             tokio::time::sleep(PAUSE).await;
         }
         batch.clear();

@@ -212,6 +212,6 @@ impl Engine {
     }
 
     fn with_rng<T>(&self, draw: impl FnOnce(&mut StdRng) -> T) -> T {
-        draw(&mut self.rng.lock().expect("nothing panics while drawing a number"))
+        draw(&mut self.rng.lock().expect("RNG lock is not poisoned"))
     }
 }

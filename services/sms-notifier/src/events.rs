@@ -90,7 +90,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
         Event::CustomerReply(chat) => of_chat(NoticeType::CustomerReply, chat)?,
         Event::UnassignedChat(chat) => of_chat(NoticeType::UnassignedChat, chat)?,
         Event::TestNotification(test) => {
-            let facts = says("It works. Customers' chats will reach you like this.".to_owned());
+            let facts = says("It works! You'll be notified of new chats like this.".to_owned());
             to(NoticeKind::Test, optional_id(&test.recipient_id, "recipient_id")?, None, facts)
         }
         Event::LinkRequested(request) => {

@@ -38,7 +38,7 @@ impl FaultPoint {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error("no such fault point; there are received, planned, attempt_committed, mid_post, response_read")]
+#[error("unknown fault point; expected received, planned, attempt_committed, mid_post, or response_read")]
 pub struct UnknownFaultPoint;
 
 impl FromStr for FaultPoint {

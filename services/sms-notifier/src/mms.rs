@@ -26,7 +26,7 @@ pub(crate) struct MmsFetcher {
 impl MmsFetcher {
     /// Safe to run in several processes at once.
     pub(crate) async fn run(self, stop: CancellationToken) {
-        stop.run_until_cancelled(poll("pictures of MMS", &stop, || self.fetch_due())).await;
+        stop.run_until_cancelled(poll("MMS attachments", &stop, || self.fetch_due())).await;
     }
 
     async fn fetch_due(&self) -> StoreResult<()> {
@@ -36,7 +36,7 @@ impl MmsFetcher {
             let Some(came_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
             let again_at = self.fetch(&sid, &files).await.err().and_then(|error| {
                 let (age, error) = (now().since(came_at), format!("{error:#}"));
-                tracing::warn!(error, sms.sid = sid, "the pictures of an MMS are still with Twilio");
+                tracing::warn!(error, sms.sid = sid, "failed to move MMS attachments from Twilio");
                 (age < TRIED_FOR).then(|| now().plus(age.clamp(PAUSE_MIN, PAUSE_MAX)))
             });
             match again_at {
@@ -50,7 +50,7 @@ impl MmsFetcher {
     async fn fetch(&self, sid: &str, files: &[MmsFile]) -> anyhow::Result<()> {
         let mut media = self.twilio.list_media(sid).await?;
         let is_fetched = files.iter().all(|file| file.is_fetched);
-        anyhow::ensure!(is_fetched || media.len() >= files.len(), "Twilio does not list them yet");
+        anyhow::ensure!(is_fetched || media.len() >= files.len(), "Twilio hasn't listed the attachments yet");
         let (mut stored, mut is_whole) = (Vec::new(), true);
         for file in files {
             let Some(at) =
@@ -69,7 +69,7 @@ impl MmsFetcher {
                         tracing::warn!(
                             sms.sid = sid,
                             ?refusal,
-                            "a picture of an MMS cannot be read, and stays with Twilio"
+                            "failed to read MMS attachment; leaving it at Twilio"
                         );
                         is_whole = false;
                     }

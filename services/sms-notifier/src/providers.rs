@@ -160,7 +160,10 @@ pub fn open(
             Ok((Arc::new(twilio), Some(token)))
         }
         SmsProviderSettings::DryRun { reason } => {
-            tracing::warn!(reason = %reason, "no SMS will be sent: each is shown here and in the delivery log instead");
+            tracing::warn!(
+                reason = %reason,
+                "no SMS will be sent; texts are only logged here and in the delivery log"
+            );
             // With a shared broker, another notifier may have the account that this one lacks.
             let leaves_to = reason == DryRunReason::NoAccount && !settings.bus.is_memory();
             Ok((Arc::new(DryRun { leaves_to: leaves_to.then_some(TWILIO) }), None))

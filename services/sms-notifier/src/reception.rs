@@ -78,7 +78,7 @@ impl Reception {
                 Some(Ok(true)) => INTERVAL,
                 Some(Ok(false)) => AFTER_FAILURE,
                 Some(Err(error)) => {
-                    tracing::warn!(error = %error, "SMS that did not reach this service wait, trying again");
+                    tracing::warn!(error = %error, "failed to recover missed inbound texts; retrying");
                     AFTER_FAILURE
                 }
                 None => return,

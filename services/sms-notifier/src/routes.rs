@@ -32,7 +32,7 @@ pub(crate) struct AppState {
 #[derive(OpenApi)]
 #[openapi(info(
     title = "Deskbell sms-notifier",
-    description = "What Twilio calls: receipts, inbound messages, and what happens in calls."
+    description = "Twilio webhooks for delivery receipts, inbound messages, and call events."
 ))]
 struct Document;
 
@@ -44,7 +44,7 @@ pub(crate) fn document() -> utoipa::openapi::OpenApi {
 
 /// Twilio retries only on connection failure. Callbacks lost here are recovered by polling or from its list.
 fn storage_unavailable(error: impl Into<Box<dyn Error + Send + Sync>>) -> Problem {
-    Problem::unavailable("the database does not answer", error).with_retry_after(RETRY_AFTER)
+    Problem::unavailable("the database is unavailable", error).with_retry_after(RETRY_AFTER)
 }
 
 pub(crate) fn configure(routes: &mut ServiceConfig, state: Data<AppState>, probes: &Probes) {

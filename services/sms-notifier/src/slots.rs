@@ -40,7 +40,7 @@ impl Slots {
 
     /// An empty permit.
     pub(crate) fn none(&self) -> OwnedSemaphorePermit {
-        Arc::clone(&self.claims).try_acquire_many_owned(0).expect("none is always free")
+        Arc::clone(&self.claims).try_acquire_many_owned(0).expect("zero permits are always available")
     }
 
     pub(crate) async fn request(&self) -> OwnedSemaphorePermit {

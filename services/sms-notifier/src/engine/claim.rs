@@ -166,13 +166,14 @@ pub(super) fn log(claim: &Claim) {
     if claim.given_up > 0 {
         tracing::error!(
             notices = claim.given_up,
-            "notices were not sent: they are too old, or too long for the daily limit; see the delivery log"
+            "notifications not sent: expired or too long for the daily limit; see the delivery log"
         );
     }
     if claim.held_back > 0 {
         tracing::info!(
             notices = claim.held_back,
-            "notices wait: for others to the same phone, the end of quiet hours, or tomorrow's limit; see the delivery log"
+            "notifications delayed by other texts to the same phone, quiet hours, or the daily limit; see \
+             the delivery log"
         );
     }
 }

@@ -17,7 +17,8 @@ impl Engine {
             SenderKind::Simulated if self.options.is_chat_public => None,
             _ if self.options.customer_links_lead_nowhere() => {
                 tracing::warn!(
-                    "customers get no texts or mails, as their links would lead nowhere: set PUBLIC_CHAT_URL"
+                    "not sending texts or emails to customers because their links wouldn't work; set \
+                     PUBLIC_CHAT_URL"
                 );
                 None
             }

@@ -18,7 +18,7 @@ impl Engine {
         if !lost.is_empty() {
             tracing::warn!(
                 attempts = lost.len(),
-                "requests were interrupted and are looked up at the provider"
+                "requests were interrupted; checking their status with the provider"
             );
         }
         Ok(lost.len())

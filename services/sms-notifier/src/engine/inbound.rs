@@ -53,11 +53,13 @@ impl Engine {
                 Ok(TakenIn::Heeded | TakenIn::Kept) => found += 1,
                 Err(error) if error.is_transient() => return Err(error),
                 // One bad SMS must not block the others.
-                Err(error) => tracing::error!(error = %error, sms.sid = sms.sid, "an SMS cannot be taken in"),
+                Err(error) => {
+                    tracing::error!(error = %error, sms.sid = sms.sid, "failed to process inbound SMS");
+                }
             }
         }
         if found > 0 {
-            tracing::warn!(found, "SMS had not reached this service and were found in the provider's list");
+            tracing::warn!(found, "recovered missed inbound texts from the provider's message list");
         }
         Ok(true)
     }

@@ -43,7 +43,8 @@ impl Engine {
             self.store.announce_mail(self.options.has_mail.then_some(audience), self.clock().now()).await?;
         if !self.is_mail_on.swap(is_on, Ordering::Relaxed) && is_on {
             tracing::warn!(
-                "MAIL_URL is not set here: mails are left to the sms-notifier that had it a moment ago"
+                "MAIL_URL is not set on this instance; leaving emails to the sms-notifier that recently had \
+                 it set"
             );
         }
         Ok(())

@@ -96,8 +96,8 @@ impl Provider for Devices {
 
     async fn send(&self, alert: &Outgoing<'_>) -> Sent {
         let answers = self.ring_all(alert).await.unwrap_or_else(|error| {
-            tracing::warn!(error = %error, "the devices to alert could not be read");
-            vec![Answer::Unavailable("the database did not answer".to_owned())]
+            tracing::warn!(error = %error, "failed to load push devices");
+            vec![Answer::Unavailable("the database didn't respond".to_owned())]
         });
         let (outcome, status) = best(alert.delivery, answers);
         Sent { outcome, status, code: None }
@@ -133,17 +133,27 @@ impl Devices {
         let fate = match &answer {
             Answer::Accepted if device.failing_since.is_some() => DeviceFate::Reached,
             Answer::Gone => {
-                tracing::info!(device.id = %device.id, "a device is removed: its push service knows it no more");
+                tracing::info!(
+                    device.id = %device.id,
+                    "removing device: its push subscription no longer exists"
+                );
                 DeviceFate::Gone
             }
             Answer::Refused(refusal) => {
-                tracing::warn!(device.id = %device.id, refusal, "an alert was refused: see Health");
+                tracing::warn!(
+                    device.id = %device.id,
+                    refusal,
+                    "push notification rejected; see Settings > Health"
+                );
                 DeviceFate::Refused
             }
             _ => return answer,
         };
         if let Err(error) = self.store.note_device(device.id, fate, self.clock.now()).await {
-            tracing::warn!(error = %error, "a device's state is not written down; the next alert does that");
+            tracing::warn!(
+                error = %error,
+                "failed to save device state; the next push notification will update it"
+            );
         }
         answer
     }

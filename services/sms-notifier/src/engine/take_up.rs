@@ -71,7 +71,7 @@ impl Engine {
         tracing::warn!(
             event.name = message.name,
             reason = unreadable.reason,
-            "a message could not be handled: see the dead letters"
+            "failed to process event; see Settings > Health > Failed events"
         );
         metrics::counter!("dead_letters_total").increment(1);
         let letter = DeadLetter {
@@ -141,7 +141,8 @@ impl Engine {
                 static TOLD: Once = Once::new();
                 TOLD.call_once(|| {
                     tracing::warn!(
-                        "notices are left to the notifiers that have an account: give this one the same settings"
+                        "leaving notifications to notifiers that have a provider account; give this instance \
+                         the same settings"
                     );
                 });
                 Ok(others)
@@ -186,7 +187,7 @@ impl Engine {
         deliveries.extend(by_all_ways(recipients, self.plans_mails(), &texts));
         if deliveries.iter().any(|delivery| delivery.recipient.is_none()) {
             tracing::warn!(
-                "nobody is texted about this chat: add a phone number in the panel, under Mobile Notifications"
+                "no one to text about this chat; add a phone number under Mobile Notifications > Recipients"
             );
         }
         deliveries

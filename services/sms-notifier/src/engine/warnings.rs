@@ -20,7 +20,7 @@ impl Engine {
             tracing::warn!(
                 recipient.id = %lost.id,
                 reason = lost.disabled_reason.map(DisabledReason::as_str),
-                "texts do not reach a recipient any more: see the delivery log"
+                "recipient is no longer reachable by text; see the delivery log"
             );
             self.plan_unreachable(provider, lost, settings, people)
         };
@@ -36,9 +36,9 @@ impl Engine {
     ) -> Vec<NewDelivery> {
         // The link is appended to this text.
         let preview = match lost.disabled_reason {
-            Some(DisabledReason::OptedOut) => "STOP was answered. START undoes it.",
-            Some(DisabledReason::BadNumber) => "is the number right? To change it:",
-            None => "they fail. Why:",
+            Some(DisabledReason::OptedOut) => "opted out. They can text START to resume.",
+            Some(DisabledReason::BadNumber) => "bad number. Update it:",
+            None => "delivery failed. See:",
         };
         let mut told = texted(recipients);
         told.retain(|person| person.id != lost.id);
@@ -63,7 +63,7 @@ impl Engine {
         let preview = match warning {
             CapWarning::Near => "80% used. To raise it:",
             CapWarning::CustomersNear => "80% used for texts to customers. To raise it:",
-            CapWarning::Reached => "reached. Chats wait for tomorrow. To raise it:",
+            CapWarning::Reached => "reached. Texts resume tomorrow. To raise it:",
         };
         let mut told = texted(recipients);
         let is_reached = |person: &Recipient| person.role == RecipientRole::Owner && !person.is_lost();

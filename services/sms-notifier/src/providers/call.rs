@@ -71,7 +71,7 @@ impl Provider for Calls {
             Err(error) => error,
         };
         let code = error.code();
-        tracing::warn!(error = %error, code, "a call was not accepted");
+        tracing::warn!(error = %error, code, "call not accepted by provider");
         let outcome = match error {
             SendError::NotSent { .. } => SendOutcome::NotSent,
             SendError::Ambiguous { .. } => SendOutcome::Ambiguous,

@@ -42,7 +42,7 @@ impl Provider for Smtp {
                 code: None,
             };
         };
-        tracing::warn!(error = %error, "a mail was not accepted: `deskbell doctor` tries the mail server");
+        tracing::warn!(error = %error, "email not accepted; run `deskbell doctor` to test the mail server");
         let rejected = |rejection| SendOutcome::Rejected { code: None, rejection };
         let outcome = match error.failure {
             Failure::Unreachable => SendOutcome::NotSent,

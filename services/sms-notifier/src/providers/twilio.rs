@@ -131,7 +131,8 @@ impl Provider for Twilio {
         let mut result = self.client.create_message(&message).await;
         if matches!(&result, Err(error) if error.code() == Some(BAD_CALLBACK)) {
             tracing::error!(
-                "Twilio refuses the callback address: mend PUBLIC_NOTIFIER_URL, SMS go out without receipts"
+                "Twilio rejected the callback URL; sending texts without delivery receipts until \
+                 PUBLIC_NOTIFIER_URL is fixed"
             );
             message.status_callback = None;
             result = self.client.create_message(&message).await;
@@ -147,7 +148,10 @@ impl Provider for Twilio {
         match self.client.fetch_message(sid).await {
             Ok(message) => Some(found(&message, self.clock.now())),
             Err(error) => {
-                tracing::warn!(error = %error, "Twilio did not say how a message stands, asking again later");
+                tracing::warn!(
+                    error = %error,
+                    "failed to fetch message status from Twilio; will check again later"
+                );
                 None
             }
         }
@@ -159,7 +163,7 @@ impl Provider for Twilio {
         match self.client.list_messages(&filter, PAGES_MAX).await {
             Ok(messages) => attempts.iter().map(|query| pick(&messages, query, self.clock.now())).collect(),
             Err(error) => {
-                tracing::warn!(error = %error, "Twilio's list of messages did not answer, asking again later");
+                tracing::warn!(error = %error, "failed to list messages from Twilio; will check again later");
                 vec![LookupResult::nothing(Lookup::NoAnswer); attempts.len()]
             }
         }
@@ -181,7 +185,7 @@ fn sent(result: Result<Message, SendError>, now: Timestamp) -> Sent {
         Err(error) => error,
     };
     let code = error.code();
-    tracing::warn!(error = %error, code, "an SMS was not accepted");
+    tracing::warn!(error = %error, code, "SMS not accepted by provider");
     let outcome = match error {
         SendError::NotSent { .. } => SendOutcome::NotSent,
         SendError::Ambiguous { .. } => SendOutcome::Ambiguous,

@@ -9,17 +9,18 @@ use uuid::Uuid;
 use super::{AppState, signed, storage_unavailable};
 use crate::providers::script;
 
-/// Takes in a key that is pressed in a call: 1 takes the chat, any other says it all again.
+/// Handles a keypress during a call: 1 claims the chat, and any other key repeats the message.
 #[utoipa::path(
     post,
     path = "/twilio/call/{attempt_id}",
     operation_id = "call_key",
-    params(("attempt_id" = Uuid, Path, description = "The attempt, as the call's addresses name it")),
+    params(("attempt_id" = Uuid, Path, description = "The attempt ID from the callback URL")),
     responses(
-        (status = 200, description = "What to say next, as TwiML", content_type = "text/xml", body = String),
-        (status = 400, description = "Signed, but not about a call"),
-        (status = 403, description = "Not signed by Twilio for this address"),
-        (status = 503, description = "The database did not answer")
+        (status = 200, description = "TwiML for the next step of the call",
+            content_type = "text/xml", body = String),
+        (status = 400, description = "Valid signature, but not a call callback"),
+        (status = 403, description = "Missing or invalid Twilio signature for this URL"),
+        (status = 503, description = "Database unavailable")
     )
 )]
 pub(crate) async fn handle(
@@ -33,7 +34,7 @@ pub(crate) async fn handle(
         .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
     let attempt_id = AttemptId::from_uuid(*path);
     let twiml = match state.engine.store().call(attempt_id).await.map_err(storage_unavailable)? {
-        None => say("This chat is not there any more."),
+        None => say("This chat is no longer available."),
         Some((call, _)) if callback.digits.as_deref() == Some("1") => {
             state
                 .engine
@@ -41,9 +42,9 @@ pub(crate) async fn handle(
                 .await
                 .map_err(storage_unavailable)?;
             say(if call.conversation_id.is_some() {
-                "Thank you. The chat comes as a text."
+                "Thanks. We'll text you a link to the chat."
             } else {
-                "Thank you. Calls work."
+                "Thanks. Your test call worked."
             })
         }
         Some((call, body)) => {

@@ -9,17 +9,17 @@ use super::{AppState, signed, storage_unavailable};
 use crate::engine::Report;
 use crate::providers::report_of_call;
 
-/// Takes in how a call has ended.
+/// Records a call's final status.
 #[utoipa::path(
     post,
     path = "/twilio/call/{attempt_id}/status",
     operation_id = "call_status",
-    params(("attempt_id" = Uuid, Path, description = "The attempt, as the call's addresses name it")),
+    params(("attempt_id" = Uuid, Path, description = "The attempt ID from the callback URL")),
     responses(
-        (status = 204, description = "Taken in, or of an attempt that is not known"),
-        (status = 400, description = "Signed, but not about a call"),
-        (status = 403, description = "Not signed by Twilio for this address"),
-        (status = 503, description = "The database did not answer")
+        (status = 204, description = "Recorded, or ignored if the attempt is unknown"),
+        (status = 400, description = "Valid signature, but not a call callback"),
+        (status = 403, description = "Missing or invalid Twilio signature for this URL"),
+        (status = 503, description = "Database unavailable")
     )
 )]
 pub(crate) async fn handle(

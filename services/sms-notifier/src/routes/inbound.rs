@@ -12,17 +12,18 @@ use super::{AppState, signed};
 use crate::engine::StepError;
 use crate::providers::{ReceivedSms, received_by_webhook};
 
-/// Takes an inbound message in.
+/// Receives an inbound message.
 #[utoipa::path(
     post,
     path = "/twilio/inbound",
     operation_id = "inbound",
     responses(
-        (status = 200, description = "Taken in; the answer is TwiML, empty unless a short code was sent STOP, START or HELP",
+        (status = 200, description = "Received. Returns TwiML, which is empty unless STOP, START, or HELP \
+            was sent to a short code",
             content_type = "text/xml"),
-        (status = 400, description = "Signed, but not an inbound message"),
-        (status = 403, description = "Not signed by Twilio for this address"),
-        (status = 503, description = "The database did not answer for as long as Twilio waits")
+        (status = 400, description = "Valid signature, but not an inbound message"),
+        (status = 403, description = "Missing or invalid Twilio signature for this URL"),
+        (status = 503, description = "The database didn't respond within Twilio's timeout")
     )
 )]
 pub(crate) async fn handle(

@@ -19,8 +19,8 @@ pub(super) fn verified(
     let refused = || {
         metrics::counter!("twilio_callbacks_refused_total").increment(1);
         Problem::forbidden(
-            "The request is not signed by Twilio for this address. If it comes from Twilio, PUBLIC_NOTIFIER_URL or \
-             TWILIO_AUTH_TOKEN is not right.",
+            "The Twilio signature is missing or invalid for this URL. If Twilio sent this request, check \
+             PUBLIC_NOTIFIER_URL and TWILIO_AUTH_TOKEN.",
         )
     };
     let token = state.auth_token.as_ref().ok_or_else(refused)?;

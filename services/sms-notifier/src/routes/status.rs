@@ -11,17 +11,17 @@ use super::{AppState, signed};
 use crate::engine::Report;
 use crate::providers::report_of;
 
-/// Takes a status callback in. Repeated, late and reordered ones end in the same state.
+/// Records a message status. Duplicate, late, and out-of-order callbacks produce the same final state.
 #[utoipa::path(
     post,
     path = "/twilio/status/{attempt_id}",
     operation_id = "status",
-    params(("attempt_id" = Uuid, Path, description = "The attempt, as its callback URL names it")),
+    params(("attempt_id" = Uuid, Path, description = "The attempt ID from the callback URL")),
     responses(
-        (status = 204, description = "Taken in, or of an attempt that is not known"),
-        (status = 400, description = "Signed, but not a status callback"),
-        (status = 403, description = "Not signed by Twilio for this address"),
-        (status = 503, description = "The database did not answer")
+        (status = 204, description = "Recorded, or ignored if the attempt is unknown"),
+        (status = 400, description = "Valid signature, but not a status callback"),
+        (status = 403, description = "Missing or invalid Twilio signature for this URL"),
+        (status = 503, description = "Database unavailable")
     )
 )]
 pub(crate) async fn handle(

@@ -55,7 +55,10 @@ impl Twilio {
         match self.client.list_messages(&filter, PAGES_MAX).await {
             Ok(messages) => Some(received(&self.sender, &self.chat_numbers, messages, since)),
             Err(error) => {
-                tracing::warn!(error = %error, "Twilio did not say which SMS came in, asking again later");
+                tracing::warn!(
+                    error = %error,
+                    "failed to list inbound texts from Twilio; will check again later"
+                );
                 None
             }
         }

@@ -11,11 +11,11 @@ pub(super) fn is_ours(message: &InboundMessage) -> bool {
 
 pub(super) fn words(wish: SmsWish, taken_in: TakenIn) -> Option<&'static str> {
     match wish {
-        SmsWish::Stop => Some("You get no more texts from us. START brings them back."),
+        SmsWish::Stop => Some("You won't get any more texts. Reply START to resume."),
         SmsWish::Yes if taken_in != TakenIn::Heeded => None,
-        SmsWish::Start | SmsWish::Yes => Some("You get our texts again. STOP ends them."),
+        SmsWish::Start | SmsWish::Yes => Some("Texts resumed. Reply STOP to opt out."),
         SmsWish::Help => {
-            Some("We text about chats with our customers. STOP ends that, START brings it back.")
+            Some("We send texts about customer chats. Reply STOP to opt out or START to resume.")
         }
     }
 }
@@ -56,7 +56,10 @@ mod tests {
     fn the_company_is_named_whatever_its_name_has_in_it() {
         let stopped = words(SmsWish::Stop, TakenIn::Heeded).unwrap();
         let answer = twiml(Some(&text("Tom & <Jerry>", stopped)));
-        assert!(answer.contains("<Message>Tom &amp; &lt;Jerry&gt;: You get no more texts"), "{answer}");
+        assert!(
+            answer.contains("<Message>Tom &amp; &lt;Jerry&gt;: You won't get any more texts"),
+            "{answer}"
+        );
         assert_eq!(text("", stopped), stopped);
         assert!(twiml(None).ends_with("<Response></Response>"));
     }
