@@ -46,7 +46,7 @@ export class Visitor {
     await this.page.locator("#name").fill(name);
     await this.page.locator("#phone").fill("(415) 555-2671");
     await this.page.locator("#body").fill(body);
-    if (urgent) await this.page.getByLabel("It is urgent").check();
+    if (urgent) await this.page.getByLabel("This is urgent").check();
     await this.page.locator("button.primary").click();
     await expect(this.composer).toBeVisible();
   }
@@ -58,7 +58,7 @@ export class Visitor {
     await expect(this.composer).toBeVisible();
   }
 
-  /** Answers "How do we reach you if you leave?". */
+  /** Answers "How can we reach you?". */
   async leaveNumber(phone = "(415) 555-2671", name = "Maria"): Promise<void> {
     await this.question.locator("#name").fill(name);
     await this.question.locator("#phone").fill(phone);

@@ -80,12 +80,12 @@ test("every message is announced once, whatever happens around it", async ({ pag
   await page.goto(`${server.url}/demo`);
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
-  await expect(visitor.promise).toContainText("Our answer");
+  await expect(visitor.promise).toContainText("We'll reply here.");
   await visitor.say("Mine");
   await expect(page.locator(".meta").last()).toContainText("Sent");
   await expectToHear([
-    "We have your message, Maria.",
-    "Our answer will be here. We may also call or write: (415) 555-2671 .",
+    "Thanks, Maria. We got your message.",
+    "We'll reply here. We may also contact you at (415) 555-2671 .",
     "You : Mine",
   ]);
 
@@ -137,8 +137,8 @@ test("what the server says before the window is drawn is read out, too", async (
   await page.locator("button.primary").click();
   await (await answer).finished();
   await page.evaluate(() => "what it began by this answer is over");
-  await visitor.waitFor(page.getByText("We have your message"));
-  expect((await said()).filter((text) => text.startsWith("We have your message"))).toHaveLength(1);
+  await visitor.waitFor(page.getByText("We got your message"));
+  expect((await said()).filter((text) => text.includes("We got your message"))).toHaveLength(1);
 });
 
 interface Look {

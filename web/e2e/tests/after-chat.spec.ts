@@ -1,4 +1,4 @@
-/** "Did we help you?" and "Send me this chat". */
+/** "Was this chat helpful?" and "Email transcript". */
 import { expectAccessible } from "../accessible.ts";
 import { expect, test } from "../fixtures.ts";
 import { withChat } from "../website.ts";
@@ -9,15 +9,15 @@ test("a customer comes back to a closed chat, slips, corrects it, adds words and
   tag: "@quick",
 }, async ({ page, server, visitor }) => {
   Object.assign(server.after, { asks: true, reviewUrl: REVIEWS });
-  const question = page.getByRole("group", { name: "Did we help you?" });
+  const question = page.getByRole("group", { name: "Was this chat helpful?" });
   const yes = question.getByRole("button", { name: "Yes" });
-  const reviews = question.getByRole("link", { name: "Tell others about us" });
+  const reviews = question.getByRole("link", { name: "Leave a review" });
   const comment = question.getByLabel("Anything to add?");
   await page.goto(`${server.url}/demo`);
   await visitor.begin();
   await expect.poll(() => server.chat.connections).toBe(1);
   await page.goto("about:blank");
-  server.chat.agentSays("It is mended.");
+  server.chat.agentSays("It's fixed.");
   server.chat.setStatus({ closed: true });
   await page.goto(`${server.url}/demo`);
 
@@ -33,7 +33,7 @@ test("a customer comes back to a closed chat, slips, corrects it, adds words and
   await page.route("**/rating", (route) => route.abort());
   await comment.fill("Quick and tidy");
   await question.getByRole("button", { name: "Send" }).click();
-  await expect(question).toContainText("Not sent. Please check your connection and try again.");
+  await expect(question).toContainText("Couldn't send. Check your connection and try again.");
   await expectAccessible(page);
   await page.keyboard.press("Escape");
   await visitor.open();
@@ -41,7 +41,7 @@ test("a customer comes back to a closed chat, slips, corrects it, adds words and
   await expect(comment).toHaveValue("Quick and tidy");
   await page.unroute("**/rating");
   await question.getByRole("button", { name: "Send" }).press("Enter");
-  await expect(question).toContainText("Thank you. We have your comment.");
+  await expect(question).toContainText("Thanks for your feedback.");
   await expect(yes).toBeFocused();
   expect(server.after.ratings.at(-1)).toEqual({ rating: "good", words: "Quick and tidy" });
 
@@ -51,7 +51,7 @@ test("a customer comes back to a closed chat, slips, corrects it, adds words and
 
 test("a customer has the chat mailed once a person has answered", async ({ page, server, visitor }) => {
   server.after.mails = true;
-  const offer = page.getByRole("button", { name: "Send me this chat" });
+  const offer = page.getByRole("button", { name: "Email transcript" });
   const address = page.getByLabel("Email address");
   await page.goto(`${server.url}/demo`);
   await page.evaluate("deskbell.identify({ name: 'Ada', email: 'ada@example.com' })");
@@ -62,21 +62,21 @@ test("a customer has the chat mailed once a person has answered", async ({ page,
   await expect(visitor.log).toContainText("We open at eight.");
   expect(server.requests.join()).not.toContain("/widget/after-");
 
-  server.chat.agentSays("We come at nine.");
+  server.chat.agentSays("We'll be there at nine.");
   await offer.click();
   await expect(address).toBeFocused();
   await expect(address).toHaveValue("ada@example.com");
   await address.fill("ada@work");
   await address.press("Enter");
-  await expect(address).toHaveAccessibleDescription("Please enter an email address.");
+  await expect(address).toHaveAccessibleDescription("Please enter a valid email address.");
   await address.fill("ada@work.example");
   await address.press("Enter");
-  await expect(page.getByText("On its way to ada@work.example")).toBeVisible();
+  await expect(page.getByText("We'll email the transcript to ada@work.example")).toBeVisible();
   await expect(offer).toBeFocused();
 
   await offer.click();
   await address.press("Enter");
-  await expect(address).toHaveAccessibleDescription(/Please try later/);
+  await expect(address).toHaveAccessibleDescription(/Try again later/);
   expect(server.after.mailedTo).toEqual(["ada@work.example"]);
 });
 
@@ -88,7 +88,7 @@ test("on a phone, in Arabic, the question comes into sight; a link that would ru
 }) => {
   Object.assign(server.after, { asks: true, reviewUrl: "javascript:void 0" });
   server.look.locale = "ar";
-  const question = page.getByRole("group", { name: "هل ساعدناك؟" });
+  const question = page.getByRole("group", { name: "هل كانت هذه الدردشة مفيدة؟" });
   await page.setViewportSize({ width: 360, height: 640 });
   site.page("/", withChat(server));
   await page.goto(site.url);

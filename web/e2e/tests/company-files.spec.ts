@@ -22,7 +22,7 @@ test("the company's files come, also without their frame, and go when they are r
   server.files.arrive(offer, PDF);
   await visitor.waitFor(page.getByRole("link", { name: /^PDF from Dana.*<b>Offer.pdf/ }));
   await page.clock.fastForward("01:01:00");
-  await expect(page.getByText("The voice message did not arrive.")).toBeVisible();
+  await expect(page.getByText("The voice message didn't come through.")).toBeVisible();
   picture.state = "removed";
   server.chat.fileChanged(2);
   await expect(page.getByText("Photo removed")).toBeVisible();

@@ -49,18 +49,18 @@ test("what is urgent is said to be, in the form and later, and only once", { tag
   await visitor.begin("The cellar is full of water", true);
   await expect.poll(() => server.chat.started).toHaveProperty("urgent", true);
   await expect(page.locator(".who")).toContainText("Dana");
-  const flag = page.getByLabel("It is urgent");
+  const flag = page.getByLabel("This is urgent");
   await flag.click();
   await expect(flag).toBeChecked();
   await expect(visitor.composer, "the keyboard stays up").toBeFocused();
-  await expect(page.locator(".hint")).toHaveText("We alert the team right away.");
-  await visitor.say("The water rises");
+  await expect(page.locator(".hint")).toHaveText("We'll notify our team right away.");
+  await visitor.say("The water is rising");
   await expect(flag).not.toBeChecked();
   await visitor.say("Thank you");
   await expect(page.locator(".bubble")).toHaveCount(3);
   await expect
     .poll(() => server.chat.received.filter(({ type }) => type === "send"))
-    .toMatchObject([{ body: "The water rises", urgent: true }, { body: "Thank you" }]);
+    .toMatchObject([{ body: "The water is rising", urgent: true }, { body: "Thank you" }]);
   expect(server.chat.received.filter((frame) => "urgent" in frame).length).toBe(1);
 });
 
@@ -81,7 +81,7 @@ test("nobody is asked whether it is urgent where that is not allowed", async ({ 
   server.chat.info = { ...server.chat.info, urgent_allowed: false };
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
-  await expect(page.getByLabel("It is urgent")).toBeHidden();
+  await expect(page.getByLabel("This is urgent")).toBeHidden();
 });
 
 test("an incomplete form says what is missing, and leads there", async ({ visitor, page }) => {
@@ -89,11 +89,11 @@ test("an incomplete form says what is missing, and leads there", async ({ visito
   await expect(page.locator("#name")).toBeVisible();
   await page.locator("button.primary").click();
   await expect(page.locator("#name")).toBeFocused();
-  await expect(page.locator("#body-problem")).toHaveText("Please write a message.");
-  await expect(page.locator("#name-problem")).toHaveText("Please tell us your name.");
+  await expect(page.locator("#body-problem")).toHaveText("Please enter a message.");
+  await expect(page.locator("#name-problem")).toHaveText("Please enter your name.");
   await page.locator("#body").fill("Help");
   await page.locator("#name").pressSequentially("Ma");
-  await expect(page.locator("#name"), "what is mended is not complained of").toHaveAttribute(
+  await expect(page.locator("#name"), "the error clears once the field is fixed").toHaveAttribute(
     "aria-invalid",
     "false",
   );
@@ -244,16 +244,16 @@ test("the end of a chat is told, and a message opens it again", async ({ server,
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   server.chat.setStatus({ closed: true });
-  await expect(page.getByText("This chat was ended.")).toBeVisible();
+  await expect(page.getByText("This chat has ended.")).toBeVisible();
   await visitor.say("One more question");
   server.chat.setStatus({ closed: false });
-  await expect(page.getByText("This chat was ended.")).toBeHidden();
+  await expect(page.getByText("This chat has ended.")).toBeHidden();
 });
 
 test("a conversation that is gone makes room for a new one", async ({ server, visitor, page }) => {
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   server.chat.closeSockets(4401);
-  await expect(page.getByText("The earlier chat is no longer available.")).toBeVisible();
+  await expect(page.getByText("Your previous chat is no longer available.")).toBeVisible();
   await expect(page.locator("#name")).toHaveValue("Maria");
 });

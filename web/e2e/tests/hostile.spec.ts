@@ -164,9 +164,9 @@ test("a server that is too slow is said to be", async ({ page, server, visitor }
   await visitor.open();
   await expect(page.locator(".who")).toContainText("Connecting…");
   await page.clock.runFor(11_000);
-  await expect(page.locator(".notice")).toContainText("We can't reach the chat right now.");
+  await expect(page.locator(".notice")).toContainText("Chat is unavailable right now.");
   open();
   await page.keyboard.press("Escape");
   await visitor.open();
-  await expect(page.locator(".who")).toContainText("Usually answers within 4 min");
+  await expect(page.locator(".who")).toContainText("Usually replies within 4 min");
 });

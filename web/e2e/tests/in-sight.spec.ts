@@ -79,9 +79,9 @@ test("enlarged to 400 %, the window has room to write and a way to close", async
   await page.setViewportSize({ width: 320, height: 200 });
   await page.goto(`${server.url}/demo`);
   await visitor.open();
-  await expect(page.getByLabel("It is urgent")).toBeInViewport({ ratio: 1 });
+  await expect(page.getByLabel("This is urgent")).toBeInViewport({ ratio: 1 });
   expect((await page.locator("#body").boundingBox())?.width).toBeGreaterThan(130);
-  await page.getByRole("button", { name: "Minimise chat" }).click();
+  await page.getByRole("button", { name: "Minimize chat" }).click();
   await expect(visitor.panel).toBeHidden();
 });
 

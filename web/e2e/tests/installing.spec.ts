@@ -106,9 +106,9 @@ test("what cannot be taken is named once, and what plugins add is not", async ({
   await expect
     .poll(() => [...warnings].sort())
     .toEqual([
-      'Deskbell cannot use colour="brand". Write data-colour="#0b5c8a".',
-      'Deskbell cannot use fallback="/contact". Write data-fallback-url="/contact".',
-      'Deskbell cannot use position="top". Write data-position="left" or "right".',
+      'Deskbell: invalid setting colour="brand". Use data-colour="#0b5c8a".',
+      'Deskbell: invalid setting fallback="/contact". Use data-fallback-url="/contact".',
+      'Deskbell: invalid setting position="top". Use data-position="left" or "right".',
     ]);
   await expect(visitor.button).toHaveCSS("background-color", "rgb(11, 92, 138)");
 });

@@ -11,7 +11,7 @@ test.beforeEach(async ({ page, server }) => {
 
 test("it is fetched with the first letter", async ({ page, server, visitor }) => {
   await visitor.open();
-  await expect(page.getByLabel("It is urgent")).toBeVisible();
+  await expect(page.getByLabel("This is urgent")).toBeVisible();
   expect(server.requests.join()).not.toContain("/widget/later-");
   await page.keyboard.type("M");
   await expect.poll(() => server.requests.join()).toContain("/widget/later-");
@@ -39,7 +39,7 @@ test("no number is taken without the carriers' sentence", async ({ page, server,
   Object.assign(server.chat.info, { contact_first: true, text_terms });
   await page.route(PART, (route) => route.abort());
   await visitor.open();
-  await expect(page.getByLabel("It is urgent")).toBeVisible();
+  await expect(page.getByLabel("This is urgent")).toBeVisible();
   await expect(page.locator("#phone")).toHaveCount(0);
   await visitor.writeFirst();
 

@@ -201,7 +201,7 @@ test("the hours are shown in the visitor's words", async ({ page, server, visito
   server.chat.info = { ...server.chat.info, open: false, open_again_at: "2030-01-07T08:00:00Z" };
   await page.goto(`${server.url}/demo`);
   await visitor.open();
-  await expect(page.locator(".who")).toContainText(/Back January 7, 8:00.AM/);
+  await expect(page.locator(".who")).toContainText(/Back January 7 at 8:00.AM/);
   await expect(page.locator(".notice")).toHaveText("We're away right now.");
 });
 
@@ -222,7 +222,7 @@ test("the company's name stands beside its picture, also where the window is rea
   expect((picture?.x ?? 0) - nameEnds).toBeCloseTo(12);
 });
 
-test("“It is urgent” and Send lie below what is written, whatever its direction", async ({
+test("“This is urgent” and Send lie below what is written, whatever its direction", async ({
   page,
   server,
   visitor,

@@ -82,7 +82,7 @@ test("a guest logs in during the chat, first with a token that does not hold", a
   await visitor.waitFor(visitor.promise.filter({ hasText: ZOE.email }));
   await expect(visitor.question).toBeHidden();
   expect(server.chat.changes.at(-1)).toEqual({ customer_token: tokenOf(ZOE) });
-  expect(warnings).toEqual(["Deskbell cannot use the token: sign it with HS256."]);
+  expect(warnings).toEqual(["Deskbell: identity verification failed: sign it with HS256."]);
 });
 
 test("a message that one customer left unsent does not go with the next one's token", async ({

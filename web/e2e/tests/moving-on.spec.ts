@@ -154,7 +154,7 @@ test.describe("on a phone", () => {
       await visitor.open();
       await stepIsMade(page);
       if (reloads) await page.reload();
-      await page.getByRole("button", { name: "Minimise chat" }).tap();
+      await page.getByRole("button", { name: "Minimize chat" }).tap();
       await expect.poll(() => page.evaluate("history.state")).toBeNull();
     }
     await page.goBack();
@@ -176,7 +176,7 @@ test.describe("on a phone", () => {
     for (const open of [visitor.button, page.getByRole("link", { name: "Ask" })]) {
       await open.tap();
       await stepIsMade(page);
-      await page.getByRole("button", { name: "Minimise chat" }).tap();
+      await page.getByRole("button", { name: "Minimize chat" }).tap();
       await expect.poll(() => page.evaluate("history.state?.['deskbell:open']")).toBeUndefined();
     }
     expect(await page.evaluate("window.visited")).toBeUndefined();

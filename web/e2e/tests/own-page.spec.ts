@@ -32,9 +32,9 @@ test("the page is the window, open for good, and tells where one came from", { t
   await page.goto(`${server.url}/chat?from=van`);
   await visitor.writeFirst();
   await page.keyboard.press("Escape");
-  await expect(page.getByText("We have your message.")).toBeVisible();
+  await expect(page.getByText("Thanks. We got your message.")).toBeVisible();
   await expect(visitor.button).toBeHidden();
-  await expect(page.getByLabel("Minimise chat")).toHaveCount(0);
+  await expect(page.getByLabel("Minimize chat")).toHaveCount(0);
   expect(server.chat.started?.page_url).toBe(`${server.url}/chat?from=van`);
   expect(complaints).toEqual([]);
   expect(await visitor.panel.boundingBox()).toEqual({ x: 0, y: 0, width: 360, height: 720 });
@@ -53,9 +53,9 @@ for (const file of ["*.js", "widget.js", "window-*"])
 test("a link asks nothing before the tap, whatever is glued to it", async ({ page, server }) => {
   server.linkLocale = "de-AT";
   await page.goto(`${linkOf(server)}).%E2%80%9D`, { waitUntil: "networkidle" });
-  await expect(page.getByText("Harbor Plumbing has answered you.")).toBeVisible();
+  await expect(page.getByText("New reply from Harbor Plumbing")).toBeVisible();
   expect(server.requests.join()).not.toContain("/api/");
-  await tap(page, "Open the chat");
+  await tap(page, "Open chat");
   await expect(page.locator(".bubble")).toHaveText(SAID);
   await expect(page).toHaveURL(`${server.url}/chat`);
   await page.reload();
@@ -71,7 +71,7 @@ test("a link opens the chat where nothing can be stored", async ({ page, server,
     `Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked") } })`,
   );
   await page.goto(linkOf(server));
-  await tap(page, "Open the chat");
+  await tap(page, "Open chat");
   await visitor.say("Fine");
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual([...SAID, "Fine"]);
 });
@@ -88,7 +88,7 @@ test("nothing of another chat goes into that of the link, also from another tab"
   await visitor.composer.fill("A draft");
   const other = await context.newPage();
   await other.goto(linkOf(server));
-  await tap(other, "Open the chat");
+  await tap(other, "Open chat");
   for (const tab of [other, page]) {
     await expect(tab.locator(".bubble")).toHaveText(SAID);
     await expect(tab.locator(".composer textarea")).toHaveValue("");
@@ -99,26 +99,26 @@ test("nothing of another chat goes into that of the link, also from another tab"
 test("the next link to the same chat keeps the draft", async ({ page, server, visitor }) => {
   const link = linkOf(server);
   await page.goto(link);
-  await tap(page, "Open the chat");
+  await tap(page, "Open chat");
   await visitor.composer.fill("A draft");
   await page.goto(link);
-  await tap(page, "Open the chat");
+  await tap(page, "Open chat");
   await expect(visitor.composer).toHaveValue("A draft");
 });
 
 test("a link that fails is tried again, and one that is gone offers a new chat", async ({ page, server }) => {
   server.refusals.push({ status: 503, body: { code: "storage_unavailable" } });
   await page.goto(`${server.url}/c/Ab3`);
-  await tap(page, "Open the chat");
+  await tap(page, "Open chat");
   await expect(page.getByRole("alert")).toContainText("Please try again");
-  await tap(page, "Open the chat");
-  await expect(page.getByText("This link no longer works.")).toBeVisible();
+  await tap(page, "Open chat");
+  await expect(page.getByText("This link isn't valid.")).toBeVisible();
   await tap(page, "Start a new chat");
   await expect(page.locator("#body")).toBeFocused();
   await expect(page).toHaveURL(`${server.url}/chat`);
 });
 
-for (const [reason, label] of Object.entries({ not_theirs: "This is not for me", stopped: "No more texts" }))
+for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop texts" }))
   test(`"${label}" is asked about once more`, async ({ page, server }) => {
     await page.goto(linkOf(server));
     await tap(page, label);
@@ -126,18 +126,18 @@ for (const [reason, label] of Object.entries({ not_theirs: "This is not for me",
     await page.getByRole("button", { name: label }).dblclick();
     await expectAccessible(page);
     expect(server.withdrawals).toEqual([]);
-    await tap(page, "Yes, no more texts");
-    await expect(page.getByText(/You get no more texts from us\.$/)).toBeFocused();
+    await tap(page, "Yes, stop texts");
+    await expect(page.getByText(/You won't get any more texts from us\.$/)).toBeFocused();
     expect(server.withdrawals).toEqual([reason]);
   });
 
-for (const [reason, label] of Object.entries({ not_theirs: "This is not for me", stopped: "No more emails" }))
+for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop emails" }))
   test(`"${label}" speaks of mail where the link came by mail`, async ({ page, server }) => {
     await page.goto(`${linkOf(server)}?by=mail).`);
     await tap(page, label);
     await expect(page.locator("#step")).not.toContainText(/text|number/);
-    await tap(page, "Yes, no more emails");
-    await expect(page.getByText(/You get no more emails from us\.$/)).toBeFocused();
+    await tap(page, "Yes, stop emails");
+    await expect(page.getByText(/You won't get any more emails from us\.$/)).toBeFocused();
     expect(server.withdrawals).toEqual([reason]);
   });
 

@@ -13,7 +13,7 @@ test("a photo alone begins a chat, shows at once, and is not called sent before 
   });
   expect(server.requests.join()).not.toContain("/widget/files-");
   await choose(page, await photo(page), PDF);
-  await expect(page.locator("#body")).toHaveAttribute("placeholder", "Add a few words if you like");
+  await expect(page.locator("#body")).toHaveAttribute("placeholder", "Add a message (optional)");
   await expectDrawn(page.getByRole("img", { name: "Photo 1" }));
   await expectAccessible(page);
   await press(page, "Remove: Offer.pdf");
@@ -60,7 +60,7 @@ test("a photo outlasts reloads and a cut network, and arrives once", async ({ pa
   server.die();
   await page.context().setOffline(true);
   await press(page, "Send");
-  await expect(page.getByText("The photo goes when you are online again.")).toBeVisible();
+  await expect(page.getByText("Your photo will be sent when you're back online.")).toBeVisible();
   await page.goto("about:blank");
   await page.context().setOffline(false);
   server.down = false;
@@ -82,8 +82,8 @@ test("a refused file says why, and is tried again or removed; the words stay sen
   await choose(page, await photo(page), PDF);
   await visitor.writeFirst("Both of them");
   await expect(page.getByRole("alert")).toHaveText([
-    "This photo could not be sent: Files cannot be sent right now. Describe it in words.",
-    "This PDF could not be sent: This is not a photo or a PDF. Please choose another file.",
+    "Couldn't send this photo. We can't accept files right now. Type a message instead.",
+    "Couldn't send this PDF. This file isn't a supported photo or PDF. Choose another one.",
   ]);
   await expect(page.getByText("· Sent")).toBeVisible();
   await page.getByRole("button", { name: "Remove" }).last().click();
@@ -92,16 +92,16 @@ test("a refused file says why, and is tried again or removed; the words stay sen
   await expect(page.getByRole("link", { name: /^Your photo/ })).toBeVisible();
   await expect.poll(() => kept(page)).toBe(0);
   await visitor.reload();
-  await expect(page.getByText("The PDF did not arrive.")).toBeVisible();
+  await expect(page.getByText("The PDF didn't come through.")).toBeVisible();
 });
 
 test("what cannot be sent is said before: other files, HEIC, more than ten", async ({ page, server }) => {
   await choose(page, Buffer.from("<html>"));
-  await expect(page.getByRole("alert")).toContainText("This is not a photo or a PDF.");
+  await expect(page.getByRole("alert")).toContainText("This file isn't a supported photo or PDF.");
   await choose(page, Buffer.from("\0\0\0\x18ftypheic"));
-  await expect(page.getByRole("alert")).toContainText("(HEIC) cannot be read here");
+  await expect(page.getByRole("alert")).toContainText("can't open this HEIC photo");
   await choose(page, ...Array.from({ length: 11 }, () => PDF));
-  await expect(page.getByRole("alert")).toHaveText("Ten at a time, please.");
+  await expect(page.getByRole("alert")).toHaveText("You can send up to 10 files at a time.");
   await press(page, "Send");
   await expect.poll(() => server.files.received.length).toBe(10);
   expect(server.chat.log[0]?.files).toHaveLength(10);
@@ -142,14 +142,14 @@ test("while the part cannot be fetched, that is said, no bubble is empty and not
   await expect(page.locator(".bubble")).toHaveText([
     "Hello",
     /^Photo or PDF · No connection/,
-    "You answered by text message",
+    "You replied by text",
   ]);
   await choose(page, PDF);
-  await expect(page.getByText("Photos and voice messages need a connection.")).toBeVisible();
+  await expect(page.getByText("You need to be online to send photos and voice messages.")).toBeVisible();
   await page.unroute("**/widget/files-*");
   await expect(page.locator(".tray li")).toHaveText("Offer.pdf");
   await expectDrawn(visitor.log);
-  await expect(page.locator(".bubble")).toHaveText(["Hello", "You answered by text message"]);
+  await expect(page.locator(".bubble")).toHaveText(["Hello", "You replied by text"]);
 });
 
 test("a first message that comes back to the form brings its files", async ({ page, server }) => {
@@ -167,7 +167,9 @@ test("a first message that is refused for its files says so", async ({ page, ser
   await choose(page, PDF);
   await page.locator("#body").fill("Hello");
   await press(page, "Send");
-  await expect(page.getByRole("alert")).toHaveText("Files cannot be sent right now. Describe it in words.");
+  await expect(page.getByRole("alert")).toHaveText(
+    "We can't accept files right now. Type a message instead.",
+  );
   await expect(page.locator("#body")).toHaveValue("Hello");
   await press(page, "Remove: Offer.pdf");
   await expect(page.getByRole("alert")).toBeHidden();
@@ -188,7 +190,7 @@ test("a visitor who is forgotten leaves no file behind, also where the window is
 
   await choose(page, PDF);
   await expect.poll(() => kept(page)).toBe(1);
-  await press(page, "Minimise chat");
+  await press(page, "Minimize chat");
   await page.reload();
   await expect(visitor.button).toBeVisible();
   await page.evaluate("deskbell.reset()");

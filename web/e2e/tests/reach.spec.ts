@@ -3,8 +3,8 @@ import { expectAccessible } from "../accessible.ts";
 import { expect, test, type Visitor } from "../fixtures.ts";
 
 const NUMBER = "(415) 555-2671";
-const PROMISE = `Leave this page if you like: we text ${NUMBER}.`;
-const MAILS = "We email you our answer if you leave this page.";
+const PROMISE = `If you leave, we'll text you at ${NUMBER}.`;
+const MAILS = "We'll email you our reply if you leave this page.";
 const AGREED = { name: "Maria", phone: NUMBER, agrees_to_texts: true };
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -20,13 +20,13 @@ test("one writes at once, and is asked for a number without being held up", { ta
   visitor,
 }) => {
   await visitor.open();
-  await page.getByLabel("It is urgent").check();
+  await page.getByLabel("This is urgent").check();
   await expect(page.locator("#name, #phone")).toHaveCount(0);
   await expectAccessible(page);
   await visitor.writeFirst();
-  await expect(visitor.question).toContainText("We text you our answer if you leave this page.");
-  await expect(page.locator(".notice")).toHaveText("We have your message.");
-  await expect(visitor.promise).toHaveText("Our answer will be here.");
+  await expect(visitor.question).toContainText("We'll text you our reply if you leave this page.");
+  await expect(page.locator(".notice")).toHaveText("Thanks. We got your message.");
+  await expect(visitor.promise).toHaveText("We'll reply here.");
   await expect(visitor.composer).toBeFocused();
   expect(server.chat.started).toMatchObject({ urgent: true });
   await expectAccessible(page);
@@ -43,9 +43,9 @@ test("the question outlives the page until it is skipped, and is found again", a
   await visitor.open();
   await visitor.writeFirst();
   await visitor.reload();
-  await page.getByRole("button", { name: "I stay here" }).click();
+  await page.getByRole("button", { name: "I'll wait here" }).click();
   await visitor.reload();
-  await expect(visitor.promise).toHaveText("Our answer will be here.");
+  await expect(visitor.promise).toHaveText("We'll reply here.");
   await expect(visitor.log).toContainText("My sink");
   await expect(visitor.question).toBeHidden();
   await page.getByRole("button", { name: "Leave a number" }).click();
@@ -64,7 +64,7 @@ for (const reloads of [false, true])
   }) => {
     await visitor.open();
     await visitor.writeFirst();
-    await expect(visitor.promise).toHaveText("Our answer will be here.");
+    await expect(visitor.promise).toHaveText("We'll reply here.");
     server.die();
     const failed = page.waitForEvent("requestfailed", (request) => request.method() === "PUT");
     await visitor.leaveNumber();
@@ -82,9 +82,7 @@ test("a number is corrected until the server has had enough", async ({ page, ser
   await visitor.open();
   await visitor.writeFirst();
   await visitor.leaveNumber("(415) 555-0199");
-  await expect(visitor.promise).toHaveText(
-    "Our answer will be here. We may also call or write: (415) 555-0199.",
-  );
+  await expect(visitor.promise).toHaveText("We'll reply here. We may also contact you at (415) 555-0199.");
   await change.click();
   await expect(page.locator("#phone")).toHaveValue("(415) 555-0199");
   await visitor.leaveNumber();
@@ -93,7 +91,7 @@ test("a number is corrected until the server has had enough", async ({ page, ser
   await change.click();
   await visitor.leaveNumber("(415) 555-0000");
   await expect(visitor.promise).toHaveText(
-    `We could not change that. Please write it in the chat. ${PROMISE}`,
+    `Couldn't save your contact info. Please send it in the chat. ${PROMISE}`,
   );
 });
 
@@ -104,9 +102,7 @@ test("an address agrees to no texts, and no mail is promised", async ({ page, se
   await page.locator("#email").fill("maria@example.com");
   await expect(visitor.question).not.toContainText(MAILS);
   await page.keyboard.press("Enter");
-  await expect(visitor.promise).toHaveText(
-    "Our answer will be here. We may also call or write: maria@example.com.",
-  );
+  await expect(visitor.promise).toHaveText("We'll reply here. We may also contact you at maria@example.com.");
   expect(server.chat.changes).toEqual([{ email: "maria@example.com" }]);
 });
 
@@ -119,11 +115,11 @@ test("where only mail is sent, the address is asked for first", async ({ page, s
   await expect(page.locator("#email")).toHaveAccessibleDescription(MAILS);
   await page.getByRole("button", { name: "Use a phone number instead" }).click();
   await expect(page.locator("#phone")).toHaveAccessibleDescription("");
-  await page.getByRole("button", { name: "I stay here" }).click();
+  await page.getByRole("button", { name: "I'll wait here" }).click();
   await page.getByRole("button", { name: "Leave an email address" }).click();
   await page.locator("#email").fill(email);
   await page.keyboard.press("Enter");
-  await expect(visitor.promise).toHaveText(`Leave this page if you like: we write to ${email}.`);
+  await expect(visitor.promise).toHaveText(`If you leave, we'll email you at ${email}.`);
   for (const part of ["bdi", "button"])
     await expect(page.locator(`.reach ${part}`)).toBeInViewport({ ratio: 1 });
   expect(server.chat.changes).toEqual([{ email }]);
@@ -135,7 +131,7 @@ test("the form asks for the address, too, where only mail is sent", async ({ pag
   await page.locator("#name").fill("Boris");
   await page.locator("#email").fill("boris@example.com");
   await visitor.writeFirst();
-  await expect(visitor.promise).toContainText("we write to boris@example.com.");
+  await expect(visitor.promise).toContainText("we'll email you at boris@example.com.");
 });
 
 test("an address is added to a landline, and a mobile number goes before it", async ({
@@ -154,7 +150,7 @@ test("an address is added to a landline, and a mobile number goes before it", as
   await expect(visitor.question).toContainText(MAILS);
   await page.locator("#email").fill("maria@example.com");
   await page.keyboard.press("Enter");
-  await expect(visitor.promise).toContainText("we write to maria@example.com.");
+  await expect(visitor.promise).toContainText("we'll email you at maria@example.com.");
   await tap("Change");
   await expect(page.locator("#email")).toHaveValue("maria@example.com");
   await tap("Use a phone number instead");
@@ -171,7 +167,7 @@ test("where no texts are sent, none are spoken of", async ({ server, visitor }) 
   await visitor.writeFirst();
   await expect(visitor.question).not.toContainText("text");
   await visitor.leaveNumber();
-  await expect(visitor.promise).toContainText("We may also call");
+  await expect(visitor.promise).toContainText("We may also contact");
   expect(server.chat.changes).toEqual([{ name: "Maria", phone: NUMBER }]);
 });
 
@@ -179,7 +175,7 @@ test("what the page knows goes along, and is no consent", async ({ page, server,
   await visitor.open();
   await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
   await visitor.writeFirst();
-  await expect(visitor.promise).toContainText("We may also call");
+  await expect(visitor.promise).toContainText("We may also contact");
   await expect(visitor.question).toBeHidden();
   expect(server.chat.started).toMatchObject({ name: "Maria", phone: NUMBER });
   expect(server.chat.changes).toEqual([]);
@@ -208,14 +204,10 @@ test("the form shows the carriers' sentence, and the consent follows the chat", 
 test("words that came by text are shown, or said to have come", async ({ page, server, visitor }) => {
   await visitor.open();
   await visitor.writeFirst("Hello");
-  await expect(page.getByText("We have your message.")).toBeVisible();
+  await expect(page.getByText("Thanks. We got your message.")).toBeVisible();
   server.chat.visitorTexts("");
   server.chat.visitorTexts("At ten");
-  await expect(page.locator(".visitor .bubble")).toHaveText([
-    "Hello",
-    "You answered by text message",
-    "At ten",
-  ]);
+  await expect(page.locator(".visitor .bubble")).toHaveText(["Hello", "You replied by text", "At ten"]);
 });
 
 test("a poll tells only what was looked at", async ({ page, server, visitor }) => {
@@ -246,7 +238,7 @@ test("a server of an earlier release gets the form, and polls that it understand
   await expect.poll(() => server.chat.log.length).toBe(1);
   server.chat.agentSays("On my way");
   await visitor.catchUpWith(server.chat);
-  await expect(page.locator(".reach")).toHaveText("Our answer will be here.");
+  await expect(page.locator(".reach")).toHaveText("We'll reply here.");
   expect(server.requests.join()).not.toContain("/contact");
 });
 
@@ -268,7 +260,7 @@ test.describe("on a phone with the keyboard up", () => {
 
   test("the field, the consent and OK are in sight together", async ({ page, visitor }) => {
     await expectReadyForOk(visitor);
-    await page.getByRole("button", { name: "I stay here" }).click();
+    await page.getByRole("button", { name: "I'll wait here" }).click();
     await page.getByRole("button", { name: "Leave a number" }).click();
     await page.keyboard.type(NUMBER);
     await expectReadyForOk(visitor);

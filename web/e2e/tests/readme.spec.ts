@@ -99,8 +99,8 @@ test("a launcher of your own", async ({ page, server, visit, visitor }) => {
   await expect(launcher).toHaveText("Ask us 1");
   await page.reload();
   await expect(launcher).toHaveText("Ask us 1");
-  await expect(page.getByText("Dana has answered")).toBeAttached();
-  await expect(page.getByText("Dana has answered")).toBeHidden();
+  await expect(page.getByText("Dana replied")).toBeAttached();
+  await expect(page.getByText("Dana replied")).toBeHidden();
   await expect(visitor.button).toBeHidden();
   await launcher.click();
   await expect(launcher).toHaveText("Ask us");

@@ -97,7 +97,7 @@ test("what was said stays when the window is closed or the page is left", async 
   await visitor.reload();
   await expect(page.getByRole("alert")).toHaveText(/^Recording ended at 0:0\d. Send it\?$/);
   await speak(page);
-  await press(page, "Minimise chat");
+  await press(page, "Minimize chat");
   await expect.poll(() => page.evaluate("lights()")).toEqual(["ended"]);
   await visitor.open();
   await expect(page.getByRole("slider")).toHaveCount(2);
@@ -109,9 +109,7 @@ test.describe("without leave to use the microphone", () => {
   test("the visitor is told, and can write", async ({ page, server, site, visitor }) => {
     await arrive({ server, site, visitor });
     await press(page, "Voice message");
-    await expect(page.getByRole("alert")).toContainText(
-      "Your browser does not let this page use the microphone.",
-    );
+    await expect(page.getByRole("alert")).toContainText("Microphone access is blocked.");
     await expect(page.locator("#body")).toBeFocused();
   });
 

@@ -11,8 +11,8 @@ test("whoever has written knows that it arrived, and how they hear back", async 
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My sink is leaking", false, "Ada");
   const notice = page.locator(".notice");
-  await expect(notice).toHaveText("We have your message, Ada.");
-  await expect(visitor.promise).toContainText("Our answer will be here.");
+  await expect(notice).toHaveText("Thanks, Ada. We got your message.");
+  await expect(visitor.promise).toContainText("We'll reply here.");
   server.chat.agentSays("On my way");
   await expect(page.locator(".bubble")).toHaveCount(2);
   await expect(notice).toHaveCount(0);
@@ -32,7 +32,7 @@ test("who writes while the company is away is told so, and whom to call", async 
   await page.keyboard.press("Escape");
   await visitor.begin();
   const notice = page.locator(".notice");
-  await expect(notice).toContainText("We have your message, Maria. We're away right now.");
+  await expect(notice).toContainText("Thanks, Maria. We got your message. We're away right now.");
   await expect(call).toHaveCount(1);
 });
 
@@ -41,13 +41,13 @@ test("what is urgent can be called about", async ({ page, server, visitor }) => 
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   const call = page.getByRole("link", { name: /Emergency/ });
-  await expect(page.getByLabel("It is urgent")).toBeVisible();
+  await expect(page.getByLabel("This is urgent")).toBeVisible();
   await expect(call).toHaveCount(0);
-  await page.getByLabel("It is urgent").check();
+  await page.getByLabel("This is urgent").check();
   await expect(call).toHaveAttribute("href", PHONE.uri);
   await page.keyboard.press("Escape");
-  await visitor.begin("Water comes through the ceiling", true);
-  await expect(page.getByText("We have your message, Maria.")).toBeVisible();
+  await visitor.begin("Water is coming through the ceiling", true);
+  await expect(page.getByText("Thanks, Maria. We got your message.")).toBeVisible();
   await expect(call, "the number stays until somebody answers").toHaveAttribute("href", PHONE.uri);
   server.chat.agentSays("On my way");
   await expect(call).toHaveCount(0);
@@ -66,11 +66,11 @@ test("where too many write at once, the message waits in sight and goes out by i
   await page.goto(`${server.url}/demo`);
   await visitor.begin();
   const notice = page.locator(".notice");
-  await expect(notice).toContainText("This takes a moment. We keep trying.");
+  await expect(notice).toContainText("Still sending…");
   await expect(page.getByRole("link", { name: /Emergency/ })).toBeVisible();
   await expect(page.getByRole("link", { name: "Contact us another way" })).toHaveAttribute("href", /./);
   await expect(page.locator(".who"), "nobody is said to be there").toContainText("Connecting…");
-  await visitor.waitFor(page.getByText("We have your message, Maria."));
+  await visitor.waitFor(page.getByText("Thanks, Maria. We got your message."));
   expect(server.chat.log).toHaveLength(1);
 });
 
@@ -85,9 +85,9 @@ test("a window that was opened while the server was away is like any other once 
   await expect(page.locator("deskbell-chat .at > [data-theme]")).toBeAttached();
   server.down = true;
   await visitor.begin();
-  await expect(page.locator(".notice")).toContainText("We can't reach the chat right now.");
+  await expect(page.locator(".notice")).toContainText("Chat is unavailable right now.");
   server.down = false;
-  await visitor.waitFor(page.getByText("We have your message, Maria."));
+  await visitor.waitFor(page.getByText("Thanks, Maria. We got your message."));
   await expect(page.locator(".who")).toContainText("Harbor Plumbing");
   await expect(page.locator("[name=urgent]")).toBeVisible();
 });
@@ -100,7 +100,7 @@ test("nobody is said to be there above a message that does not get through", asy
   await page.clock.install();
   await page.goto(`${server.url}/demo`);
   await visitor.open();
-  await expect(page.locator(".who")).toContainText("Usually answers");
+  await expect(page.locator(".who")).toContainText("Usually replies");
   await page.keyboard.press("Escape");
   server.down = true;
   await visitor.begin();
@@ -114,13 +114,13 @@ test("whoever has an emergency at night reads that phones ring", async ({ page, 
   await page.goto(`${server.url}/demo`);
   await visitor.begin("Water is pouring through the ceiling");
   const notice = page.locator(".notice");
-  await expect(notice).toContainText("We have your message, Maria. We alert the team right away.");
+  await expect(notice).toContainText("Thanks, Maria. We got your message. We'll notify our team right away.");
   await expect(notice).not.toContainText("away right now");
   await expect(page.locator(".who")).not.toContainText("Back Monday");
 
   server.chat.setStatus({ can_notify: false });
   await expect(notice).toContainText("We may not see this right away.");
-  await expect(page.getByText("We alert the team")).toHaveCount(0);
+  await expect(page.getByText("We'll notify our team")).toHaveCount(0);
   server.chat.setStatus({ claimed: true });
   await expect(notice).toContainText("Someone on our team is on it.");
   server.chat.agentSays("");
@@ -131,14 +131,14 @@ test("an automatic answer says that it is one, and answers nothing", async ({ pa
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My sink is leaking", false, "Ada");
   const notice = page.locator(".notice");
-  await expect(notice).toHaveText("We have your message, Ada.");
+  await expect(notice).toHaveText("Thanks, Ada. We got your message.");
   server.chat.machineSays("We are closed now.");
-  await expect(page.locator(".auto")).toContainText("Automatic answerWe are closed now.");
-  await expect(notice).toHaveText("We have your message, Ada.");
+  await expect(page.locator(".auto")).toContainText("Auto-replyWe are closed now.");
+  await expect(notice).toHaveText("Thanks, Ada. We got your message.");
   await expect(page.locator(".visitor .meta")).toContainText("Sent");
 
-  await page.getByRole("button", { name: "Minimise chat" }).first().click();
-  server.chat.machineSays("Nobody could answer yet.");
+  await page.getByRole("button", { name: "Minimize chat" }).first().click();
+  server.chat.machineSays("Sorry for the wait.");
   server.chat.agentSays("On my way");
   await expect(page.getByRole("button", { name: /1 new/ })).toBeVisible();
 });

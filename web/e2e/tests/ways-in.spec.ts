@@ -141,7 +141,7 @@ test("the words beside the button open the chat, and make way for an answer", as
   await visitor.begin();
   await page.keyboard.press("Escape");
   server.chat.agentSays("Yes");
-  await expect(label).toHaveText("Dana has answered");
+  await expect(label).toHaveText("Dana replied");
   await label.click();
   await expect(page.locator(".bubble")).toHaveCount(2);
   await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 2 });
@@ -167,7 +167,7 @@ test("a phone shows who has answered, but not the company's words", async ({
   await visitor.begin();
   await page.keyboard.press("Escape");
   server.chat.agentSays("Yes");
-  await expect(page.getByText("Dana has answered")).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText("Dana replied")).toBeInViewport({ ratio: 1 });
 });
 
 for (const [where, path, attributes] of [
@@ -180,7 +180,7 @@ for (const [where, path, attributes] of [
     await visitor.begin();
     await page.keyboard.press("Escape");
     await visit(path, "<h1>Shop</h1>", attributes);
-    const answered = page.getByRole("button", { name: "Dana has answered" });
+    const answered = page.getByRole("button", { name: "Dana replied" });
     for (const press of [() => answered.click(), () => answered.press("Enter")]) {
       server.chat.agentSays("Yes");
       const seq = server.chat.log.length;

@@ -149,7 +149,9 @@ function load(src: string, nonce: string | undefined): void {
     element.src = policy ? policy.createScriptURL(src) : src;
   } catch {
     // An error in an effect would take the whole site down.
-    console.error('No chat: add "deskbell" to `trusted-types` in the Content Security Policy.');
+    console.error(
+      'Deskbell failed to load: add "deskbell" to `trusted-types` in the Content Security Policy.',
+    );
     return;
   }
   element.onerror = () => {

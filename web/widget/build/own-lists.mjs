@@ -31,7 +31,7 @@ export function ownLists(code) {
     if (node.type !== "CallExpression") return;
     const { callee, arguments: given } = node;
     const method = nameOf(callee);
-    if (REFUSED.includes(method)) throw new Error(`not for lists of the window: ${textOf(node)}`);
+    if (REFUSED.includes(method)) throw new Error(`unsupported array method in the widget: ${textOf(node)}`);
     const list = callee.object;
     const first = given[0];
     if (method === "apply" && nameOf(list) === "push") {

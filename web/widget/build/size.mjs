@@ -24,13 +24,13 @@ const loader = await readFile(new URL("widget/dist/widget.js", web), "utf8");
 const served = { colour: "#0b5c8a", src: "https://chat.example.com/widget.js" };
 const sizes = [
   ["loader", gzipped(loader.replace("__SERVED__", JSON.stringify(served))), 3_000],
-  ["window in its largest language", Math.max(...(await Promise.all(windows))), 32_000],
-  ["what comes when one writes", await part("later"), 5_000],
-  ["photos, PDFs and voice messages", await part("files"), 13_500],
-  ["what comes with an answer", await part("after"), 5_000],
-  ["customers who are logged in", await part("login"), 1_500],
+  ["widget (largest locale)", Math.max(...(await Promise.all(windows))), 32_000],
+  ["features loaded on typing", await part("later"), 5_000],
+  ["attachments", await part("files"), 13_500],
+  ["ratings and transcripts", await part("after"), 5_000],
+  ["identity verification", await part("login"), 1_500],
   ["React wrapper", await weigh(new URL("react/dist/index.js", web)), 1_000],
-  ["panel, until Live Chat shows", await firstRoute(), 220_000],
+  ["admin panel (initial load)", await firstRoute(), 220_000],
 ];
 for (const [what, size, limit] of sizes) {
   console.log(`${what.padEnd(32)} ${String(size).padStart(6)} of ${limit} bytes gzip`);

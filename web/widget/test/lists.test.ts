@@ -39,7 +39,7 @@ test("calls of methods become calls of functions, also one within another", () =
 
 test("what cannot be rewritten stops the build", () => {
   expect(() => ownLists("a?.push(1)")).toThrow("cannot be rewritten: a?.push(1)");
-  expect(() => ownLists("a.concat(b)")).toThrow("not for lists of the window: a.concat(b)");
+  expect(() => ownLists("a.concat(b)")).toThrow("unsupported array method in the widget: a.concat(b)");
 });
 
 test("a list that may be missing stops the build, however far back the question mark stands", () => {

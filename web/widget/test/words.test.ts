@@ -48,10 +48,10 @@ test("the hour of return names the day unless it is today", () => {
   const now = new Date();
   const at = (days: number) =>
     new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, 8).toISOString();
-  expect(backAt(at(0), en, "en")).toMatch(/^Back 8:00\sAM$/);
-  expect(backAt(at(1), en, "en")).toMatch(/^Back tomorrow 8:00\sAM$/);
-  expect(backAt(at(3), en, "en")).toMatch(/^Back \w+day 8:00\sAM$/);
-  expect(backAt(at(6), en, "en")).toMatch(/^Back \w+day 8:00\sAM$/);
-  expect(backAt(at(7), en, "en")).toMatch(/^Back [A-Z]\w+ \d+, 8:00\sAM$/);
-  expect(backAt(at(11), en, "de")).toMatch(/ \d+\. \p{L}+, 0?8:00$/u);
+  expect(backAt(at(0), en, "en")).toMatch(/^Back at 8:00\sAM$/);
+  expect(backAt(at(1), en, "en")).toMatch(/^Back tomorrow at 8:00\sAM$/);
+  expect(backAt(at(3), en, "en")).toMatch(/^Back \w+day at 8:00\sAM$/);
+  expect(backAt(at(6), en, "en")).toMatch(/^Back \w+day at 8:00\sAM$/);
+  expect(backAt(at(7), en, "en")).toMatch(/^Back [A-Z]\w+ \d+ at 8:00\sAM$/);
+  expect(backAt(at(11), en, "de")).toMatch(/ \d+\. \p{L}+ at 0?8:00$/u);
 });

@@ -1,4 +1,4 @@
-/** "Did we help you?" The thumbs stay after the answer, so a slip can be corrected. */
+/** "Was this chat helpful?" The thumbs stay after the answer, so a slip can be corrected. */
 import type { Scene } from "../later/contract.ts";
 import type { Visit } from "./visit.ts";
 import { WORDS } from "./words.ts";

@@ -1,4 +1,4 @@
-/** "Send me this chat". */
+/** "Email transcript". */
 import type { Scene } from "../later/contract.ts";
 import { around } from "../window/links.tsx";
 import type { Visit } from "./visit.ts";

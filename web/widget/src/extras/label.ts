@@ -6,12 +6,12 @@ import { isHeard } from "./events.ts";
 import css from "./label.css?inline";
 
 const ANSWERED: Record<Locale, [named: string, unnamed: string]> = {
-  en: ["% has answered", "We have answered"],
-  es: ["% ha respondido", "Hemos respondido"],
-  fr: ["% a répondu", "Nous avons répondu"],
-  de: ["% hat geantwortet", "Wir haben geantwortet"],
-  pt: ["% respondeu", "Respondemos"],
-  ar: ["وصل رد من %", "وصل ردنا"],
+  en: ["% replied", "New reply"],
+  es: ["% ha respondido", "Nueva respuesta"],
+  fr: ["% a répondu", "Nouvelle réponse"],
+  de: ["% hat geantwortet", "Neue Antwort"],
+  pt: ["% respondeu", "Nova resposta"],
+  ar: ["وصل رد من %", "رد جديد"],
 };
 
 interface Label extends HTMLElement {

@@ -43,7 +43,7 @@ export function meant(name: string, value: unknown): Settings | undefined {
   for (const [names, read, advice] of READERS) {
     if (!names.test(name)) continue;
     const settings = read(`${value}`.trim().toLowerCase(), name);
-    const complaint = `Deskbell cannot use ${name}="${value}". Write ${advice}.`;
+    const complaint = `Deskbell: invalid setting ${name}="${value}". Use ${advice}.`;
     if (!settings && !named.has(complaint)) console.warn(complaint);
     named.add(complaint);
     return settings;

@@ -37,7 +37,7 @@ export class Context {
   /** A request about the visitor's conversation. */
   async fetch(path: string, init: RequestInit & { headers?: Record<string, string> }): Promise<Response> {
     const { identity, paused } = this.scene;
-    if (paused || !identity?.conversationId) throw new Error("not now");
+    if (paused || !identity?.conversationId) throw new Error("no active chat");
     return fetch(new URL(`conversations/${identity.conversationId}/${path}`, this.host.api), {
       ...init,
       headers: { ...init.headers, Authorization: `Bearer ${identity.token}` },

@@ -114,7 +114,8 @@ export class Outgoing {
   }
 
   async #put(chat: string, { id, blob }: Draft, signal: AbortSignal): Promise<Response> {
-    if (chat !== this.context.scene.identity?.conversationId) throw new Error("another chat");
+    if (chat !== this.context.scene.identity?.conversationId)
+      throw new Error("file belongs to a different chat");
     const headers = { "Content-Type": "application/octet-stream" };
     return this.context.fetch(`files/${id}`, { method: "PUT", headers, body: blob, signal });
   }

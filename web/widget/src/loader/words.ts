@@ -4,10 +4,10 @@ import type { Locale } from "../contract.ts";
 /** Label of the button; what to say when the chat cannot be loaded, which is a link where there is a contact page. */
 export const WORDS: Record<Locale, [chat: string, sorry: string]> = {
   en: ["Chat with us", "Chat unavailable – contact us"],
-  es: ["Chatea con nosotros", "Sin chat – contáctanos"],
-  fr: ["Discuter avec nous", "Chat en panne – contactez-nous"],
-  de: ["Mit uns chatten", "Chat gestört – Kontakt"],
-  pt: ["Fale conosco", "Sem chat – contate-nos"],
+  es: ["Chatea con nosotros", "Chat no disponible – contáctanos"],
+  fr: ["Discuter avec nous", "Chat indisponible – contactez-nous"],
+  de: ["Mit uns chatten", "Chat offline – Kontakt"],
+  pt: ["Fale conosco", "Chat indisponível – fale conosco"],
   ar: ["تحدث معنا", "الدردشة غير متاحة – اتصل بنا"],
 };
 

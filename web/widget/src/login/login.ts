@@ -17,7 +17,7 @@ export function start({ api, login, redraw }: LaterHost): LoginPart {
 
   function answered(conversationId: string, problem: string | undefined): void {
     if (problem) {
-      if (!named.has(problem)) console.warn(`Deskbell cannot use the token: ${problem}.`);
+      if (!named.has(problem)) console.warn(`Deskbell: identity verification failed: ${problem}.`);
       named.add(problem);
       return;
     }

@@ -28,12 +28,13 @@ export function day(at: Date, now: Date, locale: string): string {
 export function backAt(iso: string, words: Words, locale: string): string {
   const at = new Date(iso);
   const now = new Date();
-  const time = clock(at, locale);
+  const time = fill(words.atTime, clock(at, locale));
   const days = daysBetween(now, at);
   if (days === 0) return fill(words.backAt, time);
+  if (days === 1) return fill(words.backAt, `${day(at, now, locale)} ${time}`);
   const date = days < 7 ? ({ weekday: "long" } as const) : ({ day: "numeric", month: "long" } as const);
-  const name = days === 1 ? day(at, now, locale) : at.toLocaleDateString(locale, date);
-  return fill(words.backAt, `${name}${days < 7 ? "" : ","} ${time}`);
+  const back = days < 7 ? words.backOnWeekday : words.backOnDate;
+  return fill(back, `${at.toLocaleDateString(locale, date)} ${time}`);
 }
 
 const midnight = (at: Date) => new Date(at).setHours(0, 0, 0, 0);

@@ -1,18 +1,19 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "Konnten wir Ihnen helfen?",
+  question: "War dieser Chat hilfreich?",
   good: "Ja",
   bad: "Nein",
   more: "Möchten Sie etwas ergänzen?",
   thanks: "Vielen Dank.",
-  thanksForWords: "Vielen Dank. Ihr Kommentar ist angekommen.",
-  forAnswer: "Wenn Sie eine Antwort brauchen, schreiben Sie uns bitte unten.",
-  review: "Erzählen Sie anderen von uns",
-  transcript: "Diesen Chat an mich senden",
-  onItsWay: "Unterwegs an %",
+  thanksForWords: "Vielen Dank für Ihr Feedback.",
+  forAnswer: "Wenn Sie eine Antwort wünschen, schreiben Sie uns bitte unten.",
+  review: "Bewertung schreiben",
+  transcript: "Chat per E-Mail erhalten",
+  onItsWay: "Wir senden den Chat an %",
   notSent: "Nicht gesendet. Bitte prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
-  notSaved: "Das ließ sich nicht speichern. Bitte schreiben Sie es in den Chat.",
-  notMailed: "Das ließ sich nicht senden. Bitte fragen Sie uns im Chat danach.",
-  tooOften: "Wir können ihn noch nicht erneut senden. Bitte versuchen Sie es später oder fragen Sie im Chat.",
+  notSaved: "Ihr Feedback konnte nicht gespeichert werden. Bitte senden Sie es im Chat.",
+  notMailed: "Die E-Mail konnte nicht gesendet werden. Bitte fragen Sie im Chat nach einer Kopie.",
+  tooOften:
+    "Wir können noch keine weitere Kopie senden. Bitte versuchen Sie es später oder fragen Sie im Chat.",
 };

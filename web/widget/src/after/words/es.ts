@@ -1,18 +1,18 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "¿Te hemos ayudado?",
+  question: "¿Te resultó útil este chat?",
   good: "Sí",
   bad: "No",
   more: "¿Quieres añadir algo?",
   thanks: "Gracias.",
-  thanksForWords: "Gracias. Recibimos tu comentario.",
+  thanksForWords: "Gracias por tu comentario.",
   forAnswer: "Si necesitas una respuesta, escríbenos abajo.",
-  review: "Habla de nosotros a otros",
-  transcript: "Enviarme este chat",
-  onItsWay: "En camino a %",
+  review: "Dejar una reseña",
+  transcript: "Recibir el chat por correo",
+  onItsWay: "Enviaremos el chat a %",
   notSent: "No se envió. Revisa tu conexión e inténtalo de nuevo.",
-  notSaved: "No pudimos guardarlo. Escríbelo en el chat.",
-  notMailed: "No pudimos enviarlo. Pídenoslo en el chat.",
-  tooOften: "Aún no podemos enviarlo de nuevo. Inténtalo más tarde o pídenoslo en el chat.",
+  notSaved: "No pudimos guardar tu opinión. Envíala por el chat.",
+  notMailed: "No pudimos enviar el correo. Pídenos una copia en el chat.",
+  tooOften: "Aún no podemos enviar otra copia. Inténtalo más tarde o pídela en el chat.",
 };

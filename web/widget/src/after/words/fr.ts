@@ -1,18 +1,19 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "Avons-nous pu vous aider ?",
+  question: "Ce chat vous a-t-il été utile ?",
   good: "Oui",
   bad: "Non",
   more: "Quelque chose à ajouter ?",
   thanks: "Merci.",
-  thanksForWords: "Merci. Nous avons reçu votre commentaire.",
-  forAnswer: "Pour une réponse, écrivez-nous ci-dessous.",
-  review: "Parlez de nous autour de vous",
-  transcript: "M’envoyer ce chat",
-  onItsWay: "En cours d’envoi à %",
+  thanksForWords: "Merci pour votre commentaire.",
+  forAnswer: "Si vous souhaitez une réponse, écrivez-nous ci-dessous.",
+  review: "Laisser un avis",
+  transcript: "Recevoir le chat par e-mail",
+  onItsWay: "Nous enverrons le chat à %",
   notSent: "Non envoyé. Vérifiez votre connexion et réessayez.",
-  notSaved: "Enregistrement impossible. Écrivez-le dans le chat.",
-  notMailed: "Envoi impossible. Demandez-le-nous dans le chat.",
-  tooOften: "Nous ne pouvons pas encore le renvoyer. Réessayez plus tard ou demandez-le-nous dans le chat.",
+  notSaved: "Impossible d'enregistrer votre avis. Envoyez-le dans le chat.",
+  notMailed: "Impossible d'envoyer l'e-mail. Demandez-nous une copie dans le chat.",
+  tooOften:
+    "Impossible d'envoyer une autre copie pour le moment. Réessayez plus tard ou demandez-la dans le chat.",
 };

@@ -1,18 +1,18 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "Conseguimos ajudar você?",
+  question: "Este chat foi útil?",
   good: "Sim",
   bad: "Não",
   more: "Quer acrescentar algo?",
-  thanks: "Agradecemos.",
-  thanksForWords: "Agradecemos. Recebemos seu comentário.",
+  thanks: "Obrigado.",
+  thanksForWords: "Obrigado pelo seu comentário.",
   forAnswer: "Se precisar de uma resposta, escreva abaixo.",
-  review: "Fale de nós para outras pessoas",
+  review: "Deixar uma avaliação",
   transcript: "Receber este chat por e-mail",
-  onItsWay: "A caminho de %",
+  onItsWay: "Enviaremos o chat para %",
   notSent: "Não enviado. Verifique sua conexão e tente de novo.",
-  notSaved: "Não foi possível salvar. Escreva no chat.",
-  notMailed: "Não foi possível enviar. Peça no chat.",
-  tooOften: "Ainda não podemos enviar de novo. Tente mais tarde ou peça no chat.",
+  notSaved: "Não foi possível salvar sua avaliação. Envie pelo chat.",
+  notMailed: "Não foi possível enviar o e-mail. Peça uma cópia no chat.",
+  tooOften: "Ainda não podemos enviar outra cópia. Tente mais tarde ou peça no chat.",
 };

@@ -1,19 +1,19 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "كيف نتواصل معك إذا غادرت؟",
+  question: "كيف يمكننا التواصل معك؟",
   save: "تم",
-  stay: "سأبقى هنا",
+  stay: "سأنتظر هنا",
   cancel: "إلغاء",
   change: "تغيير",
-  leaveContact: "اترك رقمًا",
+  leaveContact: "اترك رقمك",
   leaveEmail: "اترك بريدك الإلكتروني",
-  weText: "يمكنك مغادرة الصفحة: سنرد برسالة نصية إلى %.",
+  weText: "إذا غادرت، سنرد برسالة نصية إلى %.",
   // No full stop after an address: where it wraps, the dot would stand in the middle of it.
-  weMail: "يمكنك مغادرة الصفحة: سنرد بالبريد إلى %",
+  weMail: "إذا غادرت، سنرد بالبريد الإلكتروني إلى %",
   here: "سنرد عليك هنا.",
-  mayReach: "قد نتصل بك أو نكتب لك أيضًا: %",
-  notChanged: "تعذّر التغيير. يرجى كتابة ذلك في الدردشة.",
+  mayReach: "قد نتواصل معك أيضًا عبر %",
+  notChanged: "تعذّر حفظ بيانات التواصل. يرجى إرسالها في الدردشة.",
   consent:
     "بكتابة رقمك توافق على رسائل نصية من % بشأن هذا الطلب. يختلف عدد الرسائل. قد تُطبق رسوم الرسائل والبيانات. أرسل STOP للإيقاف أو HELP للمساعدة.",
   terms: "الشروط",

@@ -1,18 +1,18 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "Wie erreichen wir Sie später?",
+  question: "Wie können wir Sie erreichen?",
   save: "OK",
-  stay: "Ich bleibe hier",
+  stay: "Ich warte hier",
   cancel: "Abbrechen",
   change: "Ändern",
   leaveContact: "Nummer hinterlassen",
   leaveEmail: "E-Mail hinterlassen",
-  weText: "Sie können die Seite verlassen: Wir antworten per SMS an %.",
-  weMail: "Sie können die Seite verlassen: Wir schreiben an %.",
-  here: "Unsere Antwort erscheint hier.",
-  mayReach: "Vielleicht rufen wir auch an oder schreiben: %.",
-  notChanged: "Das ließ sich nicht ändern. Bitte schreiben Sie es in den Chat.",
+  weText: "Wenn Sie die Seite verlassen, antworten wir per SMS an %.",
+  weMail: "Wenn Sie die Seite verlassen, antworten wir per E-Mail an %.",
+  here: "Wir antworten Ihnen hier.",
+  mayReach: "Eventuell kontaktieren wir Sie auch unter %.",
+  notChanged: "Ihre Kontaktdaten wurden nicht gespeichert. Bitte senden Sie sie im Chat.",
   consent:
     "Mit der Angabe Ihrer Nummer stimmen Sie SMS von % zu dieser Anfrage zu. Die Häufigkeit variiert. Es können SMS- und Datengebühren anfallen. Antworten Sie STOP zum Beenden, HELP für Hilfe.",
   terms: "Bedingungen",

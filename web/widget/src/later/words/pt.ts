@@ -1,18 +1,18 @@
 import type { Words } from "../words.ts";
 
 export const words: Words = {
-  question: "Como falamos com você se sair?",
+  question: "Como podemos falar com você?",
   save: "OK",
-  stay: "Vou ficar aqui",
+  stay: "Vou esperar aqui",
   cancel: "Cancelar",
   change: "Alterar",
   leaveContact: "Deixar um número",
   leaveEmail: "Deixar um e-mail",
-  weText: "Pode sair desta página: enviaremos um SMS para %.",
-  weMail: "Pode sair desta página: escreveremos para %.",
-  here: "Nossa resposta estará aqui.",
-  mayReach: "Talvez também liguemos ou escrevamos: %.",
-  notChanged: "Não foi possível alterar. Escreva no chat.",
+  weText: "Se você sair, enviaremos um SMS para %.",
+  weMail: "Se você sair, enviaremos um e-mail para %.",
+  here: "Vamos responder por aqui.",
+  mayReach: "Também podemos entrar em contato pelo %.",
+  notChanged: "Não foi possível salvar seu contato. Envie pelo chat.",
   consent:
     "Ao informar seu número, você aceita receber SMS de % sobre esta solicitação. A frequência das mensagens varia. Pode haver tarifas de mensagens e dados. Responda STOP para cancelar, HELP para ajuda.",
   terms: "Termos",
