@@ -24,7 +24,7 @@ export function BlockedNumbers() {
   const [typed, setTyped] = useState("");
   const block = useMutation({
     mutationFn: async (number: string) => {
-      if (!/\p{Nd}/u.test(number)) throw new Error("Enter a number.");
+      if (!/\p{Nd}/u.test(number)) throw new Error("Enter a phone number.");
       await api.PUT("/api/v1/silenced/{number}", { params: { path: { number } } });
     },
     onSuccess: () => {
@@ -35,12 +35,16 @@ export function BlockedNumbers() {
   const unblock = useMutation({
     mutationFn: (number: string) => api.DELETE("/api/v1/silenced/{number}", { params: { path: { number } } }),
     onSuccess: () => queries.invalidateQueries(blockedQuery),
-    onError: (problem) => toastError("The number is still blocked", problem),
+    onError: (problem) => toastError("Couldn't unblock the number", problem),
   });
   const written = useWritten();
   const submit = () => block.mutate(typed.trim());
   return (
-    <Section title="Blocked numbers" anchor="blocked" text="These numbers ring nobody and get no texts.">
+    <Section
+      title="Blocked numbers"
+      anchor="blocked"
+      text="Blocked numbers don't trigger notifications or receive texts."
+    >
       {error && <Notice kind="bad">{error.message}</Notice>}
       <div className={styles.block}>
         <TextField

@@ -7,10 +7,10 @@ export function Explained({ delivery: { explanation, code } }: { delivery: Deliv
   return (
     <div>
       <p>
-        <strong>{explanation?.title ?? "The phone company reported an error."}</strong>{" "}
+        <strong>{explanation?.title ?? "The carrier reported an error."}</strong>{" "}
         {explanation?.remedy ?? "Send another test."}
       </p>
-      {code && <ForTheServer>The provider answered with code {code}.</ForTheServer>}
+      {code && <ForTheServer>The provider returned code {code}.</ForTheServer>}
     </div>
   );
 }

@@ -4,11 +4,11 @@ import styles from "./tabs.module.css";
 
 export function Tabs() {
   return (
-    <nav className={styles.tabs} aria-label="Parts of this page">
+    <nav className={styles.tabs} aria-label="Page sections">
       <Link to="/notifications" activeOptions={{ exact: true, includeSearch: false }}>
         Texts and settings
       </Link>
-      <Link to="/notifications/who-is-told">Who is told</Link>
+      <Link to="/notifications/who-is-told">Routing</Link>
     </nav>
   );
 }

@@ -3,7 +3,7 @@ import { locale } from "../../ui/locale.ts";
 import type { Delivery, Money, Step } from "./types.ts";
 import { isCall, isForCustomer, isMail, isPush, isUnanswered } from "./way.ts";
 
-export const NO_MAIL = "No mail is sent yet. Ask whoever runs the server to set it up.";
+export const NO_MAIL = "Email isn't set up yet. Contact your server administrator.";
 
 export const STEPS: readonly Step[] = [
   "delivered",
@@ -17,14 +17,14 @@ export const STEPS: readonly Step[] = [
 ];
 
 export const STEP_WORDS: Record<Step, { title: string }> = {
-  queued: { title: "Waiting to go out" },
+  queued: { title: "Queued" },
   sending: { title: "Sending" },
   sent: { title: "Sent" },
   delivered: { title: "Delivered" },
   failed: { title: "Failed" },
-  unknown: { title: "Not known" },
+  unknown: { title: "Status unknown" },
   not_sent: { title: "Not sent" },
-  simulated: { title: "Not really sent" },
+  simulated: { title: "Logged only" },
 };
 
 const CALL_WORDS: Partial<Record<Step, string>> = {
@@ -36,8 +36,7 @@ const CALL_WORDS: Partial<Record<Step, string>> = {
 
 export function stepTitle(delivery: Delivery): string {
   const { step, reason } = delivery;
-  if (isUnanswered(delivery))
-    return reason === "no_key" ? "Rang, nobody pressed 1" : "Busy, or nobody picked up";
+  if (isUnanswered(delivery)) return reason === "no_key" ? "No one pressed 1" : "Busy or no answer";
   return (isCall(delivery) && CALL_WORDS[step]) || STEP_WORDS[step].title;
 }
 
@@ -85,10 +84,10 @@ export function spent({ segments, cost }: { segments: number; cost?: Money | nul
 
 /** One person may get an alert, a text, a call and a mail. Customers choose their own name, which may be that of a colleague. */
 export function addressee(delivery: Delivery): string {
-  const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "Nobody");
-  if (isPush(delivery)) return `App · ${name}`;
-  if (isCall(delivery)) return `${name}, by call`;
-  return isMail(delivery) ? `${name}, by mail` : name;
+  const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "No recipient");
+  if (isPush(delivery)) return `Push · ${name}`;
+  if (isCall(delivery)) return `${name}, by phone call`;
+  return isMail(delivery) ? `${name}, by email` : name;
 }
 
 /** "+1 415 555 2671": groups as an aid for the eye; the digits are those of the E.164 number. */

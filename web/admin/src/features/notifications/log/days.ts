@@ -14,7 +14,7 @@ export function isOneDay(days: string | undefined): days is string {
 }
 
 export function daysLabel(days: string | undefined): string {
-  if (!days) return "All days";
+  if (!days) return "All dates";
   const [first, last] = days.split("..");
   if (!last) return SPANS[days]?.label ?? day(`${days}T00:00`);
   const short = new Intl.DateTimeFormat(locale(), { day: "numeric", month: "short", year: "2-digit" });

@@ -11,12 +11,12 @@ import { resent } from "./when.ts";
 /** How a request to the provider ended, as long as the provider itself has said nothing of the text. */
 const ATTEMPT_WORDS: Record<NonNullable<Attempt["outcome"]>, string> = {
   accepted: "accepted",
-  not_sent: "no connection to the provider",
-  rate_limited: "too many at once",
-  rejected: "refused",
-  ambiguous: "no clear answer",
-  interrupted: "broken off",
-  simulated: "not really sent",
+  not_sent: "couldn't connect to the provider",
+  rate_limited: "rate limited",
+  rejected: "rejected",
+  ambiguous: "unclear response",
+  interrupted: "interrupted",
+  simulated: "logged only",
 };
 
 export function Details({ delivery }: { delivery: Delivery }) {
@@ -24,12 +24,12 @@ export function Details({ delivery }: { delivery: Delivery }) {
   const { recipient, created_at, updated_at, code, resend, attempts } = delivery;
   const later = goesOutAt(delivery);
   const facts = [
-    `Came up ${exactly(created_at)}`,
+    `Created ${exactly(created_at)}`,
     `${stepTitle(delivery)} ${exactly(updated_at)}`,
-    later && `Goes out ${exactly(later)}`,
-    resend && attempts.length > 1 && `Sent once more: ${resent(resend)}`,
+    later && `Scheduled for ${exactly(later)}`,
+    resend && attempts.length > 1 && `Resent: ${resent(resend)}`,
     code && `code ${code}`,
-    attempts.length === 0 && "Nothing was handed to the provider.",
+    attempts.length === 0 && "No delivery attempts.",
   ];
   return (
     <div className={styles.details}>
@@ -64,7 +64,7 @@ function attemptWords(
     `Attempt ${number}`,
     exactly(started_at),
     byText && `counts as ${counted(segments, "text")}`,
-    status ?? (outcome ? ATTEMPT_WORDS[outcome] : "no answer yet"),
+    status ?? (outcome ? ATTEMPT_WORDS[outcome] : "no response yet"),
     code && `code ${code}`,
     sid,
   ]);

@@ -70,10 +70,10 @@ export function titleOf(event: LogEvent): string {
 
 function customerOf(event: LogEvent): string | undefined {
   const customer = event.find((one) => typeof one.customer === "string")?.customer;
-  return customer === "" ? "Visitor" : customer;
+  return customer === "" ? "Customer" : customer;
 }
 
-/** "Urgent chat · Lena, in 3 s", "New chat · did not reach Ben · went to Lena". */
+/** "Urgent chat · delivered to Lena in 3 s", "New chat · didn't reach Ben · sent to Lena". */
 export function outcomeOf(event: LogEvent, now: number): string {
   const [missed, ...more] = missedOf(event);
   const words = missed ? missedWords([missed, ...more], event) : toldWords(event, now);
@@ -82,21 +82,21 @@ export function outcomeOf(event: LogEvent, now: number): string {
 }
 
 function nameOf(delivery: Delivery): string {
-  if (isForCustomer(delivery)) return "them";
-  return delivery.recipient?.name ?? "anybody";
+  if (isForCustomer(delivery)) return "the customer";
+  return delivery.recipient?.name ?? "anyone";
 }
 
 function missedWords(missed: LogEvent, event: LogEvent): string {
   const [first] = missed;
   const people = new Set(missed.map(({ recipient }) => recipient?.id ?? null)).size;
-  const verb = missed.every(({ step }) => step === "unknown") ? "may not have reached" : "did not reach";
+  const verb = missed.every(({ step }) => step === "unknown") ? "may not have reached" : "didn't reach";
   const [told, ...alsoTold] = furthestOf(event).filter(
     (one) => ["sent", "delivered"].includes(one.step) && !missed.some((other) => isSamePerson(one, other)),
   );
-  const others = told ? ` · went to ${namesOf([told, ...alsoTold])}` : "";
+  const others = told ? ` · sent to ${namesOf([told, ...alsoTold])}` : "";
   if (people > 1) return `${verb} ${people} people${others}`;
   const hasOtherWay = event.some((one) => tells(one) && isSamePerson(one, first));
-  return `${hasOtherWay ? `the ${isCall(first) ? "call" : isMail(first) ? "mail" : "text"} ` : ""}${verb} ${nameOf(first)}${others}`;
+  return `${hasOtherWay ? `the ${isCall(first) ? "call" : isMail(first) ? "email" : "text"} ` : ""}${verb} ${nameOf(first)}${others}`;
 }
 
 function namesOf([first, ...more]: LogEvent): string {
@@ -125,7 +125,7 @@ function toldWords(event: LogEvent, now: number): string {
     : called && `called ${namesOf([called, ...alsoCalled])}`;
   if (first) return [furthestWords([first, ...more], now), ofCalls].filter(Boolean).join(" · ");
   return taken || calls.length > 1
-    ? (ofCalls ?? "nobody was called")
+    ? (ofCalls ?? "no one was called")
     : `call to ${nameOf(event[0])}: ${stepTitle(event[0]).toLowerCase()}`;
 }
 
@@ -134,9 +134,9 @@ function furthestWords(event: LogEvent, now: number): string {
   const [best = event[0]] = people;
   const later = goesOutAt(best);
   if (later)
-    return `${best.reason === "carrier_busy" ? "did not arrive, tried again" : "goes out"} ${when(later, now)}`;
+    return `${best.reason === "carrier_busy" ? "not delivered, retry scheduled for" : "scheduled for"} ${when(later, now)}`;
   if (best.step === "not_sent" && event.some(({ reason }) => reason === "overtaken"))
-    return "told in another text";
+    return "included in another text";
   if (best.step !== "delivered" && best.step !== "sent") return STEP_WORDS[best.step].title.toLowerCase();
   const at = (steps: readonly Step[], words: (some: LogEvent) => string) => {
     const [first, ...more] = people.filter(({ step }) => steps.includes(step));
@@ -144,8 +144,8 @@ function furthestWords(event: LogEvent, now: number): string {
   };
   return [
     ...at(["delivered"], (some) => deliveredWords(some, event)),
-    ...at(["sent"], (some) => `${some.every(isMail) ? "mailed" : "sent"} to ${namesOf(some)}`),
-    ...at(["sending", "queued"], (some) => `still to go to ${namesOf(some)}`),
+    ...at(["sent"], (some) => `${some.every(isMail) ? "emailed" : "sent"} to ${namesOf(some)}`),
+    ...at(["sending", "queued"], (some) => `pending for ${namesOf(some)}`),
   ].join(" · ");
 }
 
@@ -153,8 +153,8 @@ function furthestWords(event: LogEvent, now: number): string {
 function deliveredWords(some: LogEvent, event: LogEvent): string {
   const [first] = some;
   const { due_at } = event.find((one) => isPush(one) && isSamePerson(one, first)) ?? first;
-  const who = isForCustomer(first) ? "delivered" : `${namesOf(some)},`;
-  const way = some.every(isPush) ? " by app" : "";
-  const which = some.length > 1 ? `${way && ","} the first` : "";
+  const who = isForCustomer(first) ? "delivered" : `delivered to ${namesOf(some)}`;
+  const way = some.every(isPush) ? " by push" : "";
+  const which = some.length > 1 ? ", first" : "";
   return `${who}${way}${which} in ${took({ ...first, due_at }, "short")}`;
 }

@@ -29,7 +29,7 @@ export function DaysMenu({ search: { days, missed }, narrow }: Props) {
     run: () => narrow({ days: id }),
   });
   const oneDay = {
-    label: "Choose a day…",
+    label: "Choose a date…",
     checked: isOneDay(days),
     run: () => narrow({ days: isOneDay(days) ? days : dateOf(Date.now()) }),
   };
@@ -40,9 +40,9 @@ export function DaysMenu({ search: { days, missed }, narrow }: Props) {
       entries={[
         [...Object.keys(SPANS).map(span), oneDay, span("")],
         [
-          { label: "Everything", checked: !missed, run: () => narrow({ missed: false }) },
+          { label: "All notifications", checked: !missed, run: () => narrow({ missed: false }) },
           {
-            label: "Only what did not arrive",
+            label: "Undelivered only",
             checked: missed === true,
             run: () => narrow({ missed: true }),
           },
@@ -50,7 +50,7 @@ export function DaysMenu({ search: { days, missed }, narrow }: Props) {
       ]}
     >
       {daysLabel(days)}
-      {missed && " · did not arrive"}
+      {missed && " · undelivered"}
       <Icon name="down" size={16} />
     </MenuButton>
   );
@@ -63,7 +63,7 @@ export function DayField({ search: { days }, narrow }: Props) {
   return (
     <div className={styles.choices}>
       <TextField
-        label="Day"
+        label="Date"
         type="date"
         value={unfinished ?? days}
         onKeyDown={onEnter()}
@@ -102,7 +102,7 @@ export function SearchFields({ search, narrow, autoFocus }: Props & { autoFocus:
   return (
     <search className={styles.search}>
       <TextField
-        label="Name, number or email"
+        label="Name, number, or email"
         type="search"
         autoComplete="off"
         autoFocus={autoFocus}
@@ -113,12 +113,12 @@ export function SearchFields({ search, narrow, autoFocus }: Props & { autoFocus:
       />
       <div className={styles.choices}>
         {choice(
-          "Outcome",
+          "Status",
           "step",
           STEPS.map((step) => [step, STEP_WORDS[step].title]),
         )}
         {choice(
-          "About",
+          "Type",
           "kind",
           KIND_NAMES.map((kind) => [kind, KINDS[kind].title]),
         )}

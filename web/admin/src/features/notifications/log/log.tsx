@@ -31,13 +31,13 @@ export function Log() {
   };
   return (
     <Section
-      title="What was sent"
+      title="Delivery log"
       anchor="sent"
       actions={
         <>
           <IconButton
             icon={isSearching ? "close" : "search"}
-            label={isSearching ? "End the search" : "Search what was sent"}
+            label={isSearching ? "Close search" : "Search delivery log"}
             onClick={() => (isSearching ? endSearch() : setAsked(true))}
           />
           <DaysMenu search={search} narrow={narrow} />
@@ -96,7 +96,7 @@ function Rows({ search, onAll }: { search: NotificationsSearch; onAll: () => voi
         )}
         {isEmpty && !isReading && isFiltered && (
           <Button look="quiet" onClick={onAll}>
-            Show all texts
+            Clear filters
           </Button>
         )}
       </div>
@@ -105,7 +105,7 @@ function Rows({ search, onAll }: { search: NotificationsSearch; onAll: () => voi
 }
 
 function nothingWords(isFiltered: boolean, hasMore: boolean): string {
-  if (hasMore) return "None among the latest texts. “Show more” looks further back.";
-  if (isFiltered) return "No text fits what you have chosen.";
-  return "No texts yet. Each one will stand here: whether it arrived, or why not and what to do.";
+  if (hasMore) return "No recent matches. Select “Show more” to search older notifications.";
+  if (isFiltered) return "No notifications match your filters.";
+  return "No notifications yet. Each one will appear here with its delivery status.";
 }

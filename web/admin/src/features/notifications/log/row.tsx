@@ -65,7 +65,7 @@ function People({ event }: { event: LogEvent }) {
       <div className={styles.ways}>
         {chat && (
           <Link to="/inbox/$id" params={{ id: chat }}>
-            Open the chat
+            Open chat
           </Link>
         )}
         <Fold title="Details">
@@ -80,7 +80,8 @@ function People({ event }: { event: LogEvent }) {
 
 function Happened({ delivery, isMissed }: { delivery: Delivery; isMissed: boolean }) {
   const explanation = isUnanswered(delivery) ? null : delivery.explanation;
-  const fallback = isMissed && !explanation ? "Call them, and check their number or address." : null;
+  const fallback =
+    isMissed && !explanation ? "Call them and check their phone number or email address." : null;
   const remedy = explanation?.remedy === "Nothing to do." ? null : (explanation?.remedy ?? fallback);
   return (
     <>
@@ -96,11 +97,11 @@ function Happened({ delivery, isMissed }: { delivery: Delivery; isMissed: boolea
 function stepWords(delivery: Delivery): string {
   const { step, updated_at } = delivery;
   const later = goesOutAt(delivery);
-  if (later) return `Goes out ${when(later, Date.now())}`;
-  if (isPush(delivery) && step === "delivered") return `Arrived ${when(arrivedAt(delivery), Date.now())}`;
-  if (isPush(delivery) && step === "sent") return `Sent ${when(updated_at, Date.now())}, not shown yet`;
+  if (later) return `Scheduled for ${when(later, Date.now())}`;
+  if (isPush(delivery) && step === "delivered") return `Delivered ${when(arrivedAt(delivery), Date.now())}`;
+  if (isPush(delivery) && step === "sent") return `Sent ${when(updated_at, Date.now())}, not displayed yet`;
   if (step === "not_sent" && !isPush(delivery) && !isCall(delivery))
-    return isMail(delivery) ? "Not mailed" : "Not texted";
+    return isMail(delivery) ? "Email not sent" : "Text not sent";
   const title = stepTitle(delivery);
   return step === "delivered" || step === "sent" ? `${title} ${when(updated_at, Date.now())}` : title;
 }

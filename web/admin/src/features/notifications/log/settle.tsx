@@ -17,7 +17,7 @@ export function Settle({ delivery }: { delivery: Delivery }) {
   const acknowledge = useMutation({
     mutationFn: () =>
       api.POST("/api/v1/notifications/deliveries/{id}/acknowledge", { params: { path: { id } } }),
-    onError: (error) => toastError("That was not noted", error),
+    onError: (error) => toastError("Couldn't mark as resolved", error),
     onSettled: () =>
       Promise.all([
         queries.invalidateQueries({ queryKey: ["deliveries"] }),
@@ -26,11 +26,11 @@ export function Settle({ delivery }: { delivery: Delivery }) {
   });
   if (isForCustomer(delivery) || isCall(delivery) || state !== "unknown" || !TO_SEE_TO.includes(reason ?? ""))
     return null;
-  if (acknowledged_at) return <p>Settled: {exactly(acknowledged_at)}</p>;
+  if (acknowledged_at) return <p>Resolved: {exactly(acknowledged_at)}</p>;
   return (
     <div>
       <Button small busy={acknowledge.isPending} onClick={() => acknowledge.mutate()}>
-        Mark as settled
+        Mark as resolved
       </Button>
     </div>
   );

@@ -35,7 +35,7 @@ export function took(delivery: Delivery, length: "short" | "long"): string {
 
 /** Why a text was sent once more. */
 export function resent(reason: string): string {
-  if (reason === "possible_duplicate") return "The first may have got lost; it may arrive twice";
-  if (reason === "after_carrier_failure") return "The phone company failed the first time";
+  if (reason === "possible_duplicate") return "The first attempt wasn't confirmed, so it may arrive twice";
+  if (reason === "after_carrier_failure") return "The carrier couldn't deliver the first attempt";
   return reason;
 }

@@ -60,7 +60,7 @@ export function useOrder() {
     },
     onSuccess: (recipients) => queries.setQueryData(queryKey, recipients),
     onError: (error) => {
-      toastError("The order was not saved", error);
+      toastError("Couldn't save the order", error);
       void queries.invalidateQueries({ queryKey });
     },
   });

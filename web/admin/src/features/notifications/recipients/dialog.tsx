@@ -100,8 +100,8 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         toast({
           title: `${values.name} was added`,
           text: verified
-            ? "Send a test to see that texts arrive."
-            : "They get only tests until you press Confirm.",
+            ? "Send a test to check delivery."
+            : "They'll only get test texts until you confirm their number.",
         });
       },
     });
@@ -119,12 +119,12 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         maxLength={NAME_CHARS_MAX}
         value={name}
         onChange={({ target }) => setName(target.value)}
-        error={pressed && name.trim() === "" ? "Say whose number it is." : fields.name}
+        error={pressed && name.trim() === "" ? "Enter a name." : fields.name}
       />
       <PhoneField
         value={phone}
         pressed={pressed}
-        error={pressed && phone.trim() === "" ? "Enter a number." : fields.phone}
+        error={pressed && phone.trim() === "" ? "Enter a phone number." : fields.phone}
         onChange={(next) => {
           setPhone(next);
           if (recipient && next.trim() !== recipient.phone) setVerified(false);
@@ -132,13 +132,13 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         }}
       />
       <Checkbox
-        label="This number is theirs, and they want these texts"
+        label="This is their number, and they agreed to receive texts"
         hint={
           verified
-            ? "They get texts about customers from now on."
+            ? "They'll get texts about customer chats."
             : isNewNumber
-              ? "The number is new: confirm it again. Links sent to the old one stop working."
-              : "Until it is confirmed, only tests are sent to it."
+              ? "Confirm the new number. Links sent to the old number will stop working."
+              : "Unconfirmed numbers only get test texts."
         }
         checked={verified}
         onChange={setVerified}
@@ -155,16 +155,14 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
           saving.reset();
         }}
       />
-      {address && senders?.can_mail === false && (
-        <ForTheServer>Mails are sent once MAIL_URL is set.</ForTheServer>
-      )}
+      {address && senders?.can_mail === false && <ForTheServer>Set MAIL_URL to turn on email.</ForTheServer>}
       {address && (
         <Choice
-          label="Send a mail"
+          label="Send email"
           look="cards"
           options={[
-            { id: "at_once", label: "At once" },
-            { id: "if_text_fails", label: "Only if the text does not arrive" },
+            { id: "at_once", label: "Immediately" },
+            { id: "if_text_fails", label: "Only if the text isn't delivered" },
             { id: "never", label: "Never" },
           ]}
           value={mailWhen}
@@ -172,8 +170,8 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         />
       )}
       <SelectField
-        label="Their account in the panel"
-        hint="Chats that are given to that account, and its reminders, are texted to this phone. Its app can ring too."
+        label="Linked account"
+        hint="We'll text this number about the account's assigned chats and reminders. The account can also get push notifications."
         value={userId ?? ""}
         onChange={({ target }) => setUserId(target.value || null)}
       >
@@ -182,7 +180,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
           const before = others.find((other) => other.user_id === id && other.id !== recipient?.id);
           return (
             <option key={id} value={id}>
-              {before ? `${member}, moved here from “${before.name}”` : member}
+              {before ? `${member} (will be unlinked from “${before.name}”)` : member}
             </option>
           );
         })}
@@ -199,14 +197,14 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
       <Choice
         label="Texts"
         options={[
-          { id: "all", label: "Every kind" },
-          { id: "some", label: "Only some" },
+          { id: "all", label: "All types" },
+          { id: "some", label: "Selected types" },
         ]}
         value={types ? "some" : "all"}
         onChange={(which) => setTypes(which === "all" ? null : (recipient?.types ?? TYPES))}
       />
       {types && (
-        <Checkboxes label="Kinds of text">
+        <Checkboxes label="Notification types">
           {TYPES.map((type) => (
             <Checkbox
               key={type}

@@ -59,12 +59,12 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
     return [
       [
         { label: "Edit", icon: "edit", run: () => ask({ what: "edit", recipient }) },
-        { label: "Send a test", icon: "send", run: () => onTest(recipient) },
+        { label: "Send test", icon: "send", run: () => onTest(recipient) },
         {
-          label: "Call me now",
+          label: "Place test call",
           icon: "phone",
           disabled: cannotCall,
-          hint: cannotCall ? "No number to call from" : undefined,
+          hint: cannotCall ? "Calling isn't set up" : undefined,
           run: () => onCall(recipient),
         },
         { label: "Save as contact", icon: "person", run: () => ask({ what: "contact", recipient }) },
@@ -80,13 +80,13 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
   };
   return (
     <Section
-      title="Who gets a text"
+      title="Recipients"
       anchor="people"
       actions={!readOnly && <IconButton icon="plus" label="Add a phone number" onClick={add} />}
     >
       {recipients.length === 0 ? (
         <div className={styles.nobody}>
-          <p>When a customer writes, your phone rings within seconds, with a link that opens the chat.</p>
+          <p>When a customer starts a chat, we'll text you a link to reply.</p>
           {!readOnly && (
             <Button look="primary" onClick={add}>
               Add your number
@@ -133,8 +133,8 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
         title="Save as contact"
         description={
           <>
-            A silenced phone only rings if Deskbell is a contact that may break through. Do this on the phone
-            of <bdi>{asked.recipient?.name}</bdi>, or send them the file.
+            To ring on a silenced phone, Deskbell must be saved as a priority contact. Follow these steps on{" "}
+            <bdi>{asked.recipient?.name}</bdi>'s phone, or send them the contact card.
           </>
         }
       >
@@ -156,8 +156,9 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
         }}
       >
         <p>
-          No more texts {asked.recipient?.has_device && "or alerts "}go to <bdi>{asked.recipient?.name}</bdi>,
-          and the links in texts already sent stop working. “What was sent” keeps its rows.
+          <bdi>{asked.recipient?.name}</bdi> will stop getting texts
+          {asked.recipient?.has_device && " and push notifications"}, and links in earlier texts will stop
+          working. Their history stays in the delivery log.
         </p>
         {asked.recipient && <TurnsLeft recipient={asked.recipient} />}
       </Confirm>

@@ -10,9 +10,9 @@ export function mailWords(
   { email, email_when, verified, disabled_reason }: Recipient,
   senders: Senders,
 ): string {
-  if (!senders.can_mail) return `No mail goes to ${email} until mail is set up on the server.`;
-  if (!verified) return `Mail to ${email} once the number is confirmed`;
-  if (!senders.can_text) return `Texts are not set up. Until then we write to ${email}.`;
-  if (email_when === "at_once" || disabled_reason) return `Mail to ${email} at once`;
-  return `Mail to ${email} if the text does not arrive`;
+  if (!senders.can_mail) return `Can't email ${email} until email is set up on the server.`;
+  if (!verified) return `Emails go to ${email} once the number is confirmed`;
+  if (!senders.can_text) return `We'll email ${email} until texting is set up.`;
+  if (email_when === "at_once" || disabled_reason) return `Emails go to ${email} immediately`;
+  return `Emails go to ${email} if a text isn't delivered`;
 }

@@ -10,14 +10,14 @@ import styles from "./row.module.css";
 /** Why somebody is not texted any more, and what would change that. */
 const DISABLED_WORDS: Record<DisabledReason, { title: string; remedy: string; done: string }> = {
   opted_out: {
-    title: "Answered STOP",
-    remedy: "No text gets through until START is texted back from this phone.",
-    done: "START was texted",
+    title: "Opted out",
+    remedy: "To get texts again, they need to reply START from this phone.",
+    done: "Mark as opted in",
   },
   bad_number: {
-    title: "Cannot be texted",
-    remedy: "It is a landline, or a number that is gone. Correct it, then switch it on again.",
-    done: "Switch on again",
+    title: "Can't receive texts",
+    remedy: "This number is a landline or is out of service. Update it, then resume texts.",
+    done: "Resume texts",
   },
 };
 
@@ -25,7 +25,7 @@ export function obstacleWord(recipient: Recipient): { word: string; tone: Tone }
   const { disabled_reason, verified, texts_fail } = recipient;
   if (disabled_reason) return { word: DISABLED_WORDS[disabled_reason].title, tone: "bad" };
   if (!verified) return { word: "Not confirmed", tone: "notice" };
-  return texts_fail ? { word: "Texts do not arrive", tone: "bad" } : null;
+  return texts_fail ? { word: "Texts failing", tone: "bad" } : null;
 }
 
 interface Props {
@@ -44,9 +44,7 @@ export function Obstacle({ recipient, readOnly, onTest }: Props) {
       look="quiet"
       busy={edit.isPending}
       aria-label={`${label}: ${name}`}
-      onClick={() =>
-        edit.mutate({ id, change }, { onError: (error) => toastError("That was not saved", error) })
-      }
+      onClick={() => edit.mutate({ id, change }, { onError: (error) => toastError("Couldn't save", error) })}
     >
       {label}
     </Button>
@@ -54,15 +52,13 @@ export function Obstacle({ recipient, readOnly, onTest }: Props) {
   return (
     <>
       {off && <small>{off.remedy}</small>}
-      {!off && !verified && (
-        <small>Only tests are sent here. When one has arrived, confirm the number.</small>
-      )}
+      {!off && !verified && <small>This number only gets test texts. Confirm it once a test arrives.</small>}
       {!off && verified && (
         <small>
           <Link to="/notifications" search={{ recipient_id: id }} hash="sent">
             See why
           </Link>
-          . Once one arrives, all is well again.
+          . This warning clears once a text is delivered.
         </small>
       )}
       {!readOnly && (
@@ -70,8 +66,8 @@ export function Obstacle({ recipient, readOnly, onTest }: Props) {
           {off ? (
             mend(off.done, { disabled_reason: null })
           ) : (
-            <Button small look="quiet" aria-label={`Send a test: ${name}`} onClick={onTest}>
-              Send a test
+            <Button small look="quiet" aria-label={`Send test: ${name}`} onClick={onTest}>
+              Send test
             </Button>
           )}
           {!off && !verified && mend("Confirm", { verified: true })}

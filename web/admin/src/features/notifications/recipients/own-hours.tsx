@@ -33,7 +33,7 @@ interface Props {
   ownLabel?: string;
 }
 
-export function OwnHoursField({ hours, pressed, ownLabel = "Their own" }: Props) {
+export function OwnHoursField({ hours, pressed, ownLabel = "Custom" }: Props) {
   const { value, nights, faults, set } = hours;
   const type = (next: Nights) =>
     set(value && (Object.keys(wrong(next)).length > 0 ? value : { ...value, weekly: weeklyOf(next) }), next);
@@ -42,7 +42,7 @@ export function OwnHoursField({ hours, pressed, ownLabel = "Their own" }: Props)
       <Choice
         label="Quiet hours"
         options={[
-          { id: "company", label: "The company's" },
+          { id: "company", label: "Business default" },
           { id: "own", label: ownLabel },
         ]}
         value={value ? "own" : "company"}

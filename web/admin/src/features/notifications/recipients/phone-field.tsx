@@ -51,11 +51,7 @@ export function PhoneField({ value, onChange, error, pressed, label = "Mobile nu
       onChange={({ target }) => onChange(target.value)}
       onBlur={() => setLeft(true)}
       error={error ?? wrong}
-      hint={
-        <span role="status">
-          {good ?? "With + and the country code, if it is not a number of your country."}
-        </span>
-      }
+      hint={<span role="status">{good ?? "For international numbers, include + and the country code."}</span>}
     />
   );
 }

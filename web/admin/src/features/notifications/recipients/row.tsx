@@ -46,11 +46,16 @@ export function Row({ recipient, isNew, readOnly, onTest, menu }: Props) {
         {has_device && <small>{appWords(recipient)}</small>}
         {senders && email_when !== "never" && <small>{mailWords(recipient, senders)}</small>}
         {types && types.length < TYPES.length && <small>{wishes(types)}</small>}
-        {quiet_hours && <small>Only urgent ones {summary(quiet_hours)}</small>}
+        {quiet_hours && <small>Quiet hours: {summary(quiet_hours)}</small>}
         {obstacle && <Obstacle recipient={recipient} readOnly={readOnly} onTest={onTest} />}
       </div>
       {!readOnly && (
-        <MenuButton label={`More for ${name}`} className={buttonClass("icon")} align="end" entries={menu}>
+        <MenuButton
+          label={`More actions for ${name}`}
+          className={buttonClass("icon")}
+          align="end"
+          entries={menu}
+        >
           <Icon name="more" />
         </MenuButton>
       )}
@@ -59,8 +64,8 @@ export function Row({ recipient, isNew, readOnly, onTest, menu }: Props) {
 }
 
 function appWords({ text_after_s, alerts_fail }: Recipient): string {
-  if (alerts_fail) return "Alerts to one of their devices are refused: see Health";
+  if (alerts_fail) return "Push notifications are failing on one of their devices. See Settings > Health.";
   return text_after_s === 0
-    ? "Alerts in the app too"
-    : `Alerts in the app, the text ${duration(text_after_s)} later`;
+    ? "Also gets push notifications"
+    : `Push notification first, then a text after ${duration(text_after_s)}`;
 }

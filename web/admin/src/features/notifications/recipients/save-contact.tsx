@@ -22,14 +22,14 @@ export function SaveContact({ textNumber }: { textNumber: string | null | undefi
           </Button>
         </div>
       ) : (
-        <p>Save the number that Deskbell's texts and calls come from as a contact.</p>
+        <p>Add the number Deskbell texts and calls from to your contacts.</p>
       )}
       <p>
-        <b>iPhone:</b> in the contact, choose Edit → Ringtone → Emergency Bypass. For texts, do the same under
-        Text Tone.
+        <b>iPhone:</b> Open the contact and tap Edit → Ringtone → Emergency Bypass. For texts, do the same
+        under Text Tone.
       </p>
       <p>
-        <b>Android:</b> star the contact, and allow starred people in Do Not Disturb.
+        <b>Android:</b> Star the contact, then allow starred contacts in Do Not Disturb.
       </p>
     </>
   );

@@ -12,12 +12,12 @@ export function ToldFirst({ groups }: { groups: readonly Group[] }) {
   const who = second
     ? "the chat's group is"
     : first.turns
-      ? "whoever is on duty is"
-      : "the people you chose are";
+      ? "the person on call is"
+      : "the people you selected are";
   return (
     <>
       {" "}
-      When a customer writes, {who} told first. <Link to="/notifications/who-is-told">See who is told</Link>
+      For new chats, {who} notified first. <Link to="/notifications/who-is-told">View routing</Link>
     </>
   );
 }
@@ -35,19 +35,19 @@ export function TurnsLeft({ recipient: { id, name } }: { recipient: Recipient })
   const away = new Set(
     absences.flatMap(({ instead, recipient }) => (instead?.id === id ? [recipient.name] : [])),
   );
-  const list = new Intl.ListFormat("en-GB");
+  const list = new Intl.ListFormat("en-US");
   const parts = [
-    ...(isOnDuty ? ["is on duty now"] : []),
-    ...(own.length > 0 ? ["takes turns"] : []),
-    ...(away.size > 0 ? [`stands in for ${list.format(away)}`] : []),
+    ...(isOnDuty ? ["is on call now"] : []),
+    ...(own.length > 0 ? ["is in a rotation"] : []),
+    ...(away.size > 0 ? [`is covering for ${list.format(away)}`] : []),
   ];
   if (parts.length === 0) return null;
   return (
     <p>
       <bdi>{name}</bdi> {list.format(parts)}.{" "}
       {own.some(({ members }) => members.length === 1)
-        ? "Nobody is next in turn, so everybody is told instead."
-        : "The next in turn takes over."}
+        ? "No one else is in the rotation, so everyone will be notified instead."
+        : "The next person in the rotation will cover."}
     </p>
   );
 }

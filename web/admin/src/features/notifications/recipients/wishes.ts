@@ -4,8 +4,8 @@ import type { NoticeType } from "../types.ts";
 
 /** `null` stands for every type. */
 export function wishes(types: readonly NoticeType[] | null | undefined): string {
-  if (!types || types.length === TYPES.length) return "Every kind";
-  if (types.length === 0) return "Nothing but tests";
+  if (!types || types.length === TYPES.length) return "All types";
+  if (types.length === 0) return "Tests only";
   return TYPES.filter((type) => types.includes(type))
     .map((type) => KINDS[type].short)
     .join(", ");

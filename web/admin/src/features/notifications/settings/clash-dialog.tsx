@@ -17,8 +17,8 @@ export function ClashDialog({ clash, onTheirs, onMine, onClose }: Props) {
     <Dialog
       open={clash !== null}
       onOpenChange={(open) => !open && onClose()}
-      title="Somebody else changed this too"
-      description="While you were editing, somebody saved something else. Nothing of yours is lost: choose what shall hold."
+      title="Conflicting changes"
+      description="Someone else changed these settings while you were editing. Choose which version to keep."
     >
       {clash && (
         <dl className={styles.list}>

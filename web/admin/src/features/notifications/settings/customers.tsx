@@ -14,8 +14,8 @@ import type { Part } from "./form.tsx";
 import { OtherCountries } from "./other-countries.tsx";
 
 const PAGES = [
-  { field: "terms_url", label: "Web address of your terms" },
-  { field: "privacy_url", label: "Web address of your privacy policy" },
+  { field: "terms_url", label: "Terms of service URL" },
+  { field: "privacy_url", label: "Privacy policy URL" },
 ] as const;
 
 export function Customers(part: Part) {
@@ -24,12 +24,12 @@ export function Customers(part: Part) {
   const texts = value.customer_texts;
   if (!texts) return null;
   return (
-    <Section title="Texts to customers" anchor="customers">
+    <Section title="Offline replies" anchor="customers">
       <div className={styles.rows}>
         <div>
           <Switch
-            label="Text answers that were not read"
-            hint="A customer who has left the website gets your answer by text, with a link back to the chat."
+            label="Text unread replies"
+            hint="If a customer leaves your website, we'll text them your reply with a link back to the chat."
             checked={texts.enabled}
             disabled={readOnly}
             onChange={(enabled) => set({ customer_texts: { ...texts, enabled } })}
@@ -38,20 +38,22 @@ export function Customers(part: Part) {
         </div>
         <div>
           <Switch
-            label="Mail answers where no text can go"
+            label="Email unread replies"
             hint={
-              hasNoMail ? NO_MAIL : "An answer that was not read goes to the address that the customer left."
+              hasNoMail
+                ? NO_MAIL
+                : "If a customer can't be texted, we'll send your reply to the email address they provided."
             }
             checked={value.mail_customers ?? true}
             disabled={readOnly}
             onChange={(mail_customers) => set({ mail_customers })}
           />
-          {hasNoMail && <ForTheServer>Mails are sent once MAIL_URL is set.</ForTheServer>}
+          {hasNoMail && <ForTheServer>Set MAIL_URL to turn on email.</ForTheServer>}
         </div>
         <div>
           <Switch
-            label="Confirm texts from customers"
-            hint="Whoever texts your number gets “We have it and answer here”, once a day."
+            label="Acknowledge customer texts"
+            hint="Customers who text your number get this reply up to once a day: “Thanks! We'll text you back.”"
             checked={value.acknowledge_texts ?? true}
             disabled={readOnly}
             onChange={(acknowledge_texts) => set({ acknowledge_texts })}
@@ -69,15 +71,15 @@ function TermsAndCountries({ stored, texts, set, faults, readOnly }: Part & { te
   const lacksTerms = needsTerms && PAGES.some(({ field }) => !stored.customer_texts?.[field]);
   const isWrong = ["terms_url", "privacy_url", "countries"].some(faultOf);
   return (
-    <Fold title="Terms, privacy and other countries" needed={lacksTerms || isWrong}>
+    <Fold title="Terms, privacy, and other countries" needed={lacksTerms || isWrong}>
       {lacksTerms && (
-        <Notice kind="warning">No customer is texted until both addresses below are saved.</Notice>
+        <Notice kind="warning">Customers won't get texts until you save both URLs below.</Notice>
       )}
       {needsTerms && (
         <div>
-          <p>Phone companies in the US and Canada ask for your terms and your privacy policy.</p>
+          <p>US and Canadian carriers require terms of service and a privacy policy.</p>
           <ForTheServer>
-            The 10DLC or toll-free registration at Twilio must also name “customer care”.
+            Your Twilio 10DLC or toll-free registration must also include the “customer care” use case.
           </ForTheServer>
         </div>
       )}

@@ -18,13 +18,13 @@ export function faultsOf(settings: Settings): Faults {
   const cap = `Enter a whole number from 0 to ${shown(CAP_MAX)}.`;
   return {
     ...(!isWithin(customer_reply_after_s ?? 0, 0, 3_600) && {
-      customer_reply_after_s: `Enter a whole number from 0 to ${shown(3_600)} (an hour).`,
+      customer_reply_after_s: `Enter a whole number from 0 to ${shown(3_600)} (1 hour).`,
     }),
     ...(!isWithin(unassigned_after_s, 60, 86_400) && {
-      unassigned_after_s: `Enter a whole number from 1 to ${shown(1_440)} (a day).`,
+      unassigned_after_s: `Enter a whole number from 1 to ${shown(1_440)} (1 day).`,
     }),
     ...(words > WORDS_MAX && {
-      urgent_words: `At most ${shown(WORDS_MAX)} words and phrases. Remove ${shown(words - WORDS_MAX)}.`,
+      urgent_words: `You can have up to ${shown(WORDS_MAX)} keywords. Remove ${shown(words - WORDS_MAX)}.`,
     }),
     ...(!isWithin(customer_texts?.daily_cap_segments ?? 0, 0, CAP_MAX) && {
       "customer_texts/daily_cap_segments": cap,
@@ -32,9 +32,9 @@ export function faultsOf(settings: Settings): Faults {
     ...(!isWithin(settings.daily_cap_segments, 0, CAP_MAX) && { daily_cap_segments: cap }),
     ...(amount &&
       !(PRICE.test(amount) && Number(amount) <= 1_000) && {
-        price_per_segment: "Enter a number such as 0.0083, with at most six digits behind the point.",
+        price_per_segment: "Enter a price like 0.0083, with up to six decimal places.",
       }),
-    ...(settings.business_name.trim() === "" && { business_name: "Enter the name that texts begin with." }),
+    ...(settings.business_name.trim() === "" && { business_name: "Enter your business name." }),
   };
 }
 

@@ -11,20 +11,20 @@ const NAMES: Record<Field, string> = {
   business_name: "Business name",
   time_zone: "Time zone",
   country: "Country",
-  types: "What is texted",
-  customer_reply_after_s: "Seconds until a customer's next message is texted",
-  unassigned_after_s: "Minutes without an answer",
-  urgent_words: "Urgent words",
-  other_scripts: "Other alphabets as they are written",
-  visitor_may_mark_urgent: "Customers may mark a message as urgent",
+  types: "Notification types",
+  customer_reply_after_s: "Customer reply delay",
+  unassigned_after_s: "Unanswered chat delay",
+  urgent_words: "Urgent keywords",
+  other_scripts: "Include non-Latin text",
+  visitor_may_mark_urgent: "Let customers mark messages as urgent",
   quiet_hours: "Quiet hours",
-  opening_hours: "Opening hours",
+  opening_hours: "Business hours",
   daily_cap_segments: "Daily limit",
-  price_per_segment: "Price of a text",
+  price_per_segment: "Price per text",
   currency: "Currency",
-  customer_texts: "Texts to customers",
-  mail_customers: "Mail answers where no text can go",
-  acknowledge_texts: "Confirm texts from customers",
+  customer_texts: "Offline replies",
+  mail_customers: "Email unread replies",
+  acknowledge_texts: "Acknowledge customer texts",
 };
 
 export function nameOf(field: Field): string {
@@ -41,7 +41,7 @@ export function inWords(field: Field, settings: Change): string {
     case "other_scripts":
       return settings.other_scripts === "named" ? "Off" : "On";
     case "types":
-      return settings.types?.map((type) => KINDS[type].title).join(", ") || "Nothing";
+      return settings.types?.map((type) => KINDS[type].title).join(", ") || "None";
     case "customer_reply_after_s":
       return counted(settings.customer_reply_after_s ?? 0, "second");
     case "unassigned_after_s":
@@ -58,7 +58,7 @@ export function inWords(field: Field, settings: Change): string {
       return counted(settings.daily_cap_segments ?? 0, "text");
     case "price_per_segment": {
       const { price_per_segment: amount, currency = "USD" } = settings;
-      return amount ? price({ amount, currency }) : "Costs are not shown";
+      return amount ? price({ amount, currency }) : "Costs hidden";
     }
     case "customer_texts":
       return settings.customer_texts ? customerWords(settings.customer_texts) : "";
@@ -74,7 +74,7 @@ function customerWords(texts: CustomerTexts): string {
   const { enabled, daily_cap_segments: cap, countries, terms_url, privacy_url } = texts;
   return [
     enabled ? "On" : "Off",
-    `${counted(cap, "text")} a day`,
+    `${counted(cap, "text")} per day`,
     ...countries.map(countryName),
     terms_url,
     privacy_url,

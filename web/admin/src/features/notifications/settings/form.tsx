@@ -28,10 +28,10 @@ export interface Part {
 
 /** Where the page calls a setting otherwise than a list of changes does. */
 const LABELS: Record<string, string> = {
-  business_name: "Texts begin with",
-  customer_reply_after_s: "Customer writes again",
-  unassigned_after_s: "Nobody answered",
-  daily_cap_segments: "Texts a day",
+  business_name: "Business name",
+  customer_reply_after_s: "Customer reply",
+  unassigned_after_s: "Unanswered chat",
+  daily_cap_segments: "Team texts per day",
 };
 
 function labelOf(path: string): string {
@@ -100,7 +100,7 @@ function useSavingWithUndo(onSaved: (settled: Change, now: Settings) => void) {
     toastSaved(() =>
       undoing
         .mutateAsync({ change: earlier, base: now })
-        .catch((error) => toastError("That was not undone", error)),
+        .catch((error) => toastError("Couldn't undo", error)),
     );
   });
 }

@@ -12,10 +12,10 @@ export function Kinds(part: Part) {
   const turn = (type: NoticeType, on: boolean) =>
     set({ types: TYPES.filter((other) => (other === type ? on : value.types.includes(other))) });
   const text = readOnly
-    ? "Only an administrator can change these settings. You see how they are."
-    : "Each person can take fewer kinds; nobody gets more than these.";
+    ? "Only administrators can change these settings."
+    : "Choose which notifications your team gets. You can narrow these down for each recipient.";
   return (
-    <Section title="What is texted" anchor="kinds" text={text}>
+    <Section title="Notification types" anchor="kinds" text={text}>
       <div className={styles.rows}>
         {TYPES.map((type) => {
           const { title, meaning, setting } = KINDS[type];
@@ -39,8 +39,8 @@ export function Kinds(part: Part) {
 }
 
 const DELAYS = {
-  customer_reply_after_s: { label: "Seconds in which you can read it", seconds: 1 },
-  unassigned_after_s: { label: "Minutes until then", seconds: 60 },
+  customer_reply_after_s: { label: "Notify after (seconds)", seconds: 1 },
+  unassigned_after_s: { label: "Remind after (minutes)", seconds: 60 },
 };
 
 type SettingProps = Part & { field: keyof typeof DELAYS | "visitor_may_mark_urgent" };
@@ -49,7 +49,7 @@ function Setting({ field, value, set, faults, readOnly }: SettingProps) {
   if (field === "visitor_may_mark_urgent")
     return (
       <Switch
-        label="Customers may mark a message as urgent"
+        label="Let customers mark messages as urgent"
         checked={value[field]}
         disabled={readOnly}
         onChange={(on) => set({ [field]: on })}

@@ -17,14 +17,14 @@ export function Limits(part: Part) {
   const { daily_cap_segments: cap, customer_texts: texts } = value;
   return (
     <Section
-      title="Limits and cost"
+      title="Daily limits"
       anchor="limits"
-      text="So that nobody can run up your bill. A long text counts as two or more."
+      text="Set limits to avoid unexpected charges. A long text counts as two or more."
     >
       <div className={styles.fields}>
         <div className={`${styles.pair} ${styles.narrow}`}>
           <WholeField
-            label="Texts a day"
+            label="Team texts per day"
             hint={capHint(part)}
             value={cap}
             error={faults.daily_cap_segments}
@@ -33,8 +33,8 @@ export function Limits(part: Part) {
           />
           {texts && (
             <WholeField
-              label="Daily limit for customers"
-              hint="Counted apart, so that customers never use up your own texts."
+              label="Customer texts per day"
+              hint="These don't count toward your team's limit."
               value={texts.daily_cap_segments}
               error={faults["customer_texts/daily_cap_segments"]}
               readOnly={readOnly}
@@ -43,8 +43,8 @@ export function Limits(part: Part) {
           )}
         </div>
         <small>
-          A tenth is kept for emergencies. At the limit nothing is lost: chats go on in Live Chat, and one
-          text the next day tells who still waits.
+          10% of the limit is reserved for urgent chats. If you reach the limit, chats still appear in Live
+          Chat, and you'll get one text the next day about customers who are still waiting.
         </small>
         <div>
           <Spend />
@@ -57,20 +57,20 @@ export function Limits(part: Part) {
 
 function capHint({ value, faults }: Part): string {
   const { daily_cap_segments: cap, price_per_segment: amount, currency = USD } = value;
-  if (cap === 0) return "None of you is texted, not even about an emergency.";
+  if (cap === 0) return "Your team won't get any texts, even for urgent chats.";
   const isPriced = amount && !faults.daily_cap_segments && !faults.price_per_segment;
-  const dearest = isPriced ? `At most ${price(times({ amount, currency }, cap))} a day. ` : "";
-  return `${dearest}A day ends at midnight where your business is.`;
+  const dearest = isPriced ? `Up to ${price(times({ amount, currency }, cap))} per day. ` : "";
+  return `${dearest}Resets at midnight in your business's time zone.`;
 }
 
 function Price({ value: { price_per_segment: amount, currency = USD }, set, faults, readOnly }: Part) {
   const currencies = CURRENCIES.includes(currency) ? CURRENCIES : [currency, ...CURRENCIES];
   return (
-    <Fold title="What a text costs" needed={Boolean(faults.price_per_segment ?? faults.currency)}>
+    <Fold title="Costs" needed={Boolean(faults.price_per_segment ?? faults.currency)}>
       <div className={styles.pair}>
         <TextField
-          label="Price of a text"
-          hint="From your provider’s price list. Empty: costs are not shown."
+          label="Price per text"
+          hint="Enter your provider's rate, or leave blank to hide costs."
           inputMode="decimal"
           readOnly={readOnly}
           value={amount ?? ""}

@@ -36,15 +36,15 @@ export function NightsForm({ hours, nights, faults, onNights, onZone }: FormProp
           value={nights.to}
           hint={
             long
-              ? `That is ${long} hours without texts. Check AM and PM.`
+              ? `That's ${long} hours without texts. Check AM and PM.`
               : isOvernight(nights)
-                ? "On the next day"
+                ? "Next day"
                 : undefined
           }
           onChange={({ target }) => set({ to: target.value })}
         />
       </div>
-      <Checkboxes label="Beginning on" error={faults.days}>
+      <Checkboxes label="Starts on" error={faults.days}>
         <div className={styles.days}>
           {DAYS.map((day) => (
             <Checkbox

@@ -66,8 +66,8 @@ export function summary({ time_zone, weekly }: QuietHours): string {
 
 /** What is wrong with the form, by field. */
 export function wrong({ from, to, days }: Nights): { time?: string; days?: string } {
-  if (!from || !to) return { time: "Say from when and until when." };
-  if (from === to) return { time: "These are the same. A whole day without texts is not possible this way." };
-  if (days.length === 0) return { days: "Choose a day at least, or switch quiet hours off." };
+  if (!from || !to) return { time: "Enter a start and end time." };
+  if (from === to) return { time: "Start and end times must be different. Quiet hours can't last all day." };
+  if (days.length === 0) return { days: "Choose at least one day, or turn off quiet hours." };
   return {};
 }

@@ -29,13 +29,15 @@ export function OtherCountries({ own, chosen, readOnly, error, onChange }: Props
     <>
       <SelectField
         label="Other countries"
-        hint={`Only numbers of your own country${own ? ` (${countryName(own)})` : ""} are texted, and of those that you add. Texts abroad may cost more.`}
+        hint={`Texts only go to numbers in your country${own ? ` (${countryName(own)})` : ""} and any countries you add. International texts may cost more.`}
         disabled={readOnly || isFull}
         value={picked}
         error={error}
         onChange={({ target }) => pick(target.value)}
       >
-        <option value="">{isFull ? `At most ${COUNTRIES_MAX} countries` : "Choose a country…"}</option>
+        <option value="">
+          {isFull ? `Limit of ${COUNTRIES_MAX} countries reached` : "Choose a country…"}
+        </option>
         {offered.map(({ id, name }) => (
           <option key={id} value={id}>
             {name}

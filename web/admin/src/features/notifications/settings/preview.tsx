@@ -27,7 +27,7 @@ interface Example {
 const EXAMPLE: Example = {
   type: "new_chat",
   customer: "Maria",
-  body: "Water is leaking from the boiler, can somebody come today?",
+  body: "My water heater is leaking. Can someone come out today?",
 };
 const NAME_CHARS_MAX = 60;
 const SETTLES_AFTER_MS = 250;
@@ -52,9 +52,9 @@ export function Preview({
     retry: false,
   });
   return (
-    <Section title="What a text says" anchor="preview">
+    <Section title="Text preview" anchor="preview">
       <div className={form.fields}>
-        <figure className={styles.phone} aria-label="A text on a phone">
+        <figure className={styles.phone} aria-label="Sample text message">
           <p className={styles.text} aria-busy={!data}>
             <bdi>{data?.text}</bdi>
           </p>
@@ -62,7 +62,7 @@ export function Preview({
         </figure>
         {error && <Notice>{error.message}</Notice>}
         <TextField
-          label="Texts begin with"
+          label="Business name"
           maxLength={NAME_CHARS_MAX}
           readOnly={readOnly}
           value={business_name}
@@ -70,16 +70,16 @@ export function Preview({
           onChange={({ target }) => set({ business_name: target.value })}
         />
         <Switch
-          label="Other alphabets as they are written"
-          hint="Arabic, Chinese, Cyrillic and others cost up to two texts. Off: “New chat in Arabic”, for one."
+          label="Include non-Latin text"
+          hint="Messages in Arabic, Chinese, Cyrillic, and other scripts can count as two texts. Turn this off to get one text, like “New chat in Arabic.”"
           checked={other_scripts === "as_written"}
           disabled={readOnly}
           onChange={(on) => set({ other_scripts: on ? "as_written" : "named" })}
         />
         {takesFiles && (
           <small>
-            If you answer by text, pictures arrive in the US and Canada only. To send a photo from anywhere
-            else, open the link in the text.
+            You can only reply with a photo by text in the US and Canada. In other countries, open the link in
+            the text to send one.
           </small>
         )}
       </div>
@@ -96,9 +96,9 @@ function OtherWords({
   onChange: (change: Partial<Example>) => void;
 }) {
   return (
-    <Fold title="Try other words">
+    <Fold title="Edit sample message">
       <SelectField
-        label="Kind"
+        label="Notification type"
         value={example.type}
         onChange={({ target }) => onChange({ type: target.value as NoticeType })}
       >
@@ -109,14 +109,14 @@ function OtherWords({
         ))}
       </SelectField>
       <TextField
-        label="Customer’s name"
+        label="Customer name"
         maxLength={100}
         value={example.customer}
         onKeyDown={onEnter()}
         onChange={({ target }) => onChange({ customer: target.value })}
       />
       <TextArea
-        label="Customer’s message"
+        label="Customer message"
         rows={3}
         maxLength={4_000}
         value={example.body}
@@ -132,8 +132,9 @@ function countWords(preview: Shown, phones: number): string {
   return [
     `Counts as ${counted(segments, "text")}`,
     `${used} of ${segments * room} characters`,
-    cost && `${price(cost)} a phone${toAll}`,
-    encoding === "UCS-2" && `With emoji or special letters a text holds ${room} characters instead of 160.`,
+    cost && `${price(cost)} per recipient${toAll}`,
+    encoding === "UCS-2" &&
+      `Emoji and special characters limit each text to ${room} characters instead of 160.`,
   ]
     .filter(Boolean)
     .join(" · ");

@@ -26,8 +26,8 @@ export function QuietHours({ stored, value, set, faults, readOnly, unfinished, s
     <Section title="Quiet hours" anchor="quiet-hours">
       <div className={styles.fields}>
         <Switch
-          label="Hold texts back at night"
-          hint="They are sent when the quiet hours end, several chats in one. Urgent ones go out at once."
+          label="Pause texts during quiet hours"
+          hint="When quiet hours end, waiting chats are combined into one text. Urgent texts are still sent immediately."
           checked={hours !== null}
           disabled={readOnly}
           onChange={(on) =>
@@ -46,7 +46,7 @@ export function QuietHours({ stored, value, set, faults, readOnly, unfinished, s
         )}
         {hours && !readOnly && !nights && (
           <div>
-            <Button onClick={() => type(USUAL)}>Use the same hours on all days</Button>
+            <Button onClick={() => type(USUAL)}>Use the same hours every day</Button>
           </div>
         )}
       </div>

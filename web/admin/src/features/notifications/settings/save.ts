@@ -17,7 +17,7 @@ export class Clash extends Error {
     readonly change: Change,
     readonly fields: readonly Field[],
   ) {
-    super("Somebody else has changed this meanwhile.");
+    super("Someone else changed this while you were editing.");
     this.name = "Clash";
   }
 }
@@ -65,13 +65,13 @@ export function useSave() {
     scope: { id: "notification-settings" },
     mutationFn: ({ change, base }: { change: Change; base?: Settings }) => {
       const known = queries.getQueryData(settingsQuery.queryKey);
-      if (!known) throw new Error("The settings are not read yet.");
+      if (!known) throw new Error("Settings haven't loaded yet. Try again.");
       return save(base ?? known, change, known);
     },
     onSuccess: ({ settings, together }) => {
       took(queries, settings);
       if (together)
-        toast({ title: "Saved", text: "Somebody else saved other settings meanwhile; both are kept." });
+        toast({ title: "Saved", text: "Someone else updated other settings. Their changes were kept too." });
     },
   });
 }

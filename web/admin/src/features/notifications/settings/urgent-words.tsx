@@ -29,12 +29,12 @@ export function UrgentWords({ value, set, faults, readOnly }: Part) {
   return (
     <Section
       anchor="urgent-words"
-      title="Urgent words"
-      text="A message with one of these is texted as urgent, also at night. “pipe burst” is found in “the pipe has burst” too, and “not urgent” is understood."
+      title="Urgent keywords"
+      text="Messages with these keywords trigger an urgent text, even during quiet hours. “Pipe burst” also matches “the pipe has burst,” and phrases like “not urgent” don't count."
     >
       {languages.length === 0 && (
         <p className={styles.none}>
-          No words yet. Plumbers have “burst pipe” and “flood”; what must never wait until morning for you?
+          No keywords yet. Add problems that can't wait until morning, like “burst pipe” or “flood.”
         </p>
       )}
       <div>
@@ -52,7 +52,7 @@ export function UrgentWords({ value, set, faults, readOnly }: Part) {
               <Icon name="next" size={16} />
             </summary>
             <Words
-              label={`Urgent in ${languageName(language)}`}
+              label={`Urgent keywords in ${languageName(language)}`}
               lang={language}
               words={lists[language] ?? []}
               maxChars={WORD_CHARS_MAX}
@@ -77,7 +77,7 @@ export function UrgentWords({ value, set, faults, readOnly }: Part) {
                 set({ urgent_words: defaults });
               }}
             >
-              Back to Deskbell’s own words
+              Restore default keywords
             </Button>
           )}
         </div>
@@ -89,7 +89,7 @@ export function UrgentWords({ value, set, faults, readOnly }: Part) {
 const SHOWN = 6;
 
 function someOf(words: readonly string[]): string {
-  if (words.length === 0) return "No words yet";
+  if (words.length === 0) return "No keywords yet";
   const rest = words.length - SHOWN;
   return `${words.slice(0, SHOWN).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
 }

@@ -14,11 +14,11 @@ export function Days({ days }: { days: readonly Day[] }) {
   const chosen = days[pointed ?? -1];
   const busy = days.filter(({ segments }) => segments > 0);
   return (
-    <Fold title="Day by day">
+    <Fold title="Daily usage">
       <div>
         <Plot days={days} onPoint={point} />
         <small aria-hidden="true">
-          {chosen ? `${date(chosen)}: ${spent(chosen)}` : `The last ${days.length} days`}
+          {chosen ? `${date(chosen)}: ${spent(chosen)}` : `Last ${days.length} days`}
         </small>
       </div>
       <ul className={styles.list}>

@@ -23,12 +23,12 @@ export function Spend() {
         </p>
         {price_per_segment && (
           <small>
-            An estimate from the price under “What a text costs”, {price(price_per_segment)}, without the
-            phone companies’ fees.
+            Estimated at {price(price_per_segment)} per text, as set under Costs. Carrier fees aren't
+            included.
           </small>
         )}
         <small>
-          This month {counted(month.segments - month.customer_segments, "text")} went to you and{" "}
+          Sent this month: {counted(month.segments - month.customer_segments, "text")} to your team and{" "}
           {counted(month.customer_segments, "text")} to customers.
         </small>
       </div>
@@ -45,20 +45,22 @@ function Today({ today }: Pick<Spent, "today">) {
   return (
     <>
       <div className={styles.pair}>
-        <Used label="To you today" texts={alerts} cap={cap} />
-        <Used label="To customers today" texts={customers} cap={customerCap} />
+        <Used label="Team texts today" texts={alerts} cap={cap} />
+        <Used label="Customer texts today" texts={customers} cap={customerCap} />
       </div>
       {alerts >= cap ? (
         <Notice kind="bad">
           {cap === 0
-            ? "The limit is 0: none of you is texted until you raise it."
-            : "Today’s limit is reached. Texts go on after midnight, or when you raise it."}
+            ? "The limit is 0. Your team won't get texts until you raise it."
+            : "You've reached today's limit. Texts resume after midnight or when you raise the limit."}
         </Notice>
       ) : (
-        alerts >= cap * NEARLY && <Notice kind="warning">Today’s limit is nearly reached.</Notice>
+        alerts >= cap * NEARLY && <Notice kind="warning">You're close to today's limit.</Notice>
       )}
       {customers >= customerCap && (
-        <Notice kind="warning">No more texts go to customers today, unless you raise their limit.</Notice>
+        <Notice kind="warning">
+          You've reached today's limit for customer texts. Raise it to send more.
+        </Notice>
       )}
     </>
   );

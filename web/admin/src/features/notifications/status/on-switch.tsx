@@ -9,7 +9,7 @@ export function OnSwitch({ isOn, readOnly }: { isOn: boolean; readOnly: boolean 
   const turn = (enabled: boolean) =>
     saving
       .mutateAsync({ change: { enabled } })
-      .catch((error) => toastError(`Texts are still ${enabled ? "off" : "on"}`, error));
+      .catch((error) => toastError(`Couldn't turn ${enabled ? "on" : "off"} texts`, error));
   return (
     <Switch
       label={shown ? "Texts are on" : "Texts are off"}

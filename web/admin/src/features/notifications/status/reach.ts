@@ -27,20 +27,21 @@ export function reachOf(
   const hasApps = recipients.some(({ has_device }) => has_device);
   if (!enabled)
     return nobody(
-      `Nobody is texted${hasApps ? " or alerted" : ""}${mailed > 0 ? " or mailed" : ""}, whatever happens, and no customer either. Chats still arrive in Live Chat.`,
+      `No texts${hasApps ? (mailed > 0 ? ", push notifications," : " or push notifications") : ""}${mailed > 0 ? " or emails" : ""} are sent to your team or customers, even for urgent chats. Chats still appear in Live Chat.`,
     );
-  if (recipients.length === 0) return nobody("Nobody is texted yet. Add your mobile number.");
-  if (types.length === 0) return nobody("Nobody is texted: every kind of text is off. Switch one on below.");
+  if (recipients.length === 0) return nobody("No one gets texts yet. Add your mobile number.");
+  if (types.length === 0)
+    return nobody("No one gets texts because all notification types are off. Turn one on under Rules.");
   const hasPhones = recipients.some(isTexted);
   if (mailed > 0 && !(hasPhones && senders?.can_text)) {
     const who = counted(mailed, "person gets", "people get");
-    return { by: "mail", words: `Nobody is texted, but ${who} a mail when a customer writes.` };
+    return { by: "mail", words: `No one gets texts, but ${who} an email when a customer sends a message.` };
   }
   const actual = senders?.staff_reach;
   if (actual?.by_text === 0 && actual.by_push + actual.by_email > 0)
     return {
       by: "mail",
-      words: `No one is texted. ${actual.by_push > 0 ? "Push notifications" : "Emails"} still go out.`,
+      words: `No one gets texts. ${actual.by_push > 0 ? "Push notifications" : "Emails"} still go out.`,
     };
   // The settings on this page may be newer than the server's verdict on them.
   if (hasPhones && actual?.why && actual.obstacle !== "turned_off" && actual.obstacle !== "no_recipients")
@@ -53,8 +54,8 @@ export function reachOf(
     );
   return nobody(
     recipients.some(({ verified }) => verified)
-      ? "Nobody is texted: no confirmed number takes texts any more. “Who gets a text” says what to do."
-      : "Nobody is texted yet. Send a test, then confirm the number.",
+      ? "None of your confirmed numbers can receive texts. See Recipients to fix this."
+      : "No one gets texts yet. Send a test, then confirm the number.",
   );
 }
 
@@ -62,15 +63,15 @@ function byText(recipients: readonly Recipient[], types: readonly NoticeType[], 
   const sometimes = reached(recipients, types).length;
   const always = types.includes("new_chat") ? reached(recipients, ["new_chat"]).length : 0;
   if (sometimes === 0)
-    return nobody("Nobody is texted: nobody takes a kind of text that is on. Edit a person to choose more.");
-  const others = sometimes > always ? `, ${sometimes - always} more only in some cases` : "";
-  const how = recipients.some(({ has_device }) => has_device) ? "texted or alerted" : "texted";
+    return nobody("No one gets texts. Edit a recipient and select a notification type that's turned on.");
+  const others = sometimes > always ? ` (${sometimes - always} more for other notification types)` : "";
+  const how = recipients.some(({ has_device }) => has_device) ? "notified" : "texted";
   const who = hasGroups
-    ? `${counted(always, "person", "people")} can be ${how} about a new chat`
-    : `${people(always, how)} within seconds when a customer writes`;
+    ? `${counted(always, "person", "people")} can be ${how} about new chats`
+    : `${people(always, how)} when a customer starts a chat`;
   const words =
     always === 0
-      ? `Nobody is texted about a new chat. ${people(sometimes)} in other cases.`
+      ? `No one gets texts about new chats. ${people(sometimes)} for other notification types.`
       : `${who}${others}.`;
   return { by: "text", words };
 }

@@ -31,10 +31,10 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
         <Wrong what={findingOf(trouble.part, trouble).title}>
           {/* Health would only send them back here. */}
           {trouble.remedy?.includes("Who gets a text") ? (
-            <a href="#people">What to do</a>
+            <a href="#people">How to fix</a>
           ) : (
             <Link to="/health" hash="what-to-do">
-              What to do
+              How to fix
             </Link>
           )}
         </Wrong>
@@ -42,28 +42,26 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
     };
   if (reach.by === "mail") return resting(reach.words);
   if (data) return lastText(data.deliveries);
-  return resting(
-    error ? "Whether texts arrive could not be read. Reload the page." : "Looking whether texts arrive…",
-  );
+  return resting(error ? "Couldn't load delivery status. Reload the page." : "Checking delivery status…");
 }
 
 function lastText(deliveries: readonly Delivery[]): Status {
-  if (deliveries.length === 0) return resting("No text has been sent yet. Send a test to see one arrive.");
+  if (deliveries.length === 0) return resting("No texts sent yet. Send a test to check delivery.");
   // A customer's landline says nothing about whether the company is alerted.
   const texts = deliveries.filter((one) => !isForCustomer(one) && isText(one));
   const last = texts.find(({ step }) => step === "delivered" || step === "failed");
-  if (!last) return resting("No text is known to have arrived lately. Send a test to see one arrive.");
-  const who = <bdi>{last.recipient?.name ?? "somebody who was removed"}</bdi>;
+  if (!last) return resting("No recent texts are confirmed as delivered. Send a test to check delivery.");
+  const who = <bdi>{last.recipient?.name ?? "a removed recipient"}</bdi>;
   const at = when(last.updated_at, Date.now());
   if (last.step === "failed")
     return {
       line: (
-        <Wrong what="The last text did not arrive.">
-          It was for {who}, {at}.
+        <Wrong what="The last text wasn't delivered.">
+          It was for {who} ({at}).
         </Wrong>
       ),
       remedy: (
-        <Fold title="What to do">
+        <Fold title="How to fix">
           <p>
             {last.explanation?.title} {last.explanation?.remedy ?? "Send a test."}
           </p>
@@ -74,7 +72,7 @@ function lastText(deliveries: readonly Delivery[]): Status {
     line: (
       <>
         <span className="dot" />
-        Texts arrive. The last one: to {who}, in {took(last, "long")}, {at}.
+        Texts are working. The last one reached {who} in {took(last, "long")} ({at}).
       </>
     ),
   };

@@ -15,14 +15,14 @@ export function Arrival({ recipientId }: { recipientId: string | null }) {
     setArrived(yes);
     if (!yes || !recipientId) return;
     const confirm = { id: recipientId, change: { verified: true } };
-    edit.mutate(confirm, { onError: (error) => toastError("The number was not confirmed", error) });
+    edit.mutate(confirm, { onError: (error) => toastError("Couldn't confirm the number", error) });
   };
-  if (arrived === true) return <p className={styles.small}>Good. Texts reach this phone.</p>;
+  if (arrived === true) return <p className={styles.small}>Great! This phone can receive texts.</p>;
   if (arrived === false)
     return (
       <p className={styles.small}>
-        Look whether the number is right and the phone has a signal. Some phone companies take minutes; one
-        that refuses the text may say so later, and “What was sent” shows it.
+        Check that the number is correct and the phone has a signal. Some carriers take a few minutes. If the
+        carrier reports a problem later, you'll see it in the delivery log.
       </p>
     );
   return (
@@ -43,12 +43,12 @@ export function Unconfirmed({ recipientId }: { recipientId: string | null | unde
   const edit = useEdit();
   const person = useQuery(recipientsQuery).data?.find(({ id }) => id === recipientId);
   if (!person || person.verified) return null;
-  const onError = (error: Error) => toastError("The number was not confirmed", error);
+  const onError = (error: Error) => toastError("Couldn't confirm the number", error);
   return (
     <div className={styles.asked}>
-      <p>Texts about customers go there once you confirm that it is the right phone.</p>
+      <p>Confirm this is the right number to start texting it about customer chats.</p>
       <Button small onClick={() => edit.mutate({ id: person.id, change: { verified: true } }, { onError })}>
-        It is the right phone
+        Confirm number
       </Button>
     </div>
   );

@@ -19,12 +19,13 @@ export function CallResult({ delivery }: { delivery: Delivery }) {
         {recipient && <span dir="ltr">{written(recipient.phone)}</span>}
       </p>
       <p>
-        <strong>{stepTitle(delivery)}.</strong> {step === "delivered" && "Calls reach this phone."}
+        <strong>{stepTitle(delivery)}.</strong> {step === "delivered" && "This phone can receive calls."}
         {reason === "no_key" &&
           (isDeaf
-            ? "Pressing 1 does not work on this server. If you heard the call, all is well."
-            : "Voicemail may have picked up. If the phone stayed silent, see “Save as contact” in their menu.")}
-        {reason === "not_picked_up" && "If the phone stayed silent, see “Save as contact” in their menu."}
+            ? "Pressing 1 isn't set up on this server. If you heard the call, the test worked."
+            : "The call may have gone to voicemail. If the phone didn't ring, choose “Save as contact” from the recipient's menu.")}
+        {reason === "not_picked_up" &&
+          "If the phone didn't ring, choose “Save as contact” from the recipient's menu."}
       </p>
       {!isUnanswered(delivery) && <Explained delivery={delivery} />}
     </section>

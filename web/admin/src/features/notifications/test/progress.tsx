@@ -31,8 +31,8 @@ export function Progress({ test: { eventId, startedAt } }: { test: Test }) {
         <p className={styles.waiting}>
           <Spinner label="Waiting" />
           {passed < LONG_MS
-            ? "Handed over, waiting for its turn…"
-            : "Nothing has taken it up yet. It is kept and goes out as soon as the sending part runs again; the health page says what is wrong."}
+            ? "Waiting to send…"
+            : "Your test is still queued and will be sent when the notification service is available. Check Settings > Health for details."}
         </p>
       )}
       {error && deliveries.length === 0 && <Notice kind="bad">{error.message}</Notice>}
@@ -47,7 +47,9 @@ export function Progress({ test: { eventId, startedAt } }: { test: Test }) {
         {deliveries.map((one) => `${addressee(one)}: ${stepTitle(one)}`).join(". ")}
       </p>
       {passed > TEST_GIVEN_UP_AFTER_MS && !data?.done && (
-        <p className={styles.small}>This is not followed any longer. “What was sent” has the last word.</p>
+        <p className={styles.small}>
+          Live updates have stopped. Check the delivery log for the final status.
+        </p>
       )}
     </div>
   );

@@ -48,7 +48,7 @@ export function Result({ delivery, late }: { delivery: Delivery; late: boolean }
       )}
       {step === "delivered" && (
         <p className={styles.small}>
-          It arrived at <time dateTime={at}>{timeOfDay(at)}</time>. <Cost delivery={delivery} />
+          Delivered at <time dateTime={at}>{timeOfDay(at)}</time>. <Cost delivery={delivery} />
         </p>
       )}
       {step === "delivered" && byText && <Unconfirmed recipientId={recipient?.id} />}
@@ -56,7 +56,8 @@ export function Result({ delivery, late }: { delivery: Delivery; late: boolean }
       {step === "sent" && late && byText && <Arrival recipientId={recipient?.id ?? null} />}
       {step === "sent" && late && isPush(delivery) && (
         <p className={styles.small}>
-          No device has shown it yet. Try the test alarm under “Your phone” on that device.
+          No device has displayed this notification yet. Open My notifications on the device and send a test
+          from there.
         </p>
       )}
       {step === "simulated" && <DryRun delivery={delivery} />}
@@ -69,14 +70,14 @@ function Mail({ delivery: { step, updated_at, attempts } }: { delivery: Delivery
   if (step === "sent")
     return (
       <p className={styles.small}>
-        Sent at <time dateTime={updated_at}>{timeOfDay(updated_at)}</time>. If it is not in the inbox, look in
-        the spam folder.
+        Sent at <time dateTime={updated_at}>{timeOfDay(updated_at)}</time>. If you don't see it, check your
+        spam folder.
       </p>
     );
   const said = attempts.at(-1)?.status;
   return (
     <p className={styles.small}>
-      {STEP_WORDS[step].title}.{said && ` Mail server: ${said}`}
+      {STEP_WORDS[step].title}.{said && ` Email server: ${said}`}
     </p>
   );
 }
@@ -86,8 +87,8 @@ function DryRun({ delivery }: { delivery: Delivery }) {
   return (
     <Notice kind="warning">
       <p>
-        <strong>{STEP_WORDS.simulated.title}.</strong> No SMS account is connected to this server. With one,
-        this would have gone out:
+        <strong>{STEP_WORDS.simulated.title}.</strong> No SMS account is connected to this server. Here's what
+        would have been sent:
       </p>
       {text && (
         <p className={styles.text}>

@@ -19,7 +19,7 @@ export function SendTest({ recipients, test }: { recipients: readonly Recipient[
   if (!recipients.some((one) => !one.disabled_reason || takesMail(one, senders))) return null;
   return (
     <Button busy={test.isStarting} onClick={() => test.start(null)}>
-      Send a test
+      Send test
     </Button>
   );
 }
@@ -32,10 +32,10 @@ export function TestSection({ test: { last, isStarting, error, starts, forget, i
   return (
     <div className={styles.test}>
       <Section
-        title="Test"
+        title="Send test"
         anchor="test"
-        text={`A real ${isCall ? "call" : "text"}, followed to the phone. A few an hour, since each costs money.`}
-        actions={<IconButton icon="close" label="Hide the test" onClick={forget} />}
+        text={`${isCall ? "Places a real call" : "Sends a real text"} and tracks its status. Standard rates apply, so tests are limited to a few per hour.`}
+        actions={<IconButton icon="close" label="Hide test results" onClick={forget} />}
       >
         {error && <Notice kind="bad">{error.message}</Notice>}
         {last && <Progress key={last.eventId} test={last} />}

@@ -10,15 +10,19 @@ export interface Stage {
 
 const READY: Stage = { title: "Ready", mark: "done" };
 const SENT: Stage = { title: "Sent", mark: "done" };
-const TO_ARRIVE: Stage = { title: "Not there yet", mark: "ahead" };
+const TO_ARRIVE: Stage = { title: "Not delivered yet", mark: "ahead" };
 
 const STAGES: Record<Step, readonly Stage[] | null> = {
-  queued: [{ title: "Waiting to go out", mark: "now" }, { title: "Not sent yet", mark: "ahead" }, TO_ARRIVE],
+  queued: [{ title: "Queued", mark: "now" }, { title: "Not sent yet", mark: "ahead" }, TO_ARRIVE],
   sending: [READY, { title: "Sending", mark: "now" }, TO_ARRIVE],
-  sent: [READY, SENT, { title: "Arriving", mark: "now" }],
+  sent: [READY, SENT, { title: "Awaiting delivery", mark: "now" }],
   delivered: [READY, SENT, { title: "Delivered", mark: "done" }],
   failed: [READY, SENT, { title: "Not delivered", mark: "failed" }],
-  unknown: [READY, { title: "Perhaps sent", mark: "unknown" }, { title: "Not known", mark: "unknown" }],
+  unknown: [
+    READY,
+    { title: "Status unknown", mark: "unknown" },
+    { title: "Delivery unconfirmed", mark: "unknown" },
+  ],
   not_sent: null,
   simulated: null,
 };
