@@ -11,7 +11,7 @@ export default function AwayDialog({ onClose }: { onClose: () => void }) {
   const { known, error } = useDuty();
   const [added, setAdded] = useState<Schemas["AbsenceAdded"]>();
   return (
-    <Dialog open onOpenChange={onClose} title="Away">
+    <Dialog open onOpenChange={onClose} title="Time off">
       {!known && <Unread error={error} />}
       {known && !added && <AwayForm known={known} onAdded={setAdded} onClose={onClose} />}
       {known && added && <Entered known={known} added={added} onClose={onClose} />}

@@ -30,7 +30,7 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
   const earliest = now < edges(today).from ? dateAfter(today, -1) : today;
   const add = useAddAbsence();
   const faults = {
-    recipient_id: needed(who, "Choose who is away."),
+    recipient_id: needed(who, "Choose a teammate."),
     from: Number.isNaN(from) ? "Choose a date." : undefined,
     until: lastDayFault(first, last, earliest, until),
   };
@@ -55,13 +55,13 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
       span(),
       absences.filter((one) => Date.parse(one.until) > now),
     );
-  const begins = !faults.from && `Away from ${from > now ? clock.exactly(from) + clock.where(now) : "now"}.`;
-  const back = faults.until ? "" : `Back ${clock.exactly(until)}${clock.where(now)}. `;
+  const begins = !faults.from && `Starts ${from > now ? clock.exactly(from) + clock.where(now) : "now"}.`;
+  const back = faults.until ? "" : `Ends ${clock.exactly(until)}${clock.where(now)}. `;
   if (people.length === 0) return <Unlinked onLeave={onClose} />;
   return (
     <form {...form} className={styles.fields}>
       {!own && <Unlinked onLeave={onClose} />}
-      <SelectField label="Who" error={errorOf("recipient_id")} {...field("who")}>
+      <SelectField label="Teammate" error={errorOf("recipient_id")} {...field("who")}>
         {!own && <option value="">Choose…</option>}
         {people.map((person) => option(person))}
       </SelectField>
@@ -75,7 +75,7 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
       />
       <TextField
         label="Last day"
-        hint={back + (draft.last ? "" : "Leave it empty for one day.")}
+        hint={back + (draft.last ? "" : "Leave blank for a single day.")}
         type="date"
         min={first}
         error={errorOf("until")}
@@ -83,24 +83,24 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
       />
       {shifts.length > 0 && (
         <SelectField
-          label="Instead"
+          label="Covered by"
           hint={
             isAwayToo(instead) &&
-            "They are away during this time too. While they are, their stand-in or the next in turn has the duty."
+            "This person has overlapping time off. While they're away, their backup or the next person in the rotation will cover."
           }
           {...field("instead")}
           value={instead}
         >
-          <option value="">The next in turn</option>
+          <option value="">Next in rotation</option>
           {people
             .filter(({ id }) => id !== who)
-            .map((person) => option(person, isAwayToo(person.id) ? " (away then too)" : ""))}
+            .map((person) => option(person, isAwayToo(person.id) ? " (also away)" : ""))}
         </SelectField>
       )}
       <small>
         {groups.length > 0
-          ? "Whoever is away is told of no chat, unless nobody else can be."
-          : "Emergencies still ring. Ordinary chats are left to colleagues, or wait for a return within a day."}
+          ? "People on time off aren't notified about chats unless no one else is available."
+          : "People on time off are still notified about urgent chats. Other notifications go to teammates, or wait if the time off ends within a day."}
       </small>
       {trouble && <Notice kind="bad">{trouble}</Notice>}
       <DialogActions>
@@ -115,6 +115,6 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
 
 function lastDayFault(first: string, last: string, earliest: string, until: number): string | undefined {
   if (Number.isNaN(until)) return "Choose a date.";
-  if (last < first) return "Choose a day after the first one, or leave this empty.";
-  return last < earliest ? "This day has passed. Check the year." : undefined;
+  if (last < first) return "Choose a date after the first day, or leave this blank.";
+  return last < earliest ? "This date is in the past. Check the year." : undefined;
 }

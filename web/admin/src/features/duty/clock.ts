@@ -50,12 +50,12 @@ export class CompanyClock {
     return `${this.weekday(at, "short")} ${this.day(at)}, ${this.time(at)}`;
   }
 
-  /** After "until": "17:00", "tomorrow 08:00", "Monday 08:00", "4 Jan 08:00". */
+  /** After "until": "5:00 PM", "tomorrow at 8:00 AM", "Monday at 8:00 AM", "Jan 4 at 8:00 AM". */
   coming(at: Instant, now: number): string {
     const midnight = (one: Instant) => Date.parse(this.wall(one).slice(0, 10));
     const days = (midnight(at) - midnight(now)) / DAY_MS;
     if (days <= 0) return this.time(at);
-    return `${days === 1 ? "tomorrow" : days < 7 ? this.weekday(at) : this.day(at)} ${this.time(at)}`;
+    return `${days === 1 ? "tomorrow" : days < 7 ? this.weekday(at) : this.day(at)} at ${this.time(at)}`;
   }
 
   /** " (New York time)" for whoever's own clock shows another time. */

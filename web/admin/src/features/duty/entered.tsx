@@ -28,8 +28,8 @@ export function Entered({ known, added, onClose }: { known: Known; added: Added;
     <>
       <div ref={said} className={styles.said} tabIndex={-1}>
         <p>
-          {recipient.id === own?.id ? "You are" : `${recipient.name} is`} away until {clock.exactly(until)}.{" "}
-          {changed.length === 0 ? "No turn changes." : "These turns change:"}
+          {recipient.id === own?.id ? "You're" : `${recipient.name} is`} away until {clock.exactly(until)}.{" "}
+          {changed.length === 0 ? "No shifts changed." : "Updated shifts:"}
         </p>
         {changed.length > 0 && (
           <ul className={`lines ${styles.shifts}`}>
@@ -48,7 +48,7 @@ export function Entered({ known, added, onClose }: { known: Known; added: Added;
       {swap.error && <Notice kind="bad">{swap.error.message}</Notice>}
       <DialogActions>
         <Button look={offered ? "plain" : "primary"} onClick={onClose}>
-          {offered ? "No swap" : "Done"}
+          {offered ? "Don't swap" : "Done"}
         </Button>
         {offered && (
           <Button look="primary" busy={swap.isPending} onClick={() => accept(offered)}>
@@ -61,8 +61,8 @@ export function Entered({ known, added, onClose }: { known: Known; added: Added;
 }
 
 function question({ absence }: Added, { from, until }: Shift, { own, clock }: Known): string {
-  const who = absence.recipient.id === own?.id ? "you take" : `${absence.recipient.name} takes`;
+  const who = absence.recipient.id === own?.id ? "you" : absence.recipient.name;
   const whose = absence.instead?.id === own?.id ? "your" : `${absence.instead?.name}'s`;
   const isWeek = Math.round((Date.parse(until) - Date.parse(from)) / DAY_MS) === 7;
-  return `In return, ${who} ${whose} ${isWeek ? "week" : "turn"} from ${clock.day(from)}?`;
+  return `In return, will ${who} cover ${whose} ${isWeek ? "week" : "shift"} starting ${clock.day(from)}?`;
 }

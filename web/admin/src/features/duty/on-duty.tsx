@@ -14,13 +14,13 @@ export default function OnDutyLines() {
   const { known, error } = useDuty();
   // What is taken over stays as it was asked for, also if the turn changes meanwhile.
   const [asked, ask] = useState<"weeks" | "away" | OnDuty | null>(null);
-  if (!known) return error && <small className={styles.now}>Who is on duty could not be read.</small>;
+  if (!known) return error && <small className={styles.now}>Couldn't load the on-call schedule.</small>;
   const { groups, shifts, own, now } = known;
   const isOwn = ({ members }: Group) => Number(members.includes(own?.id ?? ""));
   const close = () => ask(null);
   return (
     <>
-      <ul className={styles.nows} aria-label="On duty">
+      <ul className={styles.nows} aria-label="On call">
         {groups
           .toSorted((one, other) => isOwn(other) - isOwn(one))
           .map((group) => {
@@ -32,7 +32,7 @@ export default function OnDutyLines() {
                 <button
                   type="button"
                   className={styles.who}
-                  title="Turns and absences"
+                  title="On-call schedule"
                   aria-haspopup="dialog"
                   onClick={() => ask("weeks")}
                 >
@@ -40,7 +40,7 @@ export default function OnDutyLines() {
                   <Words duty={duty} isMine={isMine} known={known} />
                 </button>
                 <Button look="quiet" onClick={() => ask(isMine ? "away" : duty)}>
-                  {isMine ? "I am away…" : "I take over"}
+                  {isMine ? "Add time off" : "Cover shift"}
                   {groups.length > 1 && <span className="unseen"> ({group.name})</span>}
                 </Button>
               </li>
@@ -48,7 +48,7 @@ export default function OnDutyLines() {
           })}
       </ul>
       {asked === "weeks" && (
-        <Dialog open onOpenChange={close} title="Turns and absences">
+        <Dialog open onOpenChange={close} title="On-call schedule">
           <Weeks onAway={() => ask("away")} />
         </Dialog>
       )}
@@ -65,8 +65,8 @@ function Words({ duty, isMine, known }: { duty: OnDuty; isMine: boolean; known: 
   const until = duty.until ? ` until ${clock.coming(duty.until, now)}${clock.where(now)}` : "";
   return (
     <>
-      <bdi className={styles.name}>{isMine ? "You" : (recipient?.name ?? "Nobody")}</bdi>
-      {` ${isMine ? "are" : "is"} on duty${until}${gap ? ` (${gap})` : ""}`}
+      <bdi className={styles.name}>{isMine ? "You" : (recipient?.name ?? "No one")}</bdi>
+      {` ${isMine ? "are" : "is"} on call${until}${gap ? ` (${gap})` : ""}`}
     </>
   );
 }

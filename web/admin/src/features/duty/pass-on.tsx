@@ -26,9 +26,9 @@ export function PassOn({ conversation, onClose }: { conversation: Conversation; 
     onSuccess: (passed, { name }) => {
       learn(queries, passed, me.id);
       void queries.invalidateQueries({ queryKey: ["timeline", id] });
-      toast({ title: `Passed on to ${name}` });
+      toast({ title: `Transferred to ${name}` });
     },
-    onError: (error) => toastError("The chat could not be passed on", error),
+    onError: (error) => toastError("Couldn't transfer the chat", error),
   });
   if (!group_id || status === "closed") return null;
   return groups
@@ -45,8 +45,8 @@ export function PassOn({ conversation, onClose }: { conversation: Conversation; 
       >
         <Avatar name={group.name} />
         <span>
-          <bdi>Pass on to {group.name}</bdi>
-          <small>They are told, and anybody can take it</small>
+          <bdi>Transfer to {group.name}</bdi>
+          <small>Notifies the group. Anyone can claim the chat.</small>
         </span>
       </button>
     ));

@@ -50,8 +50,8 @@ function Turns({ group, known }: { group: Group; known: Known }) {
   const isLong = every === "day" && shifts.length > DAYS_AT_FIRST;
   return (
     <Section
-      title={groups.length > 1 ? `On duty: ${group.name}` : "On duty"}
-      text={`Turns change every ${every === "day" ? "day" : clock.weekday(first)} at ${clock.time(first)}${clock.where(now)}.`}
+      title={groups.length > 1 ? `On call: ${group.name}` : "On call"}
+      text={`Shifts change every ${every === "day" ? "day" : clock.weekday(first)} at ${clock.time(first)}${clock.where(now)}.`}
     >
       <ul className={`lines ${styles.shifts}`}>
         {(isLong && !showsAll ? shifts.slice(0, DAYS_AT_FIRST) : shifts).map((shift) => (
@@ -79,11 +79,11 @@ function Absences({ known, onAway }: { known: Known; onAway: () => void }) {
     const run = () =>
       void adding
         .mutateAsync({ recipient_id: recipient.id, instead_id: instead?.id ?? null, from, until })
-        .catch((error) => toastError("The absence was not entered again", error));
+        .catch((error) => toastError("Couldn't restore time off", error));
     const { data, error } = queries.getQueryState(dutyQuery.queryKey) ?? {};
     const text = data && !error ? afterRemoval(absence, known, data.shifts) : "";
     toast({
-      title: `The absence of ${recipient.name} is removed`,
+      title: `Time off removed for ${recipient.name}`,
       text,
       timeoutMs: READ_MS,
       action: { label: "Undo", run },
@@ -91,11 +91,11 @@ function Absences({ known, onAway }: { known: Known; onAway: () => void }) {
   };
   return (
     <Section
-      title="Away"
-      text={absences.length === 0 && "Nobody is away."}
+      title="Time off"
+      text={absences.length === 0 && "No time off scheduled."}
       actions={
         <Button ref={button} look="quiet" onClick={onAway}>
-          I am away…
+          Add time off
         </Button>
       }
     >
@@ -109,17 +109,17 @@ function Absences({ known, onAway }: { known: Known; onAway: () => void }) {
               <li key={id} className="flush">
                 <span className={styles.words}>
                   <bdi className={styles.name}>{recipient.name}</bdi>
-                  {instead && <small> ({instead.name} stands in)</small>}
+                  {instead && <small> (covered by {instead.name})</small>}
                   <small className={styles.below}>{span}</small>
                 </span>
                 <Button
                   look="quiet"
                   busy={removing.isPending}
                   onClick={() =>
-                    remove(absence).catch((error) => toastError("The absence was not removed", error))
+                    remove(absence).catch((error) => toastError("Couldn't remove time off", error))
                   }
                 >
-                  {isNow ? "Back now" : "Remove"}
+                  {isNow ? "End time off" : "Remove"}
                   <span className="unseen">{` (${recipient.name}, ${span})`}</span>
                 </Button>
               </li>

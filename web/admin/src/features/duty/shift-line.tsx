@@ -1,4 +1,4 @@
-/** A shift in a list: "28 Dec – 4 Jan, Ben (for Ana, away)". */
+/** A shift in a list: "28 Dec – 4 Jan, Ben (covering for Ana)". */
 import styles from "./duty.module.css";
 import type { Shift } from "./shifts.ts";
 import type { Known } from "./use-duty.ts";
@@ -14,7 +14,7 @@ interface Props {
 export function ShiftLine({ shift, known, named = false }: Props) {
   const { recipient, in_place_of, group_id } = shift;
   const group = known.groups.find(({ id }) => id === group_id);
-  const notes = [recipient && in_place_of && `for ${in_place_of.name}, away`, gapIn(shift, known)].filter(
+  const notes = [recipient && in_place_of && `covering for ${in_place_of.name}`, gapIn(shift, known)].filter(
     Boolean,
   );
   return (
@@ -22,7 +22,7 @@ export function ShiftLine({ shift, known, named = false }: Props) {
       <span className={styles.span}>{spanOf(shift, known)}</span>{" "}
       <span className={styles.words}>
         {named && <bdi>{group?.name}: </bdi>}
-        <bdi className={styles.name}>{recipient?.name ?? "Nobody"}</bdi>
+        <bdi className={styles.name}>{recipient?.name ?? "No one"}</bdi>
         {notes.length > 0 && <small> ({notes.join("; ")})</small>}
       </span>
     </li>

@@ -1,4 +1,4 @@
-/** "I take over": whoever is on duty is away from now on, and oneself stands in. */
+/** "Cover shift": whoever is on duty is away from now on, and oneself stands in. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
@@ -25,7 +25,7 @@ export function TakeOver(props: Props) {
   const { recipient, in_place_of } = duty.shift;
   const [own, from] = [known.own, recipient ?? in_place_of];
   return (
-    <Dialog open onOpenChange={onClose} title="I take over">
+    <Dialog open onOpenChange={onClose} title="Cover shift">
       {!own && <Unlinked onLeave={onClose} />}
       {own && own.id === in_place_of?.id && <ComeBack {...props} />}
       {own && own.id !== in_place_of?.id && from && <Until {...props} own={own} from={from} />}
@@ -42,8 +42,9 @@ function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: 
   // A field has no seconds, and what is left of them would be a turn of its own.
   const until = end && wall === clock.wall(end) ? Date.parse(end) : clock.instant(wall);
   const fault = () => {
-    if (!(until > now)) return "Choose a time that is still to come.";
-    if (end && until > Date.parse(end)) return `This turn ends ${clock.exactly(end)}. Choose no later time.`;
+    if (!(until > now)) return "Choose a time in the future.";
+    if (end && until > Date.parse(end))
+      return `This shift ends ${clock.exactly(end)}. Choose that time or earlier.`;
     return undefined;
   };
   const onSuccess = ({ shifts }: Schemas["AbsenceAdded"]) => {
@@ -64,7 +65,7 @@ function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: 
     <form {...form} className={styles.fields}>
       <TextField
         label={`Until${clock.where(now)}`}
-        hint={duty.shift.recipient && `${from.name} counts as away until then.`}
+        hint={duty.shift.recipient && `${from.name} will be marked as away until then.`}
         type="datetime-local"
         value={wall}
         error={errorOf("until")}
@@ -74,7 +75,7 @@ function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: 
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
         <Button look="primary" type="submit" busy={add.isPending}>
-          Take over
+          Cover shift
         </Button>
       </DialogActions>
     </form>
@@ -88,7 +89,7 @@ function ComeBack({ known, onClose }: Props) {
   const begun = absences.filter((one) => one.recipient.id === own?.id && hasBegun(one, known));
   return (
     <>
-      <p>It is your own turn, and you are entered as away.</p>
+      <p>This is your shift, but you're on time off.</p>
       {remove.error && <Notice kind="bad">{remove.error.message}</Notice>}
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
@@ -97,7 +98,7 @@ function ComeBack({ known, onClose }: Props) {
           busy={remove.isPending}
           onClick={() => remove.mutate(begun, { onSuccess: onClose })}
         >
-          Back now
+          End time off
         </Button>
       </DialogActions>
     </>

@@ -7,14 +7,14 @@ export function Unlinked({ onLeave }: { onLeave: () => void }) {
   return (
     <Notice kind="warning">
       <p>
-        None of the numbers that get texts is linked to you.{" "}
+        Your account isn't linked to a phone number.{" "}
         {useMe().role === "admin" ? (
           <>
-            Add or edit yours under{" "}
+            Add or edit your number under{" "}
             <Link to="/notifications" hash="people" onClick={onLeave}>
-              Who gets a text
+              Recipients
             </Link>
-            , and choose your account there.
+            , then select your name under “Linked account.”
           </>
         ) : (
           "Ask an administrator to link your number."

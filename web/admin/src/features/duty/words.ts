@@ -38,7 +38,7 @@ export function gapIn({ recipient, from }: Shift, { people, absences, now }: Kno
   const hasOwner = reached.some(
     ({ id, role }) => role === "owner" && !away.some((one) => one.recipient.id === id),
   );
-  return `${recipient ? "cannot be texted" : "all are away"}: ${hasOwner ? "the owner" : "everybody"} is told`;
+  return `${recipient ? "can't receive texts" : "all members are away"}, so ${hasOwner ? "the owner" : "everyone"} is notified`;
 }
 
 /** `shifts` are those that it has changed in the group. One's own absence may cut it short. */
@@ -50,14 +50,14 @@ export function takenOver(
   const rest = other < 0 ? [] : shifts.slice(other);
   const until = shifts[shifts.length - rest.length - 1]?.until;
   const then = rest.map(({ recipient, until }) => {
-    const who = recipient?.id === own?.id ? "you" : (recipient?.name ?? "nobody");
+    const who = recipient?.id === own?.id ? "you" : (recipient?.name ?? "no one");
     return `${who} until ${clock.coming(until, now)}`;
   });
   return {
-    title: until ? `You have taken over until ${clock.coming(until, now)}` : "You are not on duty now",
+    title: until ? `You're covering until ${clock.coming(until, now)}` : "You're not on call right now",
     text:
       rest.length > 0
-        ? `You are entered as away${until ? " then" : ""}. On duty: ${then.join(", then ")}.`
+        ? `You have time off${until ? " after that" : ""}. On call: ${then.join(", then ")}.`
         : "",
   };
 }
@@ -68,10 +68,10 @@ export function afterRemoval({ recipient, instead }: Absence, known: Known, shif
   const changed = changedShifts(known.shifts, shifts);
   const named = changed.slice(0, NAMED_MAX).map((shift) => {
     const group = groups.length > 1 ? `${groups.find(({ id }) => id === shift.group_id)?.name}, ` : "";
-    return `${shift.recipient?.name ?? "nobody"} (${group}${spanOf(shift, { ...known, shifts })})`;
+    return `${shift.recipient?.name ?? "no one"} (${group}${spanOf(shift, { ...known, shifts })})`;
   });
   const more = changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : "";
-  const turns = changed.length > 0 ? `On duty: ${named.join(", ")}${more}.` : "No turn changes.";
+  const turns = changed.length > 0 ? `On call: ${named.join(", ")}${more}.` : "No shifts changed.";
   const half = absences.find(
     (other) =>
       other.recipient.id === instead?.id &&
@@ -79,5 +79,5 @@ export function afterRemoval({ recipient, instead }: Absence, known: Known, shif
       Date.parse(other.until) > now,
   );
   if (!half) return turns;
-  return `${turns} The other half of the swap still holds: ${recipient.name} stands in for ${half.recipient.name} until ${clock.exactly(half.until)}.`;
+  return `${turns} The other half of the swap still applies: ${recipient.name} is covering for ${half.recipient.name} until ${clock.exactly(half.until)}.`;
 }

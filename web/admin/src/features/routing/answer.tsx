@@ -7,7 +7,7 @@ import { type Moment, timeline } from "./timeline.ts";
 import type { Rehearsed, StoredRouting } from "./types.ts";
 import { DAY_MS, dateOf, dayWords, timeWords, WEEKDAYS, wallClock, weekdayOf } from "./wall-clock.ts";
 
-const LIST = new Intl.ListFormat("en-GB");
+const LIST = new Intl.ListFormat("en-US");
 const REPEATS_NAMED_MAX = 3;
 
 interface Props {
@@ -44,34 +44,34 @@ export function Answer({ rehearsed, stored, hasGroups, isOld }: Props) {
           <b>{kind === "urgent_chat" ? "Urgent" : "Not urgent"}</b>
           {kind === "urgent_chat" && word && (
             <>
-              , because of “<bdi>{word}</bdi>”
+              , based on the keyword “<bdi>{word}</bdi>”
             </>
           )}
-          . {kind === "offline_hours" && "You are closed then. "}
+          . {kind === "offline_hours" && "This is outside business hours. "}
           {hasGroups && group && (
             <>
-              It is for <bdi>{group}</bdi>.{" "}
+              Routed to <bdi>{group}</bdi>.{" "}
             </>
           )}
-          {isAtOnce && "Everybody is told at once."}
+          {isAtOnce && "Everyone is notified immediately."}
         </p>
-        <ol className={styles.timeline} aria-label={`From ${dayWords(start)}`}>
+        <ol className={styles.timeline} aria-label={`Timeline starting ${dayWords(start)}`}>
           {moments.map((moment) => (
             <Step key={moment.at} moment={moment} when={when} />
           ))}
         </ol>
         {customer_reads.map((text) => (
           <p key={text} className={styles.soft}>
-            The customer reads: “<bdi>{text}</bdi>”
+            The customer sees: “<bdi>{text}</bdi>”
           </p>
         ))}
         <p className={styles.soft}>
-          It ends as soon as somebody{" "}
-          {canPress ? "answers, takes the chat or presses 1" : "answers or takes the chat"}.
+          Notifications stop when someone{" "}
+          {canPress ? "replies, claims the chat, or presses 1" : "replies or claims the chat"}.
         </p>
       </div>
       {wordings.length > 0 && (
-        <Fold title="What they would read or hear">
+        <Fold title="Message previews">
           {wordings.map(({ by, at, text }) => (
             <p key={text}>
               <small>
@@ -104,21 +104,21 @@ function Step({
             <Icon name={by === "call" ? "phone" : "sms"} size={18} />
             <span>
               {by === "call" ? "Call" : "Text"} to <Names names={names} />
-              {waitsUntil && `, held back until ${when(waitsUntil)}`}
-              {warning && <b> is unlikely to arrive. {warning}</b>}
+              {waitsUntil && ` (delayed until ${when(waitsUntil)})`}
+              {warning && <b> probably won't go through. {warning}</b>}
             </span>
           </p>
         ))}
         {notTold.map(({ why, names }) => (
           <small key={why}>
-            Not to <Names names={names} />: <bdi>{why}</bdi>
+            Skips <Names names={names} />: <bdi>{why}</bdi>
           </small>
         ))}
         {times.length > 0 && (
           <small>
             {times.length > REPEATS_NAMED_MAX
-              ? `The same again at ${times[0]}, and ${times.length - 1} more times until ${times.at(-1)}.`
-              : `The same again at ${LIST.format(times)}.`}
+              ? `Repeats at ${times[0]}, then ${times.length - 1} more times until ${times.at(-1)}.`
+              : `Repeats at ${LIST.format(times)}.`}
           </small>
         )}
       </div>

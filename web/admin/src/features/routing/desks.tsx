@@ -17,13 +17,13 @@ export function Desks({ stored, value: { share, groups }, set, faults, readOnly 
   );
   return (
     <Rare
-      title={`Handing out chats at desks${share.on ? ": on" : ""}`}
+      title={`Auto-assignment${share.on ? ": on" : ""}`}
       anchor="desks"
       needed={Object.keys(faults).some((path) => path.startsWith("share/"))}
     >
       <Switch
         label="Offer each waiting chat to one person"
-        hint="Of those who have the panel open, the one with the fewest chats. Whoever is away gets none, be it for an hour or on holiday. Texts and reminders go as always."
+        hint="Of the teammates with the admin panel open, the one with the fewest chats gets the offer. Anyone who's away or on time off is skipped. Texts and reminders are sent as usual."
         checked={share.on}
         disabled={readOnly}
         // Numbers that are hidden go back to what is saved: a wrong one could not be corrected.
@@ -31,18 +31,18 @@ export function Desks({ stored, value: { share, groups }, set, faults, readOnly 
       />
       {groups.length > 1 && (
         <p className={styles.soft}>
-          A chat is offered only to the members of its group, and to people who are in no group.
+          Chats are only offered to members of the matching group and teammates who aren't in any group.
         </p>
       )}
       {share.on && (
         <>
           <div className={styles.steps}>
-            {field("Chats for one person", "most")}
-            {field("Minutes until it goes on", "back_after_min")}
+            {field("Max chats per person", "most")}
+            {field("Time to accept (minutes)", "back_after_min")}
           </div>
           <p className={styles.soft}>
-            Typing, answering or taking makes the chat theirs. Without that, it goes on to the next, and never
-            back.
+            Teammates accept a chat by typing, replying, or claiming it. Otherwise, it moves to the next
+            person and isn't offered to them again.
           </p>
         </>
       )}

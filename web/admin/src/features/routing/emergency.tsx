@@ -16,7 +16,7 @@ export function Emergency({ stored: { can_call, hears_keys }, value, set, readOn
   const choice = (label: string, field: keyof Routing["urgent"], isPossible = true) => (
     <SelectField
       label={label}
-      hint={!isPossible && "This server has no number to call from."}
+      hint={!isPossible && "Calling isn't set up on this server."}
       disabled={readOnly || (!isPossible && typeof urgent[field] !== "number")}
       value={urgent[field] ?? ""}
       onChange={({ target }) =>
@@ -25,43 +25,46 @@ export function Emergency({ stored: { can_call, hears_keys }, value, set, readOn
     >
       {MINUTES.map((minutes) => (
         <option key={minutes} value={minutes} disabled={!isPossible}>
-          {minutes === 0 ? "at once" : `after ${minutes} minutes`}
+          {minutes === 0 ? "Immediately" : `After ${minutes} minutes`}
         </option>
       ))}
-      <option value="">never</option>
+      <option value="">Never</option>
     </SelectField>
   );
   return (
-    <Section title="In an emergency" anchor="emergency" text="While nobody answers:">
+    <Section
+      title="Escalation"
+      anchor="emergency"
+      text="Choose what happens when no one replies to an urgent chat."
+    >
       <div className={styles.stack}>
         <div className={styles.steps}>
-          {groups.length > 0 && choice("Tell the owner too", "owner_after_min")}
-          {groups.length > 0 && choice("Tell everybody", "everybody_after_min")}
+          {groups.length > 0 && choice("Notify the owner", "owner_after_min")}
+          {groups.length > 0 && choice("Notify everyone", "everybody_after_min")}
           {choice("Call", "call_after_min", can_call)}
         </div>
         {can_call && (
           <p className={styles.soft}>
-            A call can wake somebody whom a text does not. Whoever was texted at an earlier step is called
-            too.{" "}
+            Calls are harder to sleep through than texts. Anyone texted in an earlier step is also called.{" "}
             {hears_keys
-              ? "The call reads the customer's words aloud, and 1 takes the chat."
-              : "The call reads the customer's words aloud. Pressing 1 does not work on this server: they take the chat by the link in their text."}
+              ? "They'll hear the customer's message and can press 1 to claim the chat."
+              : "They'll hear the customer's message. Pressing 1 isn't set up on this server, so they'll need the link in their text to claim the chat."}
           </p>
         )}
         {can_call && !readOnly && typeof urgent.call_after_min === "number" && (
           <p className={styles.soft}>
-            Try “Call me now” and “Save as contact” in each person's menu under{" "}
+            To make sure calls ring, use “Save as contact” and “Place test call” in each person's menu under{" "}
             <Link to="/notifications" hash="people">
-              Who gets a text
+              Recipients
             </Link>
-            . Twilio bills calls by the minute; the panel's costs count texts only.
+            . Twilio bills calls by the minute. Deskbell's cost estimates only include texts.
           </p>
         )}
         {!readOnly && !(can_call && hears_keys) && (
           <ForTheServer>
             {can_call
-              ? "Pressing 1 needs PUBLIC_NOTIFIER_URL."
-              : "Calls need a Twilio account and a number that can call: TWILIO_PHONE_NUMBER, or else TWILIO_CALL_NUMBER."}
+              ? "Set PUBLIC_NOTIFIER_URL so recipients can press 1 to claim a chat."
+              : "Calls require a Twilio account and a voice-capable number. Set TWILIO_PHONE_NUMBER or TWILIO_CALL_NUMBER."}
           </ForTheServer>
         )}
       </div>

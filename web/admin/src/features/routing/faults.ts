@@ -11,13 +11,13 @@ export function faultsOf({ groups, share }: Routing): Faults {
   const names = groups.map(({ name }) => name.trim().toLowerCase());
   groups.forEach((group, place) => {
     const path = `groups/${place}`;
-    if (names[place] === "") faults[`${path}/name`] = "Give the group a name.";
+    if (names[place] === "") faults[`${path}/name`] = "Enter a group name.";
     else if (names.indexOf(names[place] ?? "") < place)
-      faults[`${path}/name`] = "Another group has this name. Choose another.";
+      faults[`${path}/name`] = "A group with this name already exists. Choose a different name.";
     if (group.members.length === 0) faults[`${path}/members`] = "Add at least one person.";
-    if (group.turns?.at === "") faults[`${path}/turns/at`] = "Enter the time at which turns change.";
+    if (group.turns?.at === "") faults[`${path}/turns/at`] = "Enter a shift change time.";
     for (const list of ["members", "pages", "words"] as const)
-      if ((group[list]?.length ?? 0) > LIST_MAX) faults[`${path}/${list}`] = `Keep ${LIST_MAX} at most.`;
+      if ((group[list]?.length ?? 0) > LIST_MAX) faults[`${path}/${list}`] = `You can add up to ${LIST_MAX}.`;
   });
   if (!(share.most >= 1 && share.most <= 20)) faults["share/most"] = "Enter a number from 1 to 20.";
   if (!(share.back_after_min >= 1 && share.back_after_min <= 30))

@@ -83,7 +83,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     <>
       <SaveBar
         changed={changed.map(labelOf)}
-        fault={fault && `${labelOf(fault[0].split("/")[0] as Field) ?? "Who is told"}: ${fault[1]}`}
+        fault={fault && `${labelOf(fault[0].split("/")[0] as Field) ?? "Routing"}: ${fault[1]}`}
         saving={saving.isPending}
         onUndo={discard}
         trouble={error && !clash && !fault && <Notice kind="bad">{error.message}</Notice>}
@@ -91,10 +91,10 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
       <Dialog
         open={clash !== null}
         onOpenChange={(open) => !open && saving.reset()}
-        title="Somebody else changed this too"
+        title="Conflicting changes"
         description={
           clash &&
-          `While you were editing, somebody saved “${clash.fields.map(labelOf).join("”, “")}”. Nothing of yours is saved yet: choose what shall hold where you both changed the same. All other changes stay.`
+          `While you were editing, someone else changed “${clash.fields.map(labelOf).join("”, “")}”. Your changes aren't saved yet. Choose which version to keep where they conflict. All other changes will be kept.`
         }
       >
         <DialogActions>
@@ -110,7 +110,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
 }
 
 const LABELS: Record<Field, string> = {
-  groups: "Taking turns",
-  urgent: "In an emergency",
-  share: "Handing out chats at desks",
+  groups: "On-call rotation",
+  urgent: "Escalation",
+  share: "Auto-assignment",
 };

@@ -40,8 +40,9 @@ export function Groups(part: Part) {
       needed={groups.length > 1 && Object.keys(faults).some((path) => path.startsWith("groups/"))}
     >
       <p ref={intro} tabIndex={-1} className={styles.soft}>
-        Such as plumbers and electricians, each with its own members and turns. A new chat belongs to the
-        first group whose page it comes from, or else whose words it has, or else to the first group.
+        Route chats to groups, like plumbers and electricians, each with its own members and rotation. New
+        chats are matched by page first, then by keyword, in the order groups are listed. Chats with no match
+        go to the first group.
       </p>
       {groups.length > 1 &&
         groups.map((group, place) => (
@@ -56,7 +57,7 @@ export function Groups(part: Part) {
             {!readOnly && (
               <div>
                 <Button small look="quiet" icon="trash" onClick={() => remove(group)}>
-                  Remove this group
+                  Remove group
                 </Button>
               </div>
             )}
@@ -87,7 +88,10 @@ function Fields({
     <>
       <TextField
         label="Name"
-        hint={place === 0 && "It also gets the chats that fit no other. Its people are under “Taking turns”."}
+        hint={
+          place === 0 &&
+          "This group also gets chats that don't match any other. Manage its members under On-call rotation."
+        }
         required
         autoComplete="off"
         autoFocus={isNew}
@@ -99,7 +103,7 @@ function Fields({
       />
       <Words
         label="Pages"
-        hint="Chats from pages that begin with one of these, such as /electric."
+        hint="Matches chats from pages that start with one of these paths, like /electric."
         maxChars={200}
         disabled={readOnly}
         words={group.pages ?? []}
@@ -107,8 +111,8 @@ function Fields({
         onChange={(pages) => change({ pages })}
       />
       <Words
-        label="Words"
-        hint="Chats whose first message has one of these, such as socket or fuse."
+        label="Keywords"
+        hint="Matches chats with one of these keywords in the first message, like “outlet” or “breaker.”"
         maxChars={60}
         disabled={readOnly}
         words={group.words ?? []}

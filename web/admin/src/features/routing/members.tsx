@@ -21,7 +21,7 @@ export interface Editing {
 }
 
 export const nameOf = (id: string | undefined, recipients: readonly Recipient[]) =>
-  recipients.find((one) => one.id === id)?.name ?? "Somebody who was removed";
+  recipients.find((one) => one.id === id)?.name ?? "Removed recipient";
 
 export function Members({
   group,
@@ -45,7 +45,7 @@ export function Members({
     <div ref={frame} tabIndex={-1} role="group" aria-label="People" className={styles.stack}>
       {members.length > 0 && (
         <Sortable
-          label={turns ? "In turn" : "Members"}
+          label={turns ? "Rotation order" : "Members"}
           items={members}
           keyOf={(id) => id}
           nameOf={(id) => nameOf(id, recipients)}
@@ -65,7 +65,7 @@ export function Members({
                 {!readOnly && (
                   <IconButton
                     icon="close"
-                    label={`Leave out ${nameOf(id, recipients)}`}
+                    label={`Remove ${nameOf(id, recipients)}`}
                     onClick={() => setByButton(members.filter((other) => other !== id))}
                   />
                 )}

@@ -25,7 +25,7 @@ export function RoutingPage() {
       <div className="page">
         <PageHeader
           title="Mobile Notifications"
-          text={`Who is texted or called, and when.${readOnly ? " Only an administrator can change these settings." : ""}`}
+          text={`Routing controls who gets notified and when.${readOnly ? " Only administrators can change these settings." : ""}`}
         />
         <Tabs />
         <Rehearsal {...part} isDirty={isDirty} />

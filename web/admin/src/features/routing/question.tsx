@@ -5,9 +5,9 @@ import styles from "./page.module.css";
 import { nextDate, reading, timeWords, WEEKDAYS } from "./wall-clock.ts";
 
 const READY = [
-  { about: "a burst pipe", weekday: 6, time: "03:00", message: "Burst pipe, water everywhere" },
-  { about: "a quote", weekday: 1, time: "10:00", message: "Could you give me a quote?" },
-  { about: "a visit", weekday: 4, time: "22:30", message: "Could somebody come next week?" },
+  { about: "Burst pipe", weekday: 6, time: "03:00", message: "Burst pipe, water everywhere" },
+  { about: "Quote request", weekday: 1, time: "10:00", message: "Could you give me a quote?" },
+  { about: "Appointment request", weekday: 4, time: "22:30", message: "Could someone come next week?" },
 ] as const;
 
 export interface Question {
@@ -41,7 +41,7 @@ export function Ask({ question, onChange, today, zone, hasGroups }: Props) {
   return (
     <>
       <SelectField
-        label="Who is texted"
+        label="Scenario"
         value={question.ready ?? ""}
         onChange={({ target }) => {
           const chosen = READY.find(({ about }) => about === target.value);
@@ -50,15 +50,15 @@ export function Ask({ question, onChange, today, zone, hasGroups }: Props) {
       >
         {READY.map(({ about, weekday, time }) => (
           <option key={about} value={about}>
-            on {WEEKDAYS[weekday]} at {timeWords(reading("2000-01-01", time))} for {about}?
+            {about}, {WEEKDAYS[weekday]} at {timeWords(reading("2000-01-01", time))}
           </option>
         ))}
-        <option value="">Your own question…</option>
+        <option value="">Custom scenario…</option>
       </SelectField>
       {question.ready === null && (
         <>
           <div className={styles.fields}>
-            <TextField label="Day" type="date" max="2099-12-31" {...typed("date")} />
+            <TextField label="Date" type="date" max="2099-12-31" {...typed("date")} />
             <TextField
               label="Time"
               type="time"
@@ -66,16 +66,11 @@ export function Ask({ question, onChange, today, zone, hasGroups }: Props) {
               {...typed("time")}
             />
           </div>
-          <TextField
-            label="What the customer writes"
-            autoComplete="off"
-            maxLength={1000}
-            {...typed("message")}
-          />
+          <TextField label="Customer message" autoComplete="off" maxLength={1000} {...typed("message")} />
           {hasGroups && (
             <TextField
-              label="On which page"
-              hint="Optional, such as /electric."
+              label="Page"
+              hint="Optional. For example, /electric."
               autoComplete="off"
               maxLength={2000}
               {...typed("page")}

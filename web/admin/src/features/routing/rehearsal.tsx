@@ -48,25 +48,25 @@ export function Rehearsal({ stored, value, faults, recipients, isDirty }: Part &
   const [refusal] = Object.values(refusedBy(error));
   return (
     <Section
-      title="The rehearsal"
+      title="Routing preview"
       anchor="rehearsal"
-      text={`What happens if nobody answers${isDirty ? ", with the changes that you have not saved" : ""}. Nothing is sent.`}
+      text={`See who would be notified if no one replies${isDirty ? ", based on your unsaved changes" : ""}. Nothing is sent.`}
     >
       <div className={styles.stack}>
         <Ask question={question} onChange={setQuestion} today={today} zone={zone} hasGroups={hasGroups} />
         {recipients.length === 0 && (
           <p>
-            Nobody is told, since nobody is on the list.{" "}
+            There are no recipients to notify yet.{" "}
             <Link to="/notifications" hash="people">
               Add a phone number
             </Link>
           </p>
         )}
-        {!isWhole && <p>Choose a day and a time.</p>}
-        {isWrong && <p>Correct what is marked below to see the answer.</p>}
+        {!isWhole && <p>Choose a date and time.</p>}
+        {isWrong && <p>Fix the highlighted fields to see the preview.</p>}
         {canAsk && error && (
           <Notice kind="bad">
-            <p>{refusal ? `Something that you entered cannot be used. ${refusal}` : error.message}</p>
+            <p>{refusal ? `Couldn't load the preview. ${refusal}` : error.message}</p>
             {!refusal && (
               <Button small onClick={() => void refetch()}>
                 Try again
@@ -74,7 +74,7 @@ export function Rehearsal({ stored, value, faults, recipients, isDirty }: Part &
             )}
           </Notice>
         )}
-        {canAsk && !error && !data && <Spinner label="Working it out" />}
+        {canAsk && !error && !data && <Spinner label="Loading preview…" />}
         {canAsk && !error && data && (
           <Answer
             rehearsed={data}

@@ -12,7 +12,7 @@ export class Clash extends Error {
     readonly theirs: StoredRouting,
     readonly fields: readonly Field[],
   ) {
-    super("Somebody else has changed this meanwhile.");
+    super("Someone else changed this while you were editing.");
     this.name = "Clash";
   }
 }

@@ -17,13 +17,13 @@ export function TakingTurns(part: Part) {
   const [first, ...further] = part.value.groups;
   return (
     <Section
-      title="Taking turns"
+      title="On-call rotation"
       anchor="turns"
       text={
         first &&
         further.length > 0 && (
           <>
-            In <bdi className={styles.name}>{first.name}</bdi>. The others are under “Groups”.
+            Applies to <bdi className={styles.name}>{first.name}</bdi>. Manage other rotations under Groups.
           </>
         )
       }
@@ -32,9 +32,9 @@ export function TakingTurns(part: Part) {
         <GroupTurns {...part} place={0} />
         {!part.stored.time_zone && part.value.groups.some(({ turns }) => turns) && (
           <Notice kind="warning">
-            Turns change in UTC, since the company has no time zone yet.{" "}
+            Shift times are in UTC because your business doesn't have a time zone yet.{" "}
             <Link to="/hours" hash="business">
-              Set the time zone
+              Set time zone
             </Link>
           </Notice>
         )}
@@ -69,24 +69,25 @@ export function GroupTurns({
     <>
       <div className={styles.line}>
         <p>
-          {!group && <b>Everybody is told at once.</b>}
-          {group && (turns ? "Whoever is on duty is told first." : "These people are told at once.")}
+          {!group && <b>Everyone is notified at the same time.</b>}
+          {group &&
+            (turns ? "The person on call is notified first." : "These people are notified at the same time.")}
         </p>
         {/* One button for both ways, so that it keeps the focus. */}
         {!readOnly && (group || recipients.length > 1) && (
           <Button small onClick={toggle}>
-            {turns ? `Tell ${isOnly ? "everybody" : "all of them"} at once` : "Take turns…"}
+            {turns ? `Notify ${isOnly ? "everyone" : "all members"} instead` : "Set up rotation"}
           </Button>
         )}
         {!readOnly && group && !turns && isOnly && (
           <Button small onClick={() => set({ groups: [] })}>
-            Tell everybody at once
+            Notify everyone instead
           </Button>
         )}
       </div>
       {!group && !readOnly && recipients.length < 2 && (
         <p className={styles.soft}>
-          Turns need two people.{" "}
+          A rotation needs at least two people.{" "}
           <Link to="/notifications" hash="people">
             Add a phone number
           </Link>

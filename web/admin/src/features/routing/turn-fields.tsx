@@ -26,7 +26,7 @@ export function TurnFields(props: Props) {
     <>
       <div className={styles.fields}>
         <SelectField
-          label="Turns change"
+          label="Shifts change"
           disabled={readOnly}
           value={turns.every}
           onChange={({ target }) =>
@@ -35,8 +35,8 @@ export function TurnFields(props: Props) {
             )
           }
         >
-          <option value="week">every week</option>
-          <option value="day">every day</option>
+          <option value="week">Weekly</option>
+          <option value="day">Daily</option>
         </SelectField>
         {turns.every === "week" && (
           <SelectField
@@ -61,7 +61,7 @@ export function TurnFields(props: Props) {
           onChange={({ target }) => set({ ...turns, at: target.value })}
         />
         <SelectField
-          label="Whose turn it is"
+          label="Current shift"
           disabled={readOnly}
           value={members[place]}
           onChange={({ target }) => onChange(givenTo(group, target.value, now))}
@@ -76,17 +76,17 @@ export function TurnFields(props: Props) {
       <p role="status">
         {isChanged && turns.at && (
           <>
-            <b>{name(place)}</b> is on duty now, unless away
+            <b>{name(place)}</b> is on call now, unless they have time off
             {members.length > 1 && (
               <>
-                . {name(place + 1)} follows on {dayWords(until)} at {timeWords(until)},{" "}
+                . {name(place + 1)} takes over on {dayWords(until)} at {timeWords(until)},{" "}
                 {zone ? `${zoneName(zone)} time` : "UTC"}
               </>
             )}
             .{" "}
           </>
         )}
-        Whoever's turn begins gets a text.
+        Each person gets a text when their shift starts.
       </p>
     </>
   );

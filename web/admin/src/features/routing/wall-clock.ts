@@ -32,12 +32,12 @@ export function timeWords(wall: number): string {
   return new Date(wall).toLocaleTimeString(locale(), { timeStyle: "short", timeZone: "UTC" });
 }
 
-/** "Monday 28 Dec". */
+/** "Monday, Dec 28". */
 export function dayWords(wall: number): string {
   const date = new Date(wall).toLocaleDateString(locale(), {
     day: "numeric",
     month: "short",
     timeZone: "UTC",
   });
-  return `${WEEKDAYS[weekdayOf(wall)]} ${date}`;
+  return `${WEEKDAYS[weekdayOf(wall)]}, ${date}`;
 }

@@ -90,14 +90,14 @@ export function Account({ onDone }: { onDone: () => void }) {
       {(codeInAddress === "" || isWrongCode) && (
         <TextField
           label="Setup code"
-          hint="The server’s log shows it at each start, as an address that ends in /setup# and the code."
+          hint="Find the setup link in the server's startup log. The code comes after /setup#."
           autoComplete="off"
           spellCheck={false}
           required
           value={code}
           error={
             isWrongCode
-              ? "This code does not work. The server makes a new one at each start: take the last one in its log."
+              ? "That code isn't valid. It changes each time the server starts, so use the latest one in the log."
               : errorOf("code")
           }
           onChange={({ target }) => {
@@ -106,22 +106,22 @@ export function Account({ onDone }: { onDone: () => void }) {
         />
       )}
       <TextField
-        label="Your business"
-        hint="Every text begins with it."
+        label="Business name"
+        hint="Appears at the start of every text."
         autoComplete="organization"
         maxLength={60}
         {...field("business_name")}
       />
       <TextField
         label="Your name"
-        hint="Customers see it when you answer."
+        hint="Customers see this name when you reply."
         autoComplete="name"
         maxLength={100}
         {...field("name")}
       />
       <TextField
         label="Email"
-        hint="You log in with it. Nothing is sent to it."
+        hint="You'll use this to log in. No confirmation email is sent."
         type="email"
         inputMode="email"
         autoComplete="username"
@@ -141,7 +141,7 @@ export function Account({ onDone }: { onDone: () => void }) {
       />
       <div className={styles.actions}>
         <Button look="primary" type="submit" busy={begin.isPending}>
-          {begin.isPending ? "Making your account…" : "Continue"}
+          {begin.isPending ? "Creating your account…" : "Continue"}
         </Button>
       </div>
     </form>
@@ -150,9 +150,9 @@ export function Account({ onDone }: { onDone: () => void }) {
 
 function faults({ business_name, name, email, password }: Form, code: string) {
   return {
-    code: needed(codeIn(code), "Enter the code. Without it anybody could take this server over."),
-    business_name: needed(business_name, "What do your customers call you?"),
-    name: needed(name, "Say who you are."),
+    code: needed(codeIn(code), "Enter the setup code to confirm this is your server."),
+    business_name: needed(business_name, "Enter your business name."),
+    name: needed(name, "Enter your name."),
     email: mailAddress(email),
     password: newPassword(password),
     country: undefined,

@@ -19,19 +19,19 @@ const route = getRouteApi("/setup");
 const WORDS: Record<Step, { title: string; text: string }> = {
   account: {
     title: "Welcome to Deskbell",
-    text: "When a customer writes on your website, your phone gets a text. Four short steps, about three minutes.",
+    text: "Get a text when a customer starts a chat on your website. Setup has four steps and takes about three minutes.",
   },
   phone: {
-    title: "Which phone shall we text?",
-    text: "The mobile number that you look at during the day. Managers can be added later.",
+    title: "Where should we text you?",
+    text: "Use the phone you check during the day. You can add managers later.",
   },
   test: {
-    title: "Does it arrive?",
-    text: "One real text, followed on its way to your phone.",
+    title: "Test your notifications",
+    text: "Send a real text to make sure it reaches your phone.",
   },
   website: {
-    title: "The last step: your website",
-    text: "One line of code. It can also be done tomorrow, by whoever looks after the website.",
+    title: "Add chat to your website",
+    text: "It only takes one line of code. Add it now, or have your web developer do it later.",
   },
 };
 

@@ -60,18 +60,14 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
     <form className={styles.step} onSubmit={submit} noValidate>
       {saving.error && !refused && <Notice kind="bad">{saving.error.message}</Notice>}
       {isKnown && (
-        <ul className="lines" aria-label="Texted already">
+        <ul className="lines" aria-label="Current recipients">
           {recipients.map((one) => (
             <li key={one.id} className="flush">
               <span className={styles.known}>
                 <bdi>{one.name}</bdi>
                 <small dir="ltr">{readable(one.phone)}</small>
               </span>
-              <Button
-                look="quiet"
-                aria-label={`Change the number of ${one.name}`}
-                onClick={() => change(one)}
-              >
+              <Button look="quiet" aria-label={`Change number for ${one.name}`} onClick={() => change(one)}>
                 Change
               </Button>
             </li>
@@ -81,7 +77,7 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
       {isKnown && own && (
         <Checkbox
           label={`${readable(own.phone)} is my phone`}
-          hint="Chats that you handle by text count as yours."
+          hint="Chats you handle by text will be linked to your account."
           checked={own.user_id === me.id}
           onChange={(isOwn) => setOwn(own, isOwn)}
         />
@@ -90,15 +86,15 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
         key={changed?.id}
         label={
           changed
-            ? `Mobile number of ${changed.name}`
+            ? `Mobile number for ${changed.name}`
             : isKnown
-              ? "Another number (not needed)"
+              ? "Another number (optional)"
               : "Your mobile number"
         }
         autoFocus={!isKnown}
         value={phone}
         pressed={pressed}
-        error={pressed && phone.trim() === "" && !isKnown ? "Enter a number." : refused}
+        error={pressed && phone.trim() === "" && !isKnown ? "Enter a phone number." : refused}
         onChange={(next) => {
           setPhone(next);
           saving.reset();
@@ -107,7 +103,7 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
       <div className={styles.actions}>
         {!isKnown && (
           <Button look="quiet" onClick={onDone}>
-            {changed ? "Keep the old one" : "Later"}
+            {changed ? "Keep current number" : "Skip for now"}
           </Button>
         )}
         <Button look="primary" type="submit" busy={saving.isPending}>

@@ -46,7 +46,7 @@ export function TryOut({ recipients, onDone, onBack }: Props) {
           Change number
         </Button>
         <Button look={test.last ? "primary" : "quiet"} onClick={onDone}>
-          {test.last ? "Continue" : "Later"}
+          {test.last ? "Continue" : "Skip for now"}
         </Button>
       </div>
     </div>

@@ -16,8 +16,7 @@ export function Website({ onDone }: { onDone: () => void }) {
       <Installed site={site} allow={allow} />
       <InstallSteps />
       <p className={styles.app}>
-        Deskbell is also an app that rings when a customer writes:{" "}
-        <Link to="/phone">put it on your phone</Link>.
+        To get push notifications for new messages, <Link to="/phone">install Deskbell on your phone</Link>.
       </p>
       <div className={styles.actions}>
         <Button look="primary" onClick={onDone}>
