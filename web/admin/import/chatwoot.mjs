@@ -37,8 +37,9 @@ import { setTimeout as pause } from "node:timers/promises";
  * @property {{ sender?: Contact, assignee?: Person, assignee_type?: string, hmac_verified?: boolean }} meta
  */
 
-const USAGE = "Run: CHATWOOT_TOKEN=… node chatwoot.mjs https://chatwoot.example.com ACCOUNT_ID > chats.jsonl";
-const TOKEN_ADVICE = "Set CHATWOOT_TOKEN to the access token in the profile of an administrator there.";
+const USAGE =
+  "Usage: CHATWOOT_TOKEN=… node chatwoot.mjs https://chatwoot.example.com ACCOUNT_ID > chats.jsonl";
+const TOKEN_ADVICE = "Set CHATWOOT_TOKEN to the access token from a Chatwoot administrator's profile.";
 const [INCOMING, OUTGOING, ACTIVITY] = [0, 1, 2];
 const MESSAGE_ID_MAX = 2 ** 31 - 1;
 const WAITS_MAX = 10;
@@ -63,24 +64,26 @@ async function get(path) {
       // The token would go along to the other address.
       redirect: "manual",
       signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
-    }).catch(() => fail(`${base} does not answer. Check the address and its certificate.`));
-    if (answer.ok) return answer.json().catch(() => fail(`${path} gave no whole JSON. Check the address.`));
+    }).catch(() => fail(`Couldn't connect to ${base}. Check the URL and its certificate.`));
+    if (answer.ok) return answer.json().catch(() => fail(`${path} returned invalid JSON. Check the URL.`));
     await answer.body?.cancel();
-    if (answer.status !== 429) fail(`Chatwoot answered ${answer.status} to ${path}. ${advice(answer)}`);
+    if (answer.status !== 429) fail(`Chatwoot returned ${answer.status} for ${path}. ${advice(answer)}`);
     if (waits === WAITS_MAX) break;
     const asked = Number.parseInt(answer.headers.get("retry-after") ?? "", 10);
     const seconds = asked >= 0 ? Math.min(asked, WAIT_MAX_S) : WAIT_MAX_S;
-    console.error(`Chatwoot wants fewer requests. Waiting ${seconds} s.`);
+    console.error(`Rate limited by Chatwoot. Retrying in ${seconds}s.`);
     await pause(seconds * 1_000);
   }
-  return fail("Chatwoot keeps answering 429. Try later, or raise its limit on requests.");
+  return fail("Chatwoot keeps returning 429. Try again later or raise its rate limit.");
 }
 
 /** @param {Response} answer */
 function advice({ status, headers }) {
-  if (status < 400) return `Use the address that it points to: ${headers.get("location")}`;
+  if (status < 400) return `Use the URL it redirects to: ${headers.get("location")}`;
   if (status === 401 || status === 403) return TOKEN_ADVICE;
-  return status === 404 ? "Check the address: it ends before /app." : "Its own log says why.";
+  return status === 404
+    ? "Check the URL. Leave off /app and anything after it."
+    : "Check the Chatwoot logs for details.";
 }
 
 /** @param {string} why @returns {never} */
@@ -102,7 +105,8 @@ async function* conversations() {
     for (const { id } of fresh) seen.add(id);
     yield* fresh;
   }
-  if (seen.size < counted) fail(`Only ${seen.size} of ${counted} conversations came. Delete none meanwhile.`);
+  if (seen.size < counted)
+    fail(`Received only ${seen.size} of ${counted} conversations. Don't delete any during the export.`);
 }
 
 /** With both bounds, a page has 1,000 and not 20, and begins at `after` itself. @param {number} id */
@@ -115,7 +119,8 @@ async function messagesOf(id) {
     const { payload } = await get(`accounts/${account}/conversations/${id}/messages?${query}`);
     if (payload.length === 0) return all.sort((a, b) => a.created_at - b.created_at || a.id - b.id);
     const ids = payload.map((message) => message.id);
-    if (Math.min(...ids) < after) fail("This Chatwoot is too old to give all messages. Update it.");
+    if (Math.min(...ids) < after)
+      fail("This version of Chatwoot is too old to export all messages. Upgrade it first.");
     all.push(...payload);
     after = Math.max(...ids) + 1;
   }
@@ -223,8 +228,11 @@ async function* lines() {
   /** @type {{ accounts: { id: number, role: string }[] }} */
   const { accounts } = await get("profile");
   const role = accounts.find(({ id }) => id === Number(account))?.role;
-  if (!role) fail(`This token has no account ${account}. Take the number behind /app/accounts/ in Chatwoot.`);
-  if (role !== "administrator") fail(`An agent sees only some inboxes. ${TOKEN_ADVICE}`);
+  if (!role)
+    fail(
+      `This token can't access account ${account}. Use the number after /app/accounts/ in your Chatwoot URL.`,
+    );
+  if (role !== "administrator") fail(`An agent's token can't access every inbox. ${TOKEN_ADVICE}`);
   /** @type {Person[]} */
   const agents = await get(`accounts/${account}/agents`);
   const known = new Set(agents.map(({ id }) => id));
@@ -245,7 +253,7 @@ async function* lines() {
     chats++;
     yield found.line;
   }
-  console.error(`Chats: ${chats}. Users: ${known.size}. Left out, since they have no message: ${empty}.`);
+  console.error(`Chats: ${chats}. Users: ${known.size}. Empty chats skipped: ${empty}.`);
 }
 
 async function* file() {
@@ -258,6 +266,6 @@ async function* file() {
 }
 
 await pipeline(file, process.stdout).catch((error) => {
-  console.error(`${error.message}\nThe file is not whole, so Deskbell refuses it. Run this again.`);
+  console.error(`${error.message}\nThe file is incomplete and can't be imported. Run the export again.`);
   process.exitCode = 1;
 });

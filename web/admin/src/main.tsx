@@ -27,7 +27,7 @@ watchExpiry(router, queries);
 if (import.meta.env.PROD) followUpdates();
 
 const root = document.getElementById("root");
-if (!root) throw new Error("index.html has an element with this id");
+if (!root) throw new Error("index.html is missing the #root element");
 
 /** What the server refuses or does not give is shown on the page; it is no fault of the program's. */
 const onCaughtError = (error: unknown) => {

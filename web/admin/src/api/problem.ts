@@ -47,17 +47,18 @@ export class Problem extends Error {
 
 /** What went wrong in one sentence for people. */
 function sentence(status: number, body: Partial<Body>, retryAfterS: number | null): string {
-  if (status === 0) return "The server cannot be reached. Check the connection, and try again.";
+  if (status === 0) return "Couldn't reach the server. Check your connection and try again.";
   if (status === 429) return `Too many attempts. Try again in ${wait(retryAfterS ?? 60)}.`;
-  if (status >= 500) return "The server has a problem. Try again in a moment.";
-  if (body.code === "confirm_first") return "Nothing was changed, for you did not show who you are.";
+  if (status >= 500) return "Something went wrong on the server. Try again in a moment.";
+  if (body.code === "confirm_first") return "Changes weren't saved. Confirm your identity and try again.";
   const text = body.detail ?? body.title;
-  return text ? capital(text) : `The server answered ${status}.`;
+  return text ? capital(text) : `The server returned error ${status}.`;
 }
 
 function wait(seconds: number): string {
   const minutes = Math.ceil(seconds / 60);
-  if (seconds < 60) return `${Math.max(1, seconds)} seconds`;
+  if (seconds <= 1) return "a second";
+  if (seconds < 60) return `${seconds} seconds`;
   return minutes === 1 ? "a minute" : `${minutes} minutes`;
 }
 

@@ -25,7 +25,7 @@ export function useAvailability() {
       void queries.invalidateQueries({ queryKey: ["duty"] });
       void queries.invalidateQueries(recipientsQuery);
     },
-    onError: (error) => toastError("Your availability was not changed", error),
+    onError: (error) => toastError("Couldn't update your availability", error),
   });
   const { mutate } = change;
   const away = away_until && Date.parse(away_until) > now ? away_until : null;

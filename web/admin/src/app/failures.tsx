@@ -27,8 +27,8 @@ export function Pending() {
 export function NotFound() {
   return (
     <Instead>
-      <Empty title="There is no such page" level={1}>
-        <p>The address may have changed. Everything is reachable from Live Chat.</p>
+      <Empty title="Page not found" level={1}>
+        <p>This page may have moved, or the link may be incorrect.</p>
         <Link to="/inbox">Go to Live Chat</Link>
       </Empty>
     </Instead>
@@ -43,7 +43,7 @@ export function Failure({ error, reset }: ErrorComponentProps) {
   if (Problem.is(error)) return <Unread problem={error} reset={reset} />;
   if (error instanceof MissingPart) return <Missing />;
   return (
-    <Trouble title="This page broke" text="Reload it. What you wrote is kept.">
+    <Trouble title="Something went wrong" text="Reload the page. Your chat drafts are saved.">
       <Button onClick={() => location.reload()}>Reload</Button>
     </Trouble>
   );
@@ -85,7 +85,7 @@ function Missing() {
   }, []);
   if (away) return <Trouble title={titleOf(away)} text={away.message} />;
   return (
-    <Trouble title="This page could not be loaded" text="Reload it. What you wrote is kept.">
+    <Trouble title="Couldn't load this page" text="Reload the page. Your chat drafts are saved.">
       <Button onClick={() => location.reload()}>Reload</Button>
     </Trouble>
   );
@@ -110,8 +110,8 @@ function Trouble({ title, text, children }: { title: string; text: string; child
 }
 
 function titleOf(problem: Problem): string {
-  if (problem.status === 0) return "The server cannot be reached";
-  if (problem.status === 403) return "This needs an administrator";
-  if (problem.status === 404) return "This is not there any more";
-  return "This page cannot be shown";
+  if (problem.status === 0) return "Can't connect to the server";
+  if (problem.status === 403) return "Administrator access required";
+  if (problem.status === 404) return "This page is no longer available";
+  return "Couldn't display this page";
 }

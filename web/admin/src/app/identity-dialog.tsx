@@ -18,8 +18,8 @@ export function IdentityDialog({ question }: { question: Question }) {
     <Dialog
       open
       onOpenChange={(open) => !open && question.answer(false)}
-      title="Is it still you?"
-      description="This changes who can get in or read chats, and you logged in a while ago."
+      title="Confirm your identity"
+      description="It's been a while since you logged in, and this change affects who can access accounts or chats."
     >
       <Show question={question} />
     </Dialog>

@@ -4,7 +4,7 @@ import { Confirm } from "../ui/confirm.tsx";
 export default function LogOutDialog(props: { run: () => Promise<unknown>; onClose: () => void }) {
   return (
     <Confirm open title="Log out without sending?" action="Log out" {...props}>
-      Some answers, drafts or files are not sent yet. Logging out deletes them from this device.
+      You have unsent replies, drafts, or files. Logging out deletes them from this device.
     </Confirm>
   );
 }

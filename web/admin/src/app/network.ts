@@ -27,4 +27,4 @@ function follow(listener: () => void): () => void {
 export const useIsOffline = () => useSyncExternalStore(follow, () => isLineCut || !navigator.onLine);
 
 /** To be spread into a menu's entry that needs the server. */
-export const useOnlineEntry = () => useIsOffline() && { disabled: true, hint: "No network" };
+export const useOnlineEntry = () => useIsOffline() && { disabled: true, hint: "Offline" };

@@ -55,15 +55,15 @@ function NobodyIsTold() {
   if (settings?.enabled === false)
     return (
       <p className={styles.off}>
-        Nobody gets a text or an alert when a customer writes.{" "}
-        <Link to="/notifications">Switch texts on</Link>
+        Notifications are off. No one gets a text or push notification about new messages.{" "}
+        <Link to="/notifications">Turn on notifications</Link>
       </p>
     );
   if (!health?.words.some(({ part, status }) => status === "alarm" && (part === "sms" || part === "mail")))
     return null;
   return (
     <p className={styles.off}>
-      Texts or mails about new chats do not get through. <Link to="/health">See why</Link>
+      Texts or emails about new chats aren't being delivered. <Link to="/health">See why</Link>
     </p>
   );
 }

@@ -7,7 +7,7 @@ const LOOK_EVERY_MS = 30 * 60_000;
 export function followUpdates(): void {
   if (!("serviceWorker" in navigator)) return;
   const register = () =>
-    void start().catch((error: unknown) => console.info("No offline copy is kept:", error));
+    void start().catch((error: unknown) => console.info("failed to enable offline mode:", error));
   if (document.readyState === "complete") register();
   else addEventListener("load", register, { once: true });
 }
@@ -29,8 +29,8 @@ async function start(): Promise<void> {
 
 function offer(worker: ServiceWorker): void {
   toast({
-    title: "A new version of Deskbell is ready",
-    text: "Reload when it suits you. What you wrote is kept.",
+    title: "A new version of Deskbell is available",
+    text: "Reload when you're ready. Your chat drafts are saved.",
     timeoutMs: 0,
     action: {
       label: "Reload",

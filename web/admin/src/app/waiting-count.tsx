@@ -15,7 +15,7 @@ export function WaitingCount() {
   return (
     <span className={styles.count}>
       {waiting > SHOWN_MAX ? `${SHOWN_MAX}+` : waiting}
-      <span className="unseen"> {waiting === 1 ? "waits" : "wait"} for an answer</span>
+      <span className="unseen"> waiting for a reply</span>
     </span>
   );
 }

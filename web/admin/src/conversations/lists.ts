@@ -35,13 +35,13 @@ export interface Section {
   withoutUrgent?: true;
 }
 
-export const NEED_ANSWER = "Need an answer";
-export const ANSWERED = "Answered";
+export const NEED_ANSWER = "Needs reply";
+export const ANSWERED = "Replied";
 
 /** What a view shows, part by part: whoever has an emergency comes first, then whoever waits. */
 export function sectionsOf(view: View, q: string): readonly Section[] {
   const base = VIEWS.get(view) ?? { assignee: view };
-  if (q) return [{ title: "Found", filter: { ...base, q } }];
+  if (q) return [{ title: "Results", filter: { ...base, q } }];
   if (view === "closed") return [{ title: "Closed", filter: base }];
   const waiting = { ...base, needs_answer: true, order: "waiting" } as const;
   if (view === "urgent") return [{ title: NEED_ANSWER, filter: waiting }];

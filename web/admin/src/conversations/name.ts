@@ -2,7 +2,7 @@
 import type { Conversation } from "../api/types.ts";
 
 export function nameOf({ name, email, phone }: Conversation): string {
-  return name?.trim() || email?.trim() || phone?.trim() || "Visitor";
+  return name?.trim() || email?.trim() || phone?.trim() || "Customer";
 }
 
 /** Words before a name that are no name themselves. */

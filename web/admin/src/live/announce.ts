@@ -36,7 +36,7 @@ export function announce(chat: Conversation, world: World): void {
   const handOver = handedTo(world.userId, chat);
   if (handOver && !known.has(handOver.id)) {
     known.add(handOver.id);
-    call(chat, handOver.id, `${handOver.by.name} handed you the chat with ${nameOf(chat)}`, world);
+    call(chat, handOver.id, `${handOver.by.name} assigned you the chat with ${nameOf(chat)}`, world);
     return;
   }
   const before = flat(world.queries.getQueryData(waitingQuery.queryKey)).find((one) => one.id === id);
@@ -46,12 +46,12 @@ export function announce(chat: Conversation, world: World): void {
   if (offer?.to.id === world.userId && !known.has(offerKey)) {
     known.add(offerKey);
     const isAtOnce = Date.now() - Date.parse(waiting_since ?? "") < AT_ONCE_MS;
-    const title = `${chat.urgent_since ? "Urgent, for" : "For"} you: the chat with ${nameOf(chat)}`;
+    const title = `${chat.urgent_since ? "Urgent chat" : "Chat"} for you from ${nameOf(chat)}`;
     call(chat, isAtOnce ? waitKey : offerKey, title, world, words);
     return;
   }
   if (offer && offer.to.id !== world.userId && before?.offer?.to.id === world.userId)
-    toast({ title: `Went on to ${offer.to.name}`, text: `The chat with ${nameOf(chat)}` });
+    toast({ title: `Now offered to ${offer.to.name}`, text: `Chat with ${nameOf(chat)}` });
   if (needsLook(chat, before)) ring(chat, waitKey, words, world);
 }
 
@@ -68,7 +68,7 @@ export function watchFollowUps(followUps: readonly FollowUp[], world: World): ()
     const left = Date.parse(due_at) - Date.now();
     if (left > 0) awaited.add(key);
     const remind = () =>
-      awaited.delete(key) && call(chat, key, `You wanted to be reminded of ${nameOf(chat)}`, world);
+      awaited.delete(key) && call(chat, key, `Reminder: follow up with ${nameOf(chat)}`, world);
     return left < TIMER_MAX_MS ? [setTimeout(remind, left)] : [];
   });
   return () => timers.forEach(clearTimeout);

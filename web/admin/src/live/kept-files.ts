@@ -143,7 +143,7 @@ async function put(chat: string, { id, blob }: Draft, signal: AbortSignal): Prom
   const headers = { "Content-Type": "application/octet-stream" };
   const address = `/api/v1/conversations/${chat}/files/${id}`;
   const response = await fetch(address, { method: "PUT", headers, body: blob, signal });
-  if (response.status === 401) throw new Error("it waits for the next log-in");
+  if (response.status === 401) throw new Error("upload paused until the next login");
   return response;
 }
 

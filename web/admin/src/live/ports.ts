@@ -72,8 +72,15 @@ function refusalOf(error: unknown): ReturnType<Ports["refusalOf"]> {
   if (error.status === 401) return "expired";
   // Waiting for room would hold up the answers behind it.
   if (error.code === "files_off" || error.code === "files_full")
-    return { kind: "refused", reason: "The server takes no files now. Edit it, and send the words alone." };
+    return {
+      kind: "refused",
+      reason: "Attachments are unavailable right now. Edit your reply and send it without them.",
+    };
   if (error.isPassing)
-    return { kind: "passing", retryAfterMs: (error.retryAfterS ?? 0) * 1000, reason: "Waits for the server" };
+    return {
+      kind: "passing",
+      retryAfterMs: (error.retryAfterS ?? 0) * 1000,
+      reason: "Waiting for the server",
+    };
   return { kind: "refused", reason: error.fields.body ?? error.message };
 }

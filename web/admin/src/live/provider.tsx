@@ -63,7 +63,7 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
 
 export function useEngine(): Engine {
   const engine = use(Context);
-  if (!engine) throw new Error("only inside LiveProvider");
+  if (!engine) throw new Error("useEngine must be used within LiveProvider");
   return engine;
 }
 

@@ -63,8 +63,11 @@ export function pointToQuestions(engine: Engine, open: (chat: string) => void): 
     const chat = news.conversationId;
     const takeAway = toast({
       title: toldOf(news.meanwhile, news.to),
-      text: asked.length > 1 ? `${asked.length} chats wait for your choice.` : "Your answer waits.",
-      action: { label: "Decide", run: () => open(chat) },
+      text:
+        asked.length > 1
+          ? `${asked.length} chats have unsent replies to review.`
+          : "Your reply hasn't been sent.",
+      action: { label: "Review", run: () => open(chat) },
       timeoutMs: SHOWN_MS,
     });
     shown = { count: asked.length, takeAway };

@@ -98,6 +98,6 @@ export const line = new Line();
 api.use({
   onRequest({ request, schemaPath }) {
     if (!line.isCut || request.method !== "GET" || schemaPath === "/api/v1/me") return;
-    throw Object.assign(new Problem(0, { code: NO_NETWORK }), { message: "Needs a network." });
+    throw Object.assign(new Problem(0, { code: NO_NETWORK }), { message: "You're offline." });
   },
 });

@@ -23,7 +23,7 @@ export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): P
   await api.DELETE(path, { signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((error: unknown) => {
     if (Problem.is(error, "unauthorized") && path === "/api/v1/session") return;
     if (!Problem.is(error) || error.status !== 0) throw error;
-    throw new Error("Logging out needs a network. Try again when you have one.");
+    throw new Error("You can't log out while offline. Reconnect and try again.");
   });
   await forgetEverything();
   queries.clear();

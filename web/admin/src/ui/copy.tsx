@@ -26,7 +26,11 @@ export function CopyButton({ text, what, label = "Copy", look = "plain" }: CopyB
       await navigator.clipboard.writeText(text);
       setCopied(true);
     } catch {
-      toast({ title: "The browser did not let us copy it", text: "Select the text and copy it.", bad: true });
+      toast({
+        title: "Couldn't copy to the clipboard",
+        text: "Select the text and copy it manually.",
+        bad: true,
+      });
     }
   };
   return (

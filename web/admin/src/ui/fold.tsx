@@ -29,7 +29,7 @@ export function Fold({ title, needed = false, lazy = false, children }: Props) {
 
 export function ForTheServer({ children }: { children: ReactNode }) {
   return (
-    <Fold title="For whoever runs the server">
+    <Fold title="For your server administrator">
       <div className={styles.small}>{children}</div>
     </Fold>
   );

@@ -5,7 +5,7 @@ import { showFault } from "./faults.ts";
 
 const PASSWORD_CHARS_MIN = 8;
 
-export const PASSWORD_HINT = `At least ${PASSWORD_CHARS_MIN} characters. A few words in a row are good.`;
+export const PASSWORD_HINT = `At least ${PASSWORD_CHARS_MIN} characters. A phrase of several words works well.`;
 
 export const needed = (text: string, words: string) => (text.trim() === "" ? words : undefined);
 
@@ -15,7 +15,7 @@ export const newPassword = (text: string) =>
   [...text].length < PASSWORD_CHARS_MIN ? `Use ${PASSWORD_CHARS_MIN} characters or more.` : undefined;
 
 export const mailAddress = (text: string) =>
-  /^\S+@\S+$/.test(text.trim()) ? undefined : "Enter an address such as dana@example.com.";
+  /^\S+@\S+$/.test(text.trim()) ? undefined : "Enter a valid email address, like dana@example.com.";
 
 /** `faults` names every field of the form, with what is wrong with it now. `send` runs if nothing is. */
 export function useForm<Name extends string>(

@@ -8,7 +8,7 @@ export class MissingPart extends Error {}
 export function part<Module>(load: () => Promise<Module>): () => Promise<Module> {
   return () =>
     load().catch((cause: unknown) => {
-      throw new MissingPart("a part of the program could not be loaded", { cause });
+      throw new MissingPart("failed to load module", { cause });
     });
 }
 

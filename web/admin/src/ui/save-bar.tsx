@@ -32,7 +32,7 @@ export function SaveBar({ changed, fault, saving, onUndo, trouble }: Props) {
           <span className={styles.fault}>{fault}</span>
         ) : (
           <>
-            <b>Not saved yet:</b> {changed.join(", ")}
+            <b>Unsaved changes:</b> {changed.join(", ")}
           </>
         )}
       </p>

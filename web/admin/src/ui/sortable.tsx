@@ -43,7 +43,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
   const move = (key: string, name: string, to: number) => {
     if (to < 0 || to >= items.length) return;
     onMove?.(key, to);
-    setMoved({ key, words: `${name}: now ${to + 1} of ${items.length}` });
+    setMoved({ key, words: `${name} moved to position ${to + 1} of ${items.length}` });
   };
   const begin = (key: string, from: number, startY: number) => {
     const rows = [...(list.current?.children ?? [])].map((row) => {
@@ -106,7 +106,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
         })}
       </ol>
       <p id={hint} className="unseen">
-        Drag it, or move it with the arrow keys.
+        Drag or use the arrow keys to reorder.
       </p>
       <p className="unseen" role="status">
         {moved?.words}

@@ -60,8 +60,8 @@ export function toastError(title: string, error: unknown): void {
 /** Says that a part of the program is missing. */
 export function toastMissing(): void {
   toast({
-    title: "This could not be loaded",
-    text: "Reload the page once the server can be reached. What you wrote is kept.",
+    title: "Couldn't load this feature",
+    text: "Check your connection and reload the page. Your chat drafts are saved.",
     action: { label: "Reload", run: () => location.reload() },
     bad: true,
   });

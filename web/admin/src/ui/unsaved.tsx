@@ -16,7 +16,7 @@ export function Unsaved({ changed }: { changed: readonly string[] }) {
       action="Leave"
       run={async () => proceed?.()}
     >
-      <p>Not saved yet: {changed.join(", ")}. Leaving loses these changes.</p>
+      <p>If you leave, you'll lose these unsaved changes: {changed.join(", ")}.</p>
     </Confirm>
   );
 }

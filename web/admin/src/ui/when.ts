@@ -11,7 +11,7 @@ export function ago(at: string, now: number): string {
   const passed = now - then;
   if (passed < MINUTE_MS) return "just now";
   if (passed < HOUR_MS) return `${Math.floor(passed / MINUTE_MS)} min ago`;
-  if (passed < DAY_MS) return `${Math.floor(passed / HOUR_MS)} h ago`;
+  if (passed < DAY_MS) return `${Math.floor(passed / HOUR_MS)} hr ago`;
   const days = Math.floor(passed / DAY_MS);
   if (days === 1) return "yesterday";
   if (days < 14) return `${days} days ago`;
@@ -23,7 +23,7 @@ export function until(at: string, now: number): string {
   const left = Date.parse(at) - now;
   if (left <= 0) return "expired";
   if (left < HOUR_MS) return `in ${Math.max(1, Math.round(left / MINUTE_MS))} min`;
-  if (left < 2 * DAY_MS) return `in ${Math.round(left / HOUR_MS)} h`;
+  if (left < 2 * DAY_MS) return `in ${Math.round(left / HOUR_MS)} hr`;
   return `in ${Math.round(left / DAY_MS)} days`;
 }
 

@@ -30,7 +30,7 @@ export function Words({
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState("");
   const [isNoWord, setIsNoWord] = useState(false);
-  const wrong = isNoWord ? "A word needs a letter or a digit." : error;
+  const wrong = isNoWord ? "Include at least one letter or number." : error;
 
   const add = (text: string) => {
     const nothingToRead = text.trim() !== "" && !/[\p{L}\p{N}]/u.test(text);

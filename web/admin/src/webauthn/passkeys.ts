@@ -29,12 +29,12 @@ export async function askPasskey(options: object): Promise<object> {
 function refused(error: unknown): never {
   const name = error instanceof Error ? error.name : "";
   if (name === "NotAllowedError" || name === "AbortError") throw new PasskeyCancelled();
-  if (name === "InvalidStateError") throw new Error("This device has a passkey for this account already.");
+  if (name === "InvalidStateError") throw new Error("This device already has a passkey for this account.");
   if (name === "SecurityError")
     throw new Error(
-      "Passkeys do not work at this address. Open the panel under the name it was set up for, with https.",
+      "Passkeys don't work at this URL. Open the admin panel over HTTPS at the domain it was set up with.",
     );
-  throw new Error("This device could not do it. Use your password instead.");
+  throw new Error("Couldn't use a passkey on this device. Use your password instead.");
 }
 
 /** How the person may call a passkey made here: "Chrome on Android". */

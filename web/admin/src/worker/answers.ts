@@ -15,13 +15,13 @@ export async function sendAll(): Promise<void> {
   const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
   if (windows.some(({ visibilityState }) => visibilityState === "visible")) return;
   await worker.navigator.locks.request(SEND_LOCK, { ifAvailable: true }, async (lock) => {
-    if (!lock) throw new Error("a page is sending");
+    if (!lock) throw new Error("another tab holds the send lock");
     const answers = (await rowsOf("answers")).sort((one, next) => one.writtenAt - next.writtenAt);
     const chats = [...new Set(answers.map(({ conversationId }) => conversationId))];
     const ends = await Promise.allSettled(
       chats.map((chat) => sendInOrder(answers.filter(({ conversationId }) => conversationId === chat))),
     );
-    if (ends.some(({ status }) => status === "rejected")) throw new Error("some answers still wait");
+    if (ends.some(({ status }) => status === "rejected")) throw new Error("some replies are still pending");
   });
 }
 
@@ -31,7 +31,7 @@ async function sendInOrder(answers: readonly Unsent[]): Promise<void> {
     if (answer.meanwhile) return;
     try {
       const end = await sendChecked(answer, answer.userId);
-      if ("upTo" in end) return await alert(answer, `${toldOf(end, answer.to)} Tap to decide.`);
+      if ("upTo" in end) return await alert(answer, `${toldOf(end, answer.to)} Tap to review your reply.`);
       await transact("answers", (store) => store.delete(answer.clientId));
     } catch (error) {
       if (!Problem.is(error) || error.isPassing) throw error;
@@ -43,14 +43,14 @@ async function sendInOrder(answers: readonly Unsent[]): Promise<void> {
 
 async function askToLogIn(answer: Unsent): Promise<void> {
   await clear("account", "chats");
-  await alert(answer, `Log in to send your answer to ${answer.to ?? "a customer"}.`);
+  await alert(answer, `Log in to send your reply to ${answer.to ?? "a customer"}.`);
 }
 
 /** Where alerts are not allowed, the page says it when it is opened. */
 async function alert({ conversationId: id }: Unsent, body: string): Promise<void> {
   const data: Target = { path: `/inbox/${id}`, chat: id };
   const options = { body, tag: `answer-${id}`, icon: ICON, data };
-  await withNotificationLock(() =>
-    worker.registration.showNotification("Your answer is not sent", options),
-  ).catch(() => undefined);
+  await withNotificationLock(() => worker.registration.showNotification("Reply not sent", options)).catch(
+    () => undefined,
+  );
 }

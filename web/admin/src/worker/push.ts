@@ -29,8 +29,8 @@ export interface Receipt {
 
 export const ICON = "/icon-192.png";
 export const BUTTONS = [
-  { action: "take", title: "Take" },
-  { action: "answer", title: "Answer" },
+  { action: "take", title: "Claim" },
+  { action: "answer", title: "Reply" },
 ];
 export const tagOf = (chat: string) => `chat-${chat}`;
 
@@ -59,7 +59,7 @@ export function readPush(
   const chat = idOf(named);
   const rings = kind !== "chat_taken";
   return {
-    title: textOf(title) ?? "Somebody wrote in your chat",
+    title: textOf(title) ?? "New chat message",
     options: {
       body: textOf(body) ?? "Tap to open Deskbell.",
       tag: textOf(tag) ?? (chat ? tagOf(chat) : "deskbell"),

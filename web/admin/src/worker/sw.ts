@@ -44,7 +44,7 @@ async function keepShell(): Promise<void> {
   const cache = await caches.open(CACHE);
   const answer = await fetch(PAGE, { cache: "no-cache" });
   const hash = await crypto.subtle.digest("SHA-256", await answer.clone().arrayBuffer());
-  if (!answer.ok || hex(hash) !== PAGE_SHA256) throw new Error("the server has another release");
+  if (!answer.ok || hex(hash) !== PAGE_SHA256) throw new Error("the server is running a different release");
   await cache.put(PAGE, answer);
   await cache.addAll(SHELL_FILES.filter((path) => path !== PAGE));
 }

@@ -1,4 +1,4 @@
-/** What stands in an alert's place after "Take". Pure. */
+/** What stands in an alert's place after "Claim". Pure. */
 import { type Alert, fieldsOf, ICON, type Target, tagOf } from "./push.ts";
 
 /** Null: the server was not reached. */
@@ -11,14 +11,16 @@ export function afterTake(title: string, chat: string, claimed: Claimed): Alert 
 }
 
 function wordsFor(claimed: Claimed): [words: string, again?: true] {
-  if (!claimed) return ["Not taken: no network. Tap to try again.", true];
+  if (!claimed) return ["Couldn't claim this chat while offline. Tap to try again.", true];
   const { status } = claimed;
   const { code, detail } = fieldsOf(claimed.body);
-  if (status === 200) return ["You have it."];
+  if (status === 200) return ["You claimed this chat."];
   if (code === "already_claimed")
-    return [`${/^(.+) has (it|this conversation)$/.exec(String(detail))?.[1] ?? "Somebody else"} has it.`];
-  if (status === 401) return ["Not taken: you are logged out. Tap to log in."];
+    return [
+      `${/^(.+) has (it|this conversation)$/.exec(String(detail))?.[1] ?? "Someone else"} already claimed this chat.`,
+    ];
+  if (status === 401) return ["Couldn't claim this chat while logged out. Tap to log in."];
   if (status === 429 || status >= 500)
-    return ["Not taken: the server has a problem. Tap to try again.", true];
-  return ["Not taken. Tap to see how the chat stands."];
+    return ["Couldn't claim this chat due to a server error. Tap to try again.", true];
+  return ["Couldn't claim this chat. Tap to open it."];
 }

@@ -67,12 +67,12 @@ async function perform(id: string, verb: Verb): Promise<Conversation> {
 }
 
 const FAILED = {
-  claim: "The chat could not be taken",
-  endWait: "The customer could not be marked as answered",
-  sendNow: "The text could not be sent now",
-  close: "The chat could not be closed",
-  reopen: "The chat could not be reopened",
-  assign: "The chat could not be handed over",
+  claim: "Couldn't claim the chat",
+  endWait: "Couldn't mark the chat as replied",
+  sendNow: "Couldn't send the text now",
+  close: "Couldn't close the chat",
+  reopen: "Couldn't reopen the chat",
+  assign: "Couldn't assign the chat",
 };
 
 export function useActions(): Actions {
@@ -91,7 +91,7 @@ export function useActions(): Actions {
     onSuccess: (conversation, { verb }) => {
       show(conversation);
       const keeper = conversation.assignee?.id === me.id ? null : keeperOf(conversation);
-      if (verb.do === "assign" && keeper) toast({ title: `Given to ${keeper}` });
+      if (verb.do === "assign" && keeper) toast({ title: `Assigned to ${keeper}` });
       if (verb.do !== "close") return;
       offerUndo(conversation);
       const lists = queries.getQueriesData<Pages>({ queryKey: ["conversations"], type: "active" });
@@ -105,7 +105,7 @@ export function useActions(): Actions {
     },
     onError: (error, { id, verb }) => {
       void queries.invalidateQueries({ queryKey: ["conversation", id] });
-      if (Problem.is(error, "already_claimed")) toast({ title: "Somebody was faster", text: error.message });
+      if (Problem.is(error, "already_claimed")) toast({ title: "Already claimed", text: error.message });
       else toastError(FAILED[verb.do], error);
     },
   });
@@ -114,9 +114,9 @@ export function useActions(): Actions {
       the(api.DELETE("/api/v1/conversations/{id}/links", { params: { path: { id } } })),
     onSuccess: (_, id) => {
       void queries.invalidateQueries({ queryKey: ["timeline", id] });
-      toast({ title: "The links in texts open this chat no more", text: "The next text has a new one." });
+      toast({ title: "Chat links revoked", text: "The next text will include a new link." });
     },
-    onError: (error) => toastError("The links could not be withdrawn", error),
+    onError: (error) => toastError("Couldn't revoke the links", error),
   });
   const remove = async ({ id }: Conversation, others: readonly Conversation[]) => {
     const query = { same_customer: others.length > 0 };

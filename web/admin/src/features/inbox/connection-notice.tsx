@@ -13,11 +13,11 @@ export function ConnectionNotice() {
   const asOf = useLive((state) => state.asOf);
   return (
     <div role="status" className={styles.notice}>
-      {asOf && <p>No network. This is how it was {asOf}.</p>}
+      {asOf && <p>You're offline. Last updated {asOf}.</p>}
       {!asOf && (cut || offline) && (
         <p>
-          No connection. Trying again; what you write is kept and sent when it is back. If this stays,{" "}
-          <Link to="/health">Health</Link> may say why.
+          Reconnecting… We'll save your replies and send them when you're back online. If this continues,
+          check <Link to="/health">Health</Link>.
         </p>
       )}
     </div>

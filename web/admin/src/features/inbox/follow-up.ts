@@ -20,7 +20,7 @@ export function useFollowUp(id: string): Reminding {
         ? api.PUT("/api/v1/conversations/{id}/follow-up", { params, body: { due_at } })
         : api.DELETE("/api/v1/conversations/{id}/follow-up", { params }),
     onSuccess: () => queries.invalidateQueries({ queryKey: followUpsQuery.queryKey }),
-    onError: (error) => toastError("The reminder was not changed", error),
+    onError: (error) => toastError("Couldn't update the reminder", error),
   });
   return { dueAt, set };
 }

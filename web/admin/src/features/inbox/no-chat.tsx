@@ -5,13 +5,13 @@ import { Empty } from "../../ui/empty.tsx";
 export function NoChat() {
   return (
     <div className="centred">
-      <Empty title="No chat is open">
+      <Empty title="No chat selected">
         {singleKeys() ? (
           <p>
-            Choose one, or press <kbd>j</kbd> for the first. <kbd>?</kbd> shows all keys.
+            Select a chat, or press <kbd>j</kbd> to open the first one. Press <kbd>?</kbd> for all shortcuts.
           </p>
         ) : (
-          <p>Choose one.</p>
+          <p>Select a chat from the list.</p>
         )}
       </Empty>
     </div>

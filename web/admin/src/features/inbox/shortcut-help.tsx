@@ -4,20 +4,23 @@ import { Dialog } from "../../ui/dialog.tsx";
 import styles from "./shortcut-help.module.css";
 
 const HELP = [
-  { keys: ["j", "k"], text: "Next and previous chat" },
-  { keys: ["Ctrl", "K"], text: "Go to a chat, a colleague or a setting" },
-  { keys: ["/"], text: "In the answer: quick replies. Elsewhere: search" },
-  { keys: ["r"], text: "Write an answer" },
+  { keys: ["j", "k"], text: "Go to the next or previous chat" },
+  { keys: ["Ctrl", "K"], text: "Find a chat, teammate, or setting" },
+  { keys: ["/"], text: "Search, or open quick replies from the reply box" },
+  { keys: ["r"], text: "Write a reply" },
   { keys: ["n"], text: "Write an internal note" },
-  { keys: ["1", "9"], text: "Quick reply, first to ninth" },
-  { keys: ["t"], text: "Take the chat" },
-  { keys: ["a"], text: "Give the chat to somebody" },
+  { keys: ["1", "9"], text: "Insert one of the first nine quick replies" },
+  { keys: ["t"], text: "Claim the chat" },
+  { keys: ["a"], text: "Assign the chat" },
   { keys: ["e"], text: "Close or reopen the chat" },
   { keys: ["Enter"], text: "Send" },
-  { keys: ["Shift", "Enter"], text: "Begin a new line" },
-  { keys: ["Esc"], text: "Leave the answer field, to use these keys" },
-  { keys: ["g", "c"], text: "Live Chat; n, q, h, w, t: the pages below it" },
-  { keys: ["?"], text: "This help" },
+  { keys: ["Shift", "Enter"], text: "Start a new line" },
+  { keys: ["Esc"], text: "Leave the reply box to use shortcuts" },
+  {
+    keys: ["g", "c"],
+    text: "Go to Live Chat (c), Mobile Notifications (n), Business (h), Chat widget (w), Replies (q), or Team (t)",
+  },
+  { keys: ["?"], text: "Show keyboard shortcuts" },
 ] as const;
 
 export function ShortcutHelp({ onClose }: { onClose: () => void }) {
@@ -36,7 +39,7 @@ export function ShortcutHelp({ onClose }: { onClose: () => void }) {
         ))}
       </dl>
       <p>
-        Single keys can be switched off in <Link to="/profile">your profile</Link>.
+        You can turn off single-key shortcuts in <Link to="/profile">your profile</Link>.
       </p>
     </Dialog>
   );

@@ -15,13 +15,15 @@ export function handedTo(userId: string, { assignee, hand_over }: Conversation):
 /** What is said of an answer that never got to the customer, until somebody has seen to it. On the website it still may. */
 export function notReached({ reach, waiting_since, phone_uri, visitor_online }: Conversation): string | null {
   if (reach.state !== "not_reached" || !waiting_since) return null;
-  if (visitor_online) return "Answer not seen";
-  return phone_uri ? "Not reached: call" : "Not reached";
+  if (visitor_online) return "Reply not seen";
+  return phone_uri ? "Not delivered: call them" : "Not delivered";
 }
 
 /** That stands in place of the answer, never of what the customer has written since. */
 export const insteadOfPreview = (chat: Conversation) =>
   chat.preview?.author === "visitor" ? null : notReached(chat);
+
+export const CHANNEL_NAMES = { text: "text", mail: "email" } as const;
 
 /** How the next answer goes if it is not read. `by` alone may tell of the last one. */
 export function nextWay({ reach }: Conversation): "text" | "mail" | null {
@@ -34,16 +36,16 @@ export function nextWay({ reach }: Conversation): "text" | "mail" | null {
 /** How far the latest answer has come, while the customer has not seen it. */
 export function progressOf({ reach, visitor_left_at, visitor_online }: Conversation): string {
   const at = (reach.at ? ` ${time(reach.at)}` : "") + (reach.shortened ? " (shortened)" : "");
-  const way = reach.by ?? "text";
+  const way = CHANNEL_NAMES[reach.by ?? "text"];
   switch (reach.state) {
     case "follows":
       if (reach.next && !reach.next.by) return "Not seen";
       if (reach.next?.text_only) return "Sending by text…";
       return visitor_left_at
-        ? `Left the website. A ${way} follows.`
-        : `A ${way} follows unless they read it.`;
+        ? `They left the website. We'll ${way} them.`
+        : `We'll ${way} them if they don't see it.`;
     case "night":
-      return "The text waits for the morning";
+      return "Text scheduled for the morning";
     case "sending":
       return `Sending by ${way}…`;
     case "sent":
@@ -51,9 +53,9 @@ export function progressOf({ reach, visitor_left_at, visitor_online }: Conversat
     case "delivered":
       return `Delivered by text${at}`;
     case "simulated":
-      return "No text was really sent";
+      return "Logged only, not texted";
     case "not_reached":
-      return visitor_online ? "Not seen" : "Not reached";
+      return visitor_online ? "Not seen" : "Not delivered";
     default:
       return visitor_left_at ? "Not seen" : "Sent";
   }

@@ -35,13 +35,13 @@ export function InvitePage() {
   if (token !== "" && !invited.error)
     return (
       <main className={styles.page}>
-        <Spinner label="Reading the link" />
+        <Spinner label="Checking link…" />
       </main>
     );
   return (
     <main className={styles.page}>
       {invited.error && Problem.is(invited.error) && invited.error.isPassing ? (
-        <Empty title="The link could not be checked" level={1}>
+        <Empty title="Couldn't check this link" level={1}>
           <p>{invited.error.message}</p>
           <Button onClick={() => void invited.refetch()}>Try again</Button>
         </Empty>
@@ -54,19 +54,16 @@ export function InvitePage() {
 
 /** Why a link does not work any more, by what the server says. */
 const GONE: Readonly<Record<string, string>> = {
-  invitation_used: "This link was used already",
+  invitation_used: "This link has already been used",
   invitation_expired: "This link has expired",
 };
 
 function Gone({ error }: { error: Error | null }) {
   const told = Problem.is(error) ? GONE[error.code] : undefined;
   return (
-    <Empty title={told ?? "This link does not work"} level={1}>
-      <p>
-        {told ? "" : "It was withdrawn or is too old, or a part of it is missing. "}Whoever sent it can make a
-        new one.
-      </p>
-      <Link to="/login">Go to the login page</Link>
+    <Empty title={told ?? "This link isn't valid"} level={1}>
+      <p>{told ? "" : "It may be incomplete, expired, or revoked. "}Ask the sender for a new link.</p>
+      <Link to="/login">Go to login</Link>
     </Empty>
   );
 }
@@ -101,8 +98,8 @@ function Accept({ invited, token }: { invited: Invited; token: string }) {
         <h1>{isReset ? "Set a new password" : `Join ${invited.business_name}`}</h1>
         <p className={styles.text}>
           {isReset
-            ? "You will be logged out everywhere else. Codes and passkeys are removed; set them up again afterwards."
-            : "Answer the people who write to you on the website."}
+            ? "This logs you out everywhere else, turns off two-factor authentication, and removes your passkeys. You can set them up again in your profile."
+            : "Create your account to start replying to customers."}
         </p>
       </div>
       {trouble && <Notice kind="bad">{trouble}</Notice>}
@@ -110,7 +107,7 @@ function Accept({ invited, token }: { invited: Invited; token: string }) {
       {!isReset && (
         <TextField
           label="Your name"
-          hint="Customers see it when you answer."
+          hint="Customers see this name on your replies."
           autoComplete="name"
           required
           maxLength={100}
@@ -129,7 +126,7 @@ function Accept({ invited, token }: { invited: Invited; token: string }) {
         onChange={(event) => setPassword(event.target.value)}
       />
       <Button look="primary" type="submit" busy={accept.isPending}>
-        {isReset ? "Set the password and log in" : "Join"}
+        {isReset ? "Set password and log in" : "Join"}
       </Button>
     </form>
   );

@@ -34,7 +34,7 @@ export function AddPasskey({ open, onClose }: Props) {
       open={open}
       onOpenChange={(next) => !next && onClose()}
       title="Add a passkey"
-      description="Your device asks you next, as when you unlock it."
+      description="Next, your device will ask for your fingerprint, face, or PIN."
     >
       <NameIt onClose={onClose} />
     </Dialog>
@@ -48,7 +48,7 @@ function NameIt({ onClose }: { onClose: () => void }) {
     mutationFn: () => add(name, password),
     onSuccess: async () => {
       onClose();
-      toast({ title: "The passkey was added", text: "You can log in with it from now on." });
+      toast({ title: "Passkey added", text: "You can now use it to log in." });
       await Promise.all([queries.invalidateQueries(passkeysQuery), readAccountAgain()]);
     },
   });
@@ -62,7 +62,7 @@ function NameIt({ onClose }: { onClose: () => void }) {
     <form className={styles.form} {...form}>
       <TextField
         label="Name"
-        hint="So that you know which device it is on."
+        hint="Choose a name that helps you recognize this device."
         required
         maxLength={60}
         value={name}
@@ -78,11 +78,11 @@ function NameIt({ onClose }: { onClose: () => void }) {
         onChange={(event) => setPassword(event.target.value)}
       />
       {trouble && <Notice kind="bad">{trouble}</Notice>}
-      {isCancelled && <Notice>Nothing was added. Try again when you are ready.</Notice>}
+      {isCancelled && <Notice>No passkey was added. Try again when you're ready.</Notice>}
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
         <Button look="primary" icon="key" type="submit" busy={adding.isPending}>
-          {adding.isPending ? "Waiting for the device…" : "Continue"}
+          {adding.isPending ? "Waiting for your device…" : "Continue"}
         </Button>
       </DialogActions>
     </form>

@@ -11,7 +11,7 @@ import { Switch } from "../../ui/switch.tsx";
 import styles from "./page.module.css";
 
 const THEMES: readonly Option<Theme>[] = [
-  { id: "auto", label: "As the device" },
+  { id: "auto", label: "System" },
   { id: "light", label: "Light" },
   { id: "dark", label: "Dark" },
 ];
@@ -21,11 +21,15 @@ export function Browser() {
   const [keys, setKeys] = useState(singleKeys);
   const [sound, setSound] = useState(hasSound);
   return (
-    <Section title="In this browser" anchor="browser" text="These take effect at once.">
+    <Section
+      title="Browser preferences"
+      anchor="browser"
+      text="Changes apply immediately, in this browser only."
+    >
       <div className="lines">
         <Switch
           label="Sound"
-          hint="When a customer needs an answer."
+          hint="Play a sound when a chat needs a reply."
           checked={sound}
           onChange={(next) => {
             setSound(next);
@@ -34,12 +38,12 @@ export function Browser() {
         />
         <div>
           <p>
-            Alerts are switched on and off under <Link to="/phone">Your phone</Link>, also for a computer.
+            Manage push notifications for your phone or computer in <Link to="/phone">My notifications</Link>.
           </p>
         </div>
         <Switch
-          label="Single keys in Live Chat"
-          hint="j for the next chat, r to answer. Switch them off if you dictate, or press keys by accident."
+          label="Single-key shortcuts"
+          hint="In Live Chat, press j for the next chat or r to reply. Turn this off if you use dictation or trigger shortcuts by accident."
           checked={keys}
           onChange={(next) => {
             setKeys(next);
@@ -48,7 +52,7 @@ export function Browser() {
         />
         <div className={styles.colours}>
           <Choice
-            label="Colours"
+            label="Theme"
             options={THEMES}
             value={colours}
             onChange={(next) => {

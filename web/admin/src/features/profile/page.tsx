@@ -26,7 +26,7 @@ export function ProfilePage() {
   });
   return (
     <main className="page">
-      <PageHeader title="Your profile" text={`You log in as ${me.email}.`} />
+      <PageHeader title="Profile" text={`Logged in as ${me.email}.`} />
       <form className={styles.whole} {...form}>
         <div className="columns">
           <div>
@@ -34,7 +34,7 @@ export function ProfilePage() {
               <div className={styles.narrow}>
                 <TextField
                   label="Your name"
-                  hint="Customers see it when you answer."
+                  hint="Customers see this name on your replies."
                   autoComplete="name"
                   required
                   maxLength={100}
@@ -44,7 +44,7 @@ export function ProfilePage() {
                 />
               </div>
             </Section>
-            <Section title="Logging in" anchor="logging-in">
+            <Section title="Security" anchor="logging-in">
               <div className="lines">
                 <Password me={me} />
                 <TwoSteps me={me} />
@@ -57,7 +57,7 @@ export function ProfilePage() {
         </div>
         <SaveBar
           changed={isChanged ? ["Your name"] : []}
-          fault={errorOf("name") && "Correct “Your name” first."}
+          fault={errorOf("name") && "Enter a valid name before saving."}
           saving={save.isPending}
           trouble={trouble && <Notice kind="bad">{trouble}</Notice>}
           onUndo={() => type(null)}
@@ -79,7 +79,7 @@ function useName(saved: string) {
     onSuccess: (_, { from, to }) => {
       // What was typed meanwhile stays.
       setTyped((now) => (now === to ? null : now));
-      toastSaved(() => void rename(from).catch((error) => toastError("It was not undone", error)));
+      toastSaved(() => void rename(from).catch((error) => toastError("Couldn't undo the change", error)));
     },
   });
   const type = (name: string | null) => {

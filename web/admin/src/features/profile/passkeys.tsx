@@ -23,7 +23,7 @@ export function Passkeys() {
     <Section
       title="Passkeys"
       anchor="passkeys"
-      text="Log in with your fingerprint, face or PIN. Nothing to remember."
+      text="Log in with your fingerprint, face, or PIN instead of a password."
       actions={
         havePasskeys() && (
           <Button look="quiet" onClick={() => setAdding(true)}>
@@ -32,7 +32,7 @@ export function Passkeys() {
         )
       }
     >
-      {!havePasskeys() && <Notice>This browser cannot use passkeys here. They need https.</Notice>}
+      {!havePasskeys() && <Notice>Passkeys require HTTPS and a supported browser.</Notice>}
       {read.error && <Notice kind="bad">{read.error.message}</Notice>}
       {passkeys.length > 0 && (
         <ul className="lines">
@@ -60,10 +60,10 @@ function Row({ passkey: { id, name, created_at, last_used_at } }: { passkey: Pas
           Added <Ago at={created_at} />
           {last_used_at ? (
             <>
-              , used <Ago at={last_used_at} />
+              , last used <Ago at={last_used_at} />
             </>
           ) : (
-            ", not used yet"
+            ", never used"
           )}
         </small>
       </span>
@@ -77,7 +77,7 @@ function Row({ passkey: { id, name, created_at, last_used_at } }: { passkey: Pas
         action="Remove"
         run={() => remove.mutateAsync()}
       >
-        It will not let you in any more. Delete it in your device’s settings too.
+        You won't be able to log in with this passkey. Delete it from your device's settings too.
       </Confirm>
     </li>
   );

@@ -25,7 +25,7 @@ export function Password({ me }: { me: Me }) {
         open={open}
         onOpenChange={setOpen}
         title="Change your password"
-        description="This logs you out everywhere, here too."
+        description="You'll be logged out on all devices, including this one."
       >
         <Change me={me} onCancel={() => setOpen(false)} />
       </Dialog>
@@ -40,7 +40,7 @@ function Change({ me, onCancel }: { me: Me; onCancel: () => void }) {
   const change = useMutation({
     mutationFn: () => api.PUT("/api/v1/me/password", { body: { current, new: next } }),
     onSuccess: async () => {
-      toast({ title: "The password was changed", text: "Log in with the new one." });
+      toast({ title: "Password changed", text: "Log in with your new password." });
       queries.clear();
       await navigate({ to: "/login", search: { next: "/profile" } });
     },

@@ -16,11 +16,11 @@ export function RecoveryCodes({ me, codes, onDone }: Props) {
   return (
     <>
       <p>
-        If the phone is lost, one of these lets you in instead of the app. Each works once. Keep them where
-        you would look for them: in a password manager, or on paper.
+        If you lose access to your authenticator app, use a recovery code to log in. Each code works once.
+        Save them in a password manager or print them.
       </p>
       <div data-print>
-        <p className={styles.onPaper}>Recovery codes of {me.email} for Deskbell. Each works once.</p>
+        <p className={styles.onPaper}>Deskbell recovery codes for {me.email}. Each code works once.</p>
         <ul className={styles.codes}>
           {codes.map((code) => (
             <li key={code}>{code}</li>
@@ -28,17 +28,17 @@ export function RecoveryCodes({ me, codes, onDone }: Props) {
         </ul>
       </div>
       <div className={styles.row}>
-        <CopyButton text={codes.join("\n")} what="the recovery codes" />
+        <CopyButton text={codes.join("\n")} what="recovery codes" />
         <Button icon="print" onClick={() => window.print()}>
           Print
         </Button>
       </div>
       <p>
-        <b>They are shown only now.</b>
+        <b>You won't see these codes again.</b>
       </p>
       <DialogActions>
         <Button look="primary" onClick={onDone}>
-          I have saved them
+          I've saved my codes
         </Button>
       </DialogActions>
     </>

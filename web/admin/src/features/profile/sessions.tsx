@@ -24,14 +24,14 @@ export function Sessions() {
   };
   const end = useMutation({
     mutationFn: (id: string) => api.DELETE("/api/v1/me/sessions/{id}", { params: { path: { id } } }),
-    onError: (error) => toastError("The browser was not logged out", error),
+    onError: (error) => toastError("Couldn't end the session", error),
     onSettled: () => read.refetch(),
   });
   return (
     <Section
-      title="Where you are logged in"
+      title="Active sessions"
       anchor="sessions"
-      text="If a browser is not yours, log it out and change the password."
+      text="If you don't recognize a session, log it out and change your password."
       actions={
         <Button look="quiet" onClick={() => setAsked(true)}>
           Log out everywhere
@@ -57,7 +57,7 @@ export function Sessions() {
               {!current && (
                 <Button
                   look="grey"
-                  aria-label={`Log out the browser of ${exactly(created_at)}`}
+                  aria-label={`Log out of the session started ${exactly(created_at)}`}
                   busy={end.isPending && end.variables === id}
                   onClick={() => end.mutate(id)}
                 >
@@ -75,8 +75,8 @@ export function Sessions() {
         action="Log out everywhere"
         run={leave}
       >
-        Every browser is logged out at once, this one too. Answers, drafts and files that are not sent yet are
-        deleted from this one.
+        You'll be logged out on all devices immediately, including this one. Unsent replies, drafts, and files
+        in this browser will be deleted.
       </Confirm>
     </Section>
   );

@@ -33,7 +33,7 @@ export function TotpDialog({ me, open, onClose }: Props) {
       open={open}
       sticky={codes !== null}
       onOpenChange={(next) => !next && close()}
-      title={codes ? "Your recovery codes" : "Set up codes"}
+      title={codes ? "Your recovery codes" : "Set up two-factor authentication"}
     >
       {codes ? (
         <RecoveryCodes me={me} codes={codes} onDone={close} />
@@ -70,7 +70,7 @@ function SetUp({ onCodes, onCancel }: SetUpProps) {
   return secret ? (
     <Prove secret={secret} onCodes={onCodes} onCancel={onCancel} />
   ) : (
-    <Spinner label="Making a secret" />
+    <Spinner label="Generating setup key…" />
   );
 }
 
@@ -83,22 +83,22 @@ function Prove({ secret, onCodes, onCancel }: SetUpProps & { secret: TotpSecret 
       await readAccountAgain();
     },
   });
-  const faults = { code: needed(code, "Enter the six digits that the app shows.") };
+  const faults = { code: needed(code, "Enter the 6-digit code from your app.") };
   const { form, errorOf, trouble } = useForm(faults, confirm.error, confirm.mutate);
   return (
     <form className={styles.form} {...form}>
       <ol className={styles.steps}>
         <li>
-          Scan this with an authenticator app, such as the one of your password manager.
+          Scan this QR code with your authenticator app or password manager.
           <QrCode text={secret.otpauth_url} label="QR code for the authenticator app" className={styles.qr} />
           <details className={styles.secret}>
-            <summary>It cannot be scanned</summary>
-            <CopyBox text={grouped(secret.secret)} what="the secret" />
+            <summary>Can't scan the code?</summary>
+            <CopyBox text={grouped(secret.secret)} what="setup key" />
           </details>
         </li>
         <li>
           <TextField
-            label="Type the code that the app shows"
+            label="Enter the code from your app"
             autoComplete="one-time-code"
             inputMode="numeric"
             required

@@ -21,9 +21,9 @@ export function TwoSteps({ me }: { me: Me }) {
     <div className="flush">
       <span className={styles.what}>
         <span className={styles.title}>
-          Code at log in {me.totp ? <Badge tone="good">On</Badge> : <Badge>Off</Badge>}
+          Two-factor authentication {me.totp ? <Badge tone="good">On</Badge> : <Badge>Off</Badge>}
         </span>
-        <small>From an app on your phone. A stolen password alone lets nobody in then.</small>
+        <small>Require a code from an authenticator app along with your password.</small>
       </span>
       <Button look="quiet" onClick={() => setAsked(me.totp ? "off" : "on")}>
         {me.totp ? "Turn off…" : "Set up…"}
@@ -32,8 +32,8 @@ export function TwoSteps({ me }: { me: Me }) {
       <Dialog
         open={asked === "off"}
         onOpenChange={(open) => !open && setAsked(null)}
-        title="Turn the code off?"
-        description="The password alone will do then. The recovery codes stop working."
+        title="Turn off two-factor authentication?"
+        description="You'll only need your password to log in. Your recovery codes will stop working."
       >
         <TurnOff onClose={() => setAsked(null)} />
       </Dialog>
@@ -48,7 +48,7 @@ function TurnOff({ onClose }: { onClose: () => void }) {
     onSuccess: async () => {
       await readAccountAgain();
       onClose();
-      toast({ title: "Logging in asks for no code any more" });
+      toast({ title: "Two-factor authentication turned off" });
     },
   });
   const { form, errorOf, trouble } = useForm({ password: ownPassword(password) }, off.error, off.mutate);

@@ -48,10 +48,10 @@ export function LoginPage() {
     <main className={styles.page}>
       <form className={styles.form} {...form}>
         <img src="/icon.svg" alt="" width="40" height="40" />
-        <h1>{step === "code" ? "One more step" : "Log in to Deskbell"}</h1>
+        <h1>{step === "code" ? "Two-factor authentication" : "Log in to Deskbell"}</h1>
         {new Kept("deskbell:answer:", (answer) => answer).all().size > 0 && (
           <Notice kind="warning">
-            An answer on this device is not sent yet. It goes when its writer logs in.
+            This device has an unsent reply. We'll send it when the person who wrote it logs in.
           </Notice>
         )}
         {trouble && <Notice kind="bad">{trouble}</Notice>}
@@ -80,7 +80,7 @@ export function LoginPage() {
         ) : (
           <TextField
             label="Code"
-            hint="The six digits in your authenticator app, or a recovery code."
+            hint="Enter the 6-digit code from your authenticator app, or a recovery code."
             autoComplete="one-time-code"
             required
             autoFocus
@@ -112,7 +112,7 @@ export function LoginPage() {
             )
           )}
         </div>
-        <small>Forgotten the password? An administrator can make you a link for a new one.</small>
+        <small>Forgot your password? Ask an administrator for a reset link.</small>
       </form>
     </main>
   );

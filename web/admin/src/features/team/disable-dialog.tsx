@@ -41,7 +41,10 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
   return (
     <Confirm open={open} onClose={onClose} title={`Disable ${name}?`} action="Disable" run={disable}>
       <div className={styles.sections}>
-        <p>{name} will be logged out everywhere, and their chats will be unassigned. Their messages stay.</p>
+        <p>
+          {name} will be logged out everywhere, and their chats will be unassigned. Their messages won't be
+          deleted.
+        </p>
         {!!access?.tokens.length && <p>Their API tokens will be deleted: {access.tokens.join(", ")}.</p>}
         {phone && (
           <Checkbox
@@ -59,7 +62,7 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
         )}
         {isError && (
           <Notice kind="bad">
-            Couldn’t load what they set up. Check your webhooks, recipients, and transcript address.
+            Couldn't load what they set up. Check your webhooks, recipients, and transcript address.
           </Notice>
         )}
         {destinations.length > 0 && (

@@ -45,20 +45,20 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => 
       open={open}
       sticky={link !== undefined}
       onOpenChange={(next) => !next && close()}
-      title={link ? "The invitation" : "Invite a colleague"}
+      title={link ? "Invitation link" : "Invite a teammate"}
     >
       {link ? (
         <LinkShown
           link={link}
           name={person.name}
-          purpose={`joins the team as ${person.email}`}
+          purpose={`can join your team as ${person.email}`}
           onDone={close}
         />
       ) : (
         <form className={styles.form} {...form}>
           <TextField
             label="Name"
-            hint="Customers see it when they are answered."
+            hint="Customers see this name on replies."
             required
             maxLength={100}
             autoComplete="off"
@@ -86,7 +86,7 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => 
           <DialogActions>
             <Button onClick={close}>Cancel</Button>
             <Button look="primary" type="submit" busy={invite.isPending}>
-              {invite.isPending ? "Making the link…" : "Make the link"}
+              {invite.isPending ? "Creating link…" : "Create link"}
             </Button>
           </DialogActions>
         </form>

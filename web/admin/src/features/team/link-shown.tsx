@@ -17,12 +17,12 @@ export function LinkShown({ link, name, purpose, onDone }: Props) {
   return (
     <>
       <p>
-        Send this link to <strong>{name}</strong>, by whatever way you trust. Whoever opens it {purpose}. It
-        expires <Until at={link.expires_at} />.
+        Share this link privately with <strong>{name}</strong>. Anyone who has it {purpose}. It expires{" "}
+        <Until at={link.expires_at} />.
       </p>
-      <CopyBox text={link.url} what="the link" />
+      <CopyBox text={link.url} what="link" />
       <p>
-        <b>It is shown only now.</b> If it gets lost, make a new one.
+        <b>You won't see this link again.</b> If you lose it, create a new one.
       </p>
       <DialogActions>
         <Button look="primary" onClick={onDone}>

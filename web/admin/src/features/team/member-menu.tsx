@@ -20,22 +20,22 @@ export function MemberMenu({ member, isMe }: { member: Member; isMe: boolean }) 
       () =>
         toast({
           title: `${member.name} can log in again`,
-          text: "To text their phone again, confirm its number under Mobile Notifications.",
+          text: "To resume their texts, confirm their number in Mobile Notifications > Recipients.",
         }),
-      (error) => toastError(`${member.name} was not enabled`, error),
+      (error) => toastError(`Couldn't enable ${member.name}`, error),
     );
   return (
     <>
       <MenuButton
         className={buttonStyles.icon}
-        label={`Change ${member.name}`}
+        label={`Manage ${member.name}`}
         align="end"
         entries={[
           [
-            { icon: "person", label: "Name and role", run: () => setAsked("role") },
+            { icon: "person", label: "Edit name and role", run: () => setAsked("role") },
             {
               icon: "key",
-              label: "Link for a new password",
+              label: "Reset password",
               disabled: !member.active || isMe,
               run: () => setAsked("reset"),
             },
@@ -43,7 +43,7 @@ export function MemberMenu({ member, isMe }: { member: Member; isMe: boolean }) 
           [
             {
               icon: member.active ? "lock" : "reopen",
-              label: member.active ? "Disable" : "Enable again",
+              label: member.active ? "Disable" : "Enable",
               disabled: isMe,
               run: member.active ? () => setAsked("disable") : enable,
             },

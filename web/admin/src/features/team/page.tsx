@@ -31,13 +31,13 @@ export function TeamPage() {
         title="Team"
         text={
           active > 1
-            ? `${active} people can log in and answer chats.`
-            : "You are alone here. Invite whoever helps with answering."
+            ? `${active} people can log in and reply to chats.`
+            : "It's just you so far. Invite teammates to help reply to chats."
         }
         actions={isAdmin && <Invite />}
       />
       <div className="columns">
-        <Section title="People" anchor="people">
+        <Section title="Members" anchor="people">
           <ul className="lines">
             {users.map((member) => (
               <Person key={member.id} member={member} isMe={member.id === me.id} isManaged={isAdmin} />
@@ -46,7 +46,7 @@ export function TeamPage() {
         </Section>
         <div>
           {waiting.length > 0 && <PendingInvitations invitations={waiting} />}
-          <Section title="Who may do what" anchor="roles">
+          <Section title="Roles" anchor="roles">
             <ul className="lines">
               {Object.values(ROLES).map(({ name, hint }) => (
                 <li key={name}>
@@ -105,10 +105,10 @@ function Person({ member, isMe, isManaged }: { member: Member; isMe: boolean; is
               {loginOf(member)} ·{" "}
               {last_seen_at ? (
                 <>
-                  here <Ago at={last_seen_at} />
+                  last active <Ago at={last_seen_at} />
                 </>
               ) : (
-                "never here"
+                "no activity yet"
               )}
             </small>
           )}

@@ -14,7 +14,7 @@ import { ROLES } from "./words.ts";
 
 export function PendingInvitations({ invitations }: { invitations: readonly Invitation[] }) {
   return (
-    <Section title="Invited" anchor="invited" text="Lost the link? Invite them again.">
+    <Section title="Pending invitations" anchor="invited" text="Lost the link? Invite them again.">
       <ul className="lines">
         {invitations.map((invitation) => (
           <li key={invitation.id} className="flush">
@@ -22,7 +22,7 @@ export function PendingInvitations({ invitations }: { invitations: readonly Invi
               <bdi>{invitation.name}</bdi>
               <small>{invitation.email}</small>
               <small>
-                {ROLES[invitation.role].name} · link ends <Until at={invitation.expires_at} />
+                {ROLES[invitation.role].name} · link expires <Until at={invitation.expires_at} />
               </small>
             </span>
             <Withdraw invitation={invitation} />
@@ -36,16 +36,15 @@ export function PendingInvitations({ invitations }: { invitations: readonly Invi
 function Withdraw({ invitation: { id, name } }: { invitation: Invitation }) {
   const withdraw = useMutation({
     mutationFn: () => api.DELETE("/api/v1/invitations/{id}", { params: { path: { id } } }),
-    onSuccess: () =>
-      toast({ title: "The invitation was withdrawn", text: `${name}'s link does not work any more.` }),
+    onSuccess: () => toast({ title: "Invitation revoked", text: `${name}'s link no longer works.` }),
     onError: (error) => {
-      if (!Problem.is(error, "invitation_not_found")) toastError("The invitation was not withdrawn", error);
+      if (!Problem.is(error, "invitation_not_found")) toastError("Couldn't revoke the invitation", error);
     },
     onSettled: () => queries.invalidateQueries(invitationsQuery),
   });
   return (
     <Button look="quiet" busy={withdraw.isPending} onClick={() => withdraw.mutate()}>
-      Withdraw <span className="unseen">the invitation of {name}</span>
+      Revoke <span className="unseen">invitation for {name}</span>
     </Button>
   );
 }

@@ -26,26 +26,26 @@ export function ResetDialog({ member: { id, name }, open, onClose }: Props) {
       open={open}
       sticky={make.data !== undefined}
       onOpenChange={(next) => !next && close()}
-      title={`A new password for ${name}`}
+      title={`Reset password for ${name}`}
     >
       {make.data ? (
         <LinkShown
           link={make.data}
           name={name}
-          purpose="sets a new password for this account"
+          purpose="can set a new password for this account"
           onDone={close}
         />
       ) : (
         <>
           <p>
-            You get a link to send to {name}. When it is used, {name} is logged out everywhere, and codes and
-            passkeys are removed. Until then everything stays as it is.
+            Create a reset link to send to {name}. Using it logs them out everywhere, turns off two-factor
+            authentication, and removes their passkeys. Nothing changes until the link is used.
           </p>
           {make.error && <Notice kind="bad">{make.error.message}</Notice>}
           <DialogActions>
             <Button onClick={close}>Cancel</Button>
             <Button look="primary" busy={make.isPending} onClick={() => make.mutate()}>
-              Make the link
+              Create link
             </Button>
           </DialogActions>
         </>

@@ -75,7 +75,9 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
       <Choice label="Role" look="cards" options={OPTIONS} value={role} onChange={setRole} />
       {trouble && (
         <Notice kind="bad">
-          {isLast ? `${member.name} is the only administrator. Make somebody else one first.` : trouble}
+          {isLast
+            ? `${member.name} is the only administrator. Make someone else an administrator first.`
+            : trouble}
         </Notice>
       )}
       <DialogActions>

@@ -2,13 +2,13 @@
 import type { Member } from "../../api/types.ts";
 
 export const ROLES = {
-  admin: { name: "Administrator", hint: "Answers chats and changes every setting, this team too." },
-  agent: { name: "Agent", hint: "Answers chats. Sees settings, changes none." },
+  admin: { name: "Administrator", hint: "Can reply to chats, change all settings, and manage the team." },
+  agent: { name: "Agent", hint: "Can reply to chats and view settings, but can't change them." },
 } as const;
 
 /** How somebody proves who they are. */
 export function loginOf({ totp, passkeys }: Pick<Member, "totp" | "passkeys">): string {
-  const ways = [totp ? "Password and code" : "Password"];
+  const ways = [totp ? "Password with two-factor" : "Password"];
   if (passkeys) ways.push(passkeys === 1 ? "passkey" : `${passkeys} passkeys`);
   return ways.join(", ");
 }

@@ -19,7 +19,7 @@ export default function Afterwards({ item, conversation }: Props) {
     <p className={styles.change}>
       <span className={rating === "bad" ? styles.bad : undefined}>
         <bdi>{firstName(conversation.name) ?? "The customer"}</bdi>
-        {rating === "bad" ? " says we did not help" : " says we helped"}
+        {rating === "bad" ? " rated this chat not helpful" : " rated this chat helpful"}
       </span>
       {words && (
         <>
@@ -35,13 +35,13 @@ function Transcript({ mail }: { mail: Outgoing }) {
   const now = useNow();
   const { event, address, state, next_at, last_at, last_error, created_at } = mail;
   const at = last_at ?? created_at;
-  const again = next_at ? ` yet, again ${coming(next_at, now)}` : "";
+  const again = next_at ? ` yet, retrying ${coming(next_at, now)}` : "";
   return (
     <p className={styles.change}>
-      Mail of this chat to <bdi>{address}</bdi>
-      {event === "transcript.customer" && " at the customer’s wish"},{" "}
+      Transcript to <bdi>{address}</bdi>
+      {event === "transcript.customer" && " (requested by the customer)"},{" "}
       {state === "done" || isOnItsWay(mail) ? (
-        <span>{state === "done" ? "sent" : "on its way"}</span>
+        <span>{state === "done" ? "sent" : "sending"}</span>
       ) : (
         <span className={styles.bad}>
           not sent{again}. {last_error}

@@ -16,15 +16,15 @@ export function Away({ conversation, text }: Props) {
     return (
       <p className={styles.hint}>
         {blocked
-          ? "This chat is blocked and rings nobody. An answer unblocks it."
-          : "This chat is closed. An answer opens it again."}
+          ? "This chat is blocked and won't notify anyone. Replying unblocks it."
+          : "This chat is closed. Replying reopens it."}
       </p>
     );
   const { next } = reach;
   if (next?.by === "text" && [...text.trim()].length > next.max_chars)
     return (
       <p className={styles.hint}>
-        A text shows only the first {next.max_chars} characters, with a link to the rest.
+        Texts include only the first {next.max_chars} characters, with a link to the rest.
       </p>
     );
   if (next?.text_only && !notReached(conversation))
@@ -44,12 +44,12 @@ export function Away({ conversation, text }: Props) {
     <p className={styles.hint}>
       <span>
         <bdi>{nameOf(conversation)}</bdi> has left the website
-        {call || mail ? "." : " and sees an answer when they come back."}
+        {call || mail ? "." : " and will see your reply if they return."}
         {why && ` ${why}`}
       </span>
       {call && mustCall && <a href={call}>Call them</a>}
       {call && !mustCall && <a href={`${call.replace("tel:", "sms:")}${body}`}>Text them yourself</a>}
-      {mail && !call && <a href={`${mail}${body}`}>Mail them yourself</a>}
+      {mail && !call && <a href={`${mail}${body}`}>Email them yourself</a>}
     </p>
   );
 }

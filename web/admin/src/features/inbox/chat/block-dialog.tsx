@@ -20,8 +20,8 @@ export function BlockDialog({ conversation, actions, onClose }: Props) {
       run={() => actions.block(conversation)}
     >
       <p>
-        This closes the chat. What they write in it later is kept and rings nobody. If it began by text, that
-        number is blocked too. To undo both, unblock, take or answer the chat.
+        This closes the chat. New messages are saved, but no one is notified. If the chat started by text, the
+        phone number is blocked too. To undo this, unblock, claim, or reply to the chat.
       </p>
     </Confirm>
   );

@@ -14,22 +14,22 @@ export function changeOf(
     case "link.open":
       return `${who} opened the chat`;
     case "link.renew":
-      return `${who} asked for a new link`;
+      return `${who} requested a new link`;
     case "conversation.claim":
-      return `${who} took the chat`;
+      return `${who} claimed the chat`;
     case "conversation.take_up":
-      return `${who} looks after it`;
+      return `${who} claimed the chat`;
     case "conversation.assign":
-      if (!whom) return `${who} gave the chat back`;
-      return whom === who ? `${who} took the chat` : `${who} gave the chat to ${whom}`;
+      if (!whom) return `${who} unassigned the chat`;
+      return whom === who ? `${who} claimed the chat` : `${who} assigned the chat to ${whom}`;
     case "conversation.pass_on":
-      return `${who} passed the chat on to ${(detail as { group: string }).group}`;
+      return `${who} transferred the chat to ${(detail as { group: string }).group}`;
     case "conversation.end_wait":
-      return `${who}: no answer needed`;
+      return `${who} marked the chat “No reply needed”`;
     case "conversation.send_now":
-      return `${who} sent the text without waiting for the morning`;
+      return `${who} sent the scheduled text early`;
     case "conversation.edit_contact":
-      return `${who} changed the customer's details`;
+      return `${who} updated the customer's details`;
     case "conversation.close":
       return `${who} closed the chat`;
     case "conversation.block":
@@ -43,9 +43,9 @@ export function changeOf(
     case "conversation.remove_file":
       return `${who} removed ${fileIn(detail)}`;
     case "conversation.mail":
-      return `${who} mailed the chat to ${whom}`;
+      return `${who} emailed the transcript to ${whom}`;
     case "conversation.revoke_links":
-      return `${who} withdrew the links to the chat`;
+      return `${who} revoked the chat links`;
     default:
       return `${who}: ${action.replace(/^conversation\./, "").replaceAll("_", " ")}`;
   }

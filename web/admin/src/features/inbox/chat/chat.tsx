@@ -37,11 +37,11 @@ export function ChatPage() {
   const gone = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
     <div className="centred">
-      <Empty title={gone ? "This chat is not there any more" : "The chat could not be read"} level={1}>
-        <p>{gone ? "It may have been deleted, or the link is not complete." : error.message}</p>
+      <Empty title={gone ? "Chat not found" : "Couldn't load this chat"} level={1}>
+        <p>{gone ? "It may have been deleted, or the link may be incomplete." : error.message}</p>
         {!gone && <Button onClick={() => void refetch()}>Try again</Button>}
         <Link to="/inbox" search={true}>
-          To all chats
+          View all chats
         </Link>
       </Empty>
     </div>
@@ -54,8 +54,8 @@ function Loading({ id }: { id: string }) {
   useAnswerField(id, (typed) => typed && write(draft.text + typed));
   return (
     <div className="centred">
-      <Spinner label="The chat is being read" />
-      {draft.text && <p dir="auto">Not sent yet: {draft.text}</p>}
+      <Spinner label="Loading chat…" />
+      {draft.text && <p dir="auto">Unsent draft: {draft.text}</p>}
     </div>
   );
 }
@@ -79,7 +79,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
     actions.close(conversation);
   };
   const isOffline = useIsOffline();
-  const online = (run: () => void) => (isOffline ? () => void toast({ title: "Needs a network" }) : run);
+  const online = (run: () => void) => (isOffline ? () => void toast({ title: "You're offline" }) : run);
   useShortcuts({
     r: () => write("reply"),
     n: () => write("note"),

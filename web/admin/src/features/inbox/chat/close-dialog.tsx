@@ -22,13 +22,13 @@ export function CloseDialog({ conversation, actions, onClose }: Props) {
     <Confirm
       open
       onClose={onClose}
-      title={`Close ${urgent_since ? "this urgent chat" : "this chat"} without an answer?`}
+      title={`Close ${urgent_since ? "this urgent chat" : "this chat"} without replying?`}
       action="Close anyway"
       run={async () => actions.close(conversation, { ask })}
     >
       <p>
         <bdi>{nameOf(conversation)}</bdi>
-        {notReached(conversation) ? " has not got your answer" : " still waits"}
+        {notReached(conversation) ? " hasn't received your reply" : " is still waiting"}
         {preview?.author === "visitor" ? (
           <>
             : <q dir="auto">{preview.body}</q>
@@ -37,8 +37,8 @@ export function CloseDialog({ conversation, actions, onClose }: Props) {
           "."
         )}
       </p>
-      <p>They will read “This chat was ended”, and nobody is reminded of them any more.</p>
-      {wouldAsk && <Checkbox label="Ask “Did we help you?”" checked={ask} onChange={setAsk} />}
+      <p>They'll see “This chat has ended,” and your team won't be reminded to reply.</p>
+      {wouldAsk && <Checkbox label="Ask for a rating" checked={ask} onChange={setAsk} />}
     </Confirm>
   );
 }

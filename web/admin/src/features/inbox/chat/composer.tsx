@@ -18,7 +18,7 @@ import { type Draft, type Kind, useDraft } from "../drafts.ts";
 import { Intake } from "../files/intake.tsx";
 import { Tray } from "../files/tray.tsx";
 import { useChosen } from "../files/use-chosen.ts";
-import { keeperOf, nextWay, notReached } from "../words.ts";
+import { CHANNEL_NAMES, keeperOf, nextWay, notReached } from "../words.ts";
 import { Away } from "./away.tsx";
 import styles from "./composer.module.css";
 import { HeldUp } from "./held-up.tsx";
@@ -109,7 +109,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
     flushSync(() => setRecording(false));
     box.current?.focus();
   };
-  const prompt = hasFiles ? "Add a few words if you like" : invitation(conversation, isHeld);
+  const prompt = hasFiles ? "Add a message (optional)" : invitation(conversation, isHeld);
 
   return (
     <footer className={styles.composer} data-kind={kind}>
@@ -139,8 +139,8 @@ export function Composer({ conversation, kind, onKind }: Props) {
             id="composer"
             rows={1}
             dir="auto"
-            aria-label={isReply ? "Answer" : "Internal note"}
-            placeholder={isReply ? prompt : "Note: only colleagues see this"}
+            aria-label={isReply ? "Reply" : "Internal note"}
+            placeholder={isReply ? prompt : "Note (only your team sees this)"}
             value={text}
             {...replies.field}
             onChange={(event) => write(event.target.value)}
@@ -157,7 +157,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
         />
         {text.length > WARN_FROM && (
           <small className={styles.count} data-over={left < 0 ? "" : undefined}>
-            {left < 0 ? `${-left} characters too many` : `${left} left`}
+            {left < 0 ? `${-left} over the limit` : `${left} left`}
           </small>
         )}
         <Button
@@ -175,9 +175,10 @@ export function Composer({ conversation, kind, onKind }: Props) {
 }
 
 function invitation(conversation: Conversation, isHeld: boolean): string {
-  if (isHeld && HAS_KEYBOARD.matches) return `Click here to answer ${nameOf(conversation)}`;
+  if (isHeld && HAS_KEYBOARD.matches) return `Click to reply to ${nameOf(conversation)}`;
   const way = (conversation.visitor_left_at || conversation.reach.next?.text_only) && nextWay(conversation);
-  return ["Answer", firstName(conversation.name), way && `by ${way}`].filter(Boolean).join(" ");
+  const name = firstName(conversation.name);
+  return ["Reply", name && `to ${name}`, way && `by ${CHANNEL_NAMES[way]}`].filter(Boolean).join(" ");
 }
 
 /** Takes a chat that is offered to oneself, once for each offer. */
@@ -210,7 +211,7 @@ function useNote(conversationId: string, onKind: Props["onKind"]) {
       void queries.invalidateQueries({ queryKey: ["timeline", conversationId] });
     },
     onError: (error) => {
-      toastError("The note was not saved, and is kept", error);
+      toastError("Couldn't save the note. Your draft is still here.", error);
       // Not in the middle of an answer.
       if (answer === answerBefore.current) onKind("note");
     },

@@ -37,13 +37,13 @@ export function ContactDialog({ conversation, actions, onClose }: Props) {
     onChange: ({ target }: ChangeEvent<HTMLInputElement>) => setChange({ ...change, [name]: target.value }),
   });
   return (
-    <Dialog open onOpenChange={onClose} title="Edit the customer's details">
+    <Dialog open onOpenChange={onClose} title="Edit customer details">
       <form className={styles.form} {...form} autoComplete="off">
         {trouble && <Notice kind="bad">{trouble}</Notice>}
         <TextField label="Name" {...field("name")} />
         <TextField
           label="Phone number"
-          hint="A corrected number counts from your next answer. Earlier ones are not sent again."
+          hint="A new number applies to future replies. Earlier replies won't be resent."
           type="tel"
           {...field("phone")}
         />

@@ -46,15 +46,15 @@ export function Customer(chat: ChatProps) {
           icon="globe"
           href={page}
           text={page ? pageName(page) : page_url}
-          hint={`The page ${firstName(name) ?? "they"} wrote from`}
+          hint={`Where ${firstName(name) ?? "they"} started the chat`}
         />
         {locale && !locale.startsWith("en") && (
-          <Fact icon="chat" text={languageOf(locale)} hint="Their chat's language" />
+          <Fact icon="chat" text={languageOf(locale)} hint="Chat language" />
         )}
         <OnlineButton
           look="grey"
           className={styles.first}
-          aria-label="Edit the customer's details"
+          aria-label="Edit customer details"
           onClick={() => ask("contact")}
         >
           {phone ? "Edit" : "Add a number"}
@@ -69,8 +69,8 @@ export function Customer(chat: ChatProps) {
 /** While the customer is not reached, `why` tells of the last answer and not of the number. */
 function phoneHint({ reach }: Conversation): string | null | undefined {
   if (reach.state === "not_reached") return null;
-  if (reach.next) return reach.next.by === "text" ? "Answers go here by text" : reach.next.why;
-  return reach.can_text ? "Answers go here by text" : reach.why;
+  if (reach.next) return reach.next.by === "text" ? "Replies are texted to this number" : reach.next.why;
+  return reach.can_text ? "Replies are texted to this number" : reach.why;
 }
 
 interface FactProps {
@@ -119,7 +119,7 @@ function EarlierChats({ conversation }: { conversation: Conversation }) {
   );
   return (
     <section>
-      <h3>{isEarlier ? "Earlier chats" : "Other chats"}</h3>
+      <h3>{isEarlier ? "Previous chats" : "Other chats"}</h3>
       {others.slice(0, isWhole ? undefined : EARLIER_SHOWN).map((other) => (
         <Link
           key={other.id}
@@ -129,7 +129,7 @@ function EarlierChats({ conversation }: { conversation: Conversation }) {
           className={styles.choice}
         >
           <span>
-            <bdi>{other.first_words || "A photo, PDF or voice message"}</bdi>
+            <bdi>{other.first_words || "Attachment"}</bdi>
             <small>{about(other).join(" · ")}</small>
           </span>
         </Link>
@@ -155,18 +155,18 @@ function Keeper({ conversation, actions, ask }: ChatProps) {
   };
   return (
     <section>
-      <h3>Looked after by</h3>
+      <h3>Assigned to</h3>
       <div className={`${styles.keeper} flush`}>
         {keeper && <Avatar name={keeper} />}
-        <bdi>{conversation.assignee?.id === me.id ? "You" : (keeper ?? "Nobody")}</bdi>
+        <bdi>{conversation.assignee?.id === me.id ? "You" : (keeper ?? "No one")}</bdi>
         {isOpen && !keeper && (
           <OnlineButton look="quiet" small busy={actions.busy} onClick={take}>
-            Take it
+            Claim chat
           </OnlineButton>
         )}
         {isOpen && (
           <OnlineButton look="quiet" onClick={() => ask("give")}>
-            Give to…
+            Assign…
           </OnlineButton>
         )}
       </div>

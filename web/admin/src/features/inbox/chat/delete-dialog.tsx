@@ -34,7 +34,7 @@ export function DeleteDialog({ conversation, actions, onClose }: Props) {
   const named = [...others.filter(isDoubtful), ...others.filter((other) => !isDoubtful(other))]
     .slice(0, NAMED)
     .map((other) => {
-      const waits = other.status === "waiting" ? ", waits for an answer" : "";
+      const waits = other.status === "waiting" ? ", waiting for a reply" : "";
       return `${nameOf(other)}, ${when(other.last_message_at, now)}${waits}`;
     });
   if (others.length > NAMED)
@@ -44,14 +44,14 @@ export function DeleteDialog({ conversation, actions, onClose }: Props) {
       open
       onClose={onClose}
       title={`Delete the chat with ${nameOf(conversation)}?`}
-      action="Delete for good"
+      action="Delete permanently"
       run={() => actions.remove(conversation, withOthers ? others : [])}
     >
       <p>
-        Its messages, notes, texts and links go with it, for the customer as well. Nobody can bring them back.
-        What was texted stays on the phones and in Twilio's log.
+        This deletes the chat's messages, notes, texts, and links for both you and the customer. It can't be
+        undone. Texts already sent stay on recipients' phones and in Twilio's log.
       </p>
-      {storage && <p>The chat and its files are {whenGone(storage.backup_days)}.</p>}
+      {storage && <p>The chat and its files will be {whenGone(storage.backup_days)}.</p>}
       {others.length > 0 && (
         <Checkbox
           label={
@@ -59,7 +59,7 @@ export function DeleteDialog({ conversation, actions, onClose }: Props) {
               ? "Delete their other chat too"
               : `Delete ${others.length < LISTED ? `their ${others.length}` : "all their"} other chats too`
           }
-          hint={`With the same mail address or phone number, which anybody can type. Look whether this is one person: ${named.join("; ")}`}
+          hint={`Matched by email or phone number, which anyone can enter. Make sure this is the same person: ${named.join("; ")}`}
           checked={withOthers}
           onChange={setWithOthers}
         />

@@ -65,7 +65,7 @@ function Day({ at }: { at: string }) {
 function Automatic({ message: { body, created_at } }: { message: Message }) {
   return (
     <p className={styles.change}>
-      Automatic: <bdi>{body}</bdi>
+      Auto-reply: <bdi>{body}</bdi>
       <time dateTime={created_at}>{time(created_at)}</time>
     </p>
   );
@@ -85,7 +85,7 @@ function Bubble({ message, isFollowed, conversation, thread }: BubbleProps) {
   const who = ours
     ? agent?.id === me.id
       ? "You"
-      : (agent?.name ?? (by_link ? `${by_link} (by SMS)` : "By SMS"))
+      : (agent?.name ?? (by_link ? `${by_link} (by text)` : "By text"))
     : nameOf(conversation);
   // Nothing looks sent that has not arrived.
   const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");

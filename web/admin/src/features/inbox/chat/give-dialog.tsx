@@ -55,9 +55,9 @@ export function GiveDialog({ conversation, actions, onClose }: Props) {
       ),
   ];
   if (assignee?.id !== me.id) choices.push([me.name, "You", { user_id: me.id }]);
-  if (keeperOf(conversation)) choices.push(["Nobody", "Anybody can take it", { user_id: null }]);
+  if (keeperOf(conversation)) choices.push(["Unassigned", "Anyone can claim it", { user_id: null }]);
   return (
-    <Dialog open onOpenChange={onClose} title="Give the chat to">
+    <Dialog open onOpenChange={onClose} title="Assign chat">
       <div>
         <PassOn conversation={conversation} onClose={onClose} />
         {choices.map(([name, hint, to]) => (
@@ -83,6 +83,6 @@ export function GiveDialog({ conversation, actions, onClose }: Props) {
 }
 
 function byText(phone: Recipient | undefined): string {
-  if (!phone) return "Not here, and gets no text";
-  return phone.texts_fail ? "Texts do not reach them" : "Gets a text";
+  if (!phone) return "Offline, won't be texted";
+  return phone.texts_fail ? "Can't receive texts" : "Will be texted";
 }

@@ -43,7 +43,7 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
           ) : (
             <button
               type="button"
-              title="Customer, earlier chats"
+              title="Customer details"
               aria-haspopup="dialog"
               onClick={() => ask("customer")}
             >
@@ -78,7 +78,7 @@ declare module "@tanstack/react-router" {
 
 function Back() {
   if (useLocation({ select: ({ state }) => state.isFromNumbers }))
-    return <IconButton icon="back" label="Back to the list" onClick={() => history.back()} />;
+    return <IconButton icon="back" label="Back to list" onClick={() => history.back()} />;
   return (
     <Link to="/inbox" search={true} className={buttonClass("icon")} aria-label="Back to all chats">
       <Icon name="back" />
@@ -102,11 +102,11 @@ function State({ conversation }: { conversation: Conversation }) {
   );
   const keeper = assignee?.id === me.id ? null : keeperOf(conversation);
   const words = [
-    keeper && `With ${keeper}`,
+    keeper && `Assigned to ${keeper}`,
     conversation.known_customer && "Logged in",
     groups?.find((group) => group.id === group_id)?.name,
     whereabouts({ ...conversation, visitor_online: conversation.visitor_online && !isCopy }, now),
-    lookers && `${lookers} ${lookers.includes(" and ") ? "are" : "is"} looking too`,
+    lookers && `${lookers} ${lookers.includes(" and ") ? "are" : "is"} also viewing`,
   ];
   return (
     <small>
@@ -123,5 +123,5 @@ function whereabouts(chat: Conversation, now: number): string {
   if (chat.status === "closed") return chat.blocked ? "Blocked" : "Closed";
   if (chat.visitor_online) return "On the website";
   if (chat.visitor_left_at) return `Left the website ${ago(chat.visitor_left_at, now)}`;
-  return chat.waiting_since ? `Waiting ${waited(chat.waiting_since, now)}` : "Answered";
+  return chat.waiting_since ? `Waiting ${waited(chat.waiting_since, now)}` : "Replied";
 }

@@ -27,7 +27,8 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
       {reach.state === "night" && (
         <div className={styles.line} role="status">
           <small>
-            It is night there: the text goes {reach.at ? `at ${time(reach.at)}` : "in the morning"}.
+            It's nighttime for this customer. We'll send the text{" "}
+            {reach.at ? `at ${time(reach.at)}` : "in the morning"}.
           </small>
           <OnlineButton look="quiet" busy={actions.busy} onClick={() => actions.sendNow(conversation)}>
             Send now
@@ -46,7 +47,7 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
           {(call || mail) && (
             <a href={call ?? mail ?? ""} className={buttonClass("plain")}>
               <Icon name={call ? "phone" : "mail"} />
-              {call ? "Call" : "Mail"}
+              {call ? "Call" : "Email"}
             </a>
           )}
           <OnlineButton look="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
@@ -67,7 +68,7 @@ function LastWords({ conversation: { id, last_seq, preview } }: { conversation: 
   return (
     <p className={styles.line} role="status">
       <small>
-        Last message: <q dir="auto">{preview.body}</q> More needs a network.
+        Last message: <q dir="auto">{preview.body}</q> Reconnect to see more.
       </small>
     </p>
   );
@@ -85,11 +86,11 @@ function Reminder({ id }: { id: string }) {
     <div className={styles.line} role="status">
       <small>
         {isDue
-          ? "You wanted to be reminded."
-          : `You will be reminded ${day.startsWith("at") ? day : `${day} at ${time(dueAt)}`}.`}
+          ? "Reminder: follow up on this chat."
+          : `We'll remind you ${day.startsWith("at") ? day : `${day} at ${time(dueAt)}`}.`}
         {!isDue &&
           isTextedToo === false &&
-          " Only here: none of the phones that get texts is marked as yours."}
+          " You'll only see it here, because you don't have a linked phone that receives texts."}
       </small>
       <OnlineButton look="quiet" onClick={() => set(null)}>
         {isDue ? "Dismiss" : "Cancel"}

@@ -11,7 +11,7 @@ export default function KnownCustomer({ id, name }: NonNullable<Conversation["kn
         Logged in on your website
         <small>
           <bdi>{name}</bdi>
-          {name && " · "}id <bdi>{id}</bdi>
+          {name && " · "}ID <bdi>{id}</bdi>
         </small>
       </span>
     </p>

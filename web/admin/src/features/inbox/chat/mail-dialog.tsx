@@ -29,18 +29,18 @@ export function MailDialog({ conversation: { id, email }, onClose }: Props) {
       }),
     onSuccess: (_, address) => {
       void queries.invalidateQueries({ queryKey: ["timeline", id] });
-      toast({ title: `On its way to ${address}` });
+      toast({ title: `Sending transcript to ${address}` });
       onClose();
     },
   });
   const faults = { address: mailAddress(typed) };
   const { form, errorOf, trouble } = useForm(faults, error, () => mutate(typed.trim()));
   return (
-    <Dialog open onOpenChange={onClose} title="Mail this chat">
+    <Dialog open onOpenChange={onClose} title="Email transcript">
       <form className={styles.form} {...form}>
         <TextField
           label="To"
-          hint="It has the messages and the customer’s details, without notes and files."
+          hint="Includes messages and customer details, but not notes or attachments."
           inputMode="email"
           required
           value={typed}

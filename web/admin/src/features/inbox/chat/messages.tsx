@@ -33,11 +33,11 @@ export function Messages({ conversation }: { conversation: Conversation }) {
     <div className={styles.instead}>
       {thread?.phase === "failed" ? (
         <>
-          <p>The messages could not be read.{isCut && " Needs a network."}</p>
+          <p>Couldn't load messages.{isCut && " You're offline."}</p>
           <Button onClick={() => engine.dispatch({ type: "reread", conversationId: id })}>Try again</Button>
         </>
       ) : (
-        <Spinner label="Messages are being read" />
+        <Spinner label="Loading messages…" />
       )}
     </div>
   );
@@ -95,7 +95,7 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
         tabIndex={0}
       >
         <div className={styles.lines} style={{ blockSize: virtual.getTotalSize() }}>
-          {hasOlder && isCut && <small className={styles.older}>Older messages: Needs a network.</small>}
+          {hasOlder && isCut && <small className={styles.older}>Reconnect to see older messages.</small>}
           {rows.map(({ index, key, start }) => (
             <div
               key={key}
@@ -116,11 +116,11 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
       </div>
       {thread.loadingOlder && (
         <div className={styles.older}>
-          <Spinner label="Earlier messages are being read" />
+          <Spinner label="Loading older messages…" />
         </div>
       )}
-      {thread.visitorTypes && <p className={styles.typing}>{nameOf(conversation)} is writing…</p>}
-      {thread.agentTypes && <p className={styles.typing}>{thread.agentTypes.name} is writing an answer…</p>}
+      {thread.visitorTypes && <p className={styles.typing}>{nameOf(conversation)} is typing…</p>}
+      {thread.agentTypes && <p className={styles.typing}>{thread.agentTypes.name} is typing a reply…</p>}
       {!atEnd && (
         <button
           type="button"

@@ -23,7 +23,7 @@ export function More({
   const online = useOnlineEntry();
   const { hasMail, wouldAsk } = useAfterChat(chat);
   const isOpen = chat.status !== "closed";
-  const again = chat.blocked ? "Unblock" : "Reopen the chat";
+  const again = chat.blocked ? "Unblock" : "Reopen chat";
   return (
     <MenuButton
       label="More"
@@ -33,7 +33,7 @@ export function More({
         [
           isPhone && {
             icon: isOpen ? "check" : "reopen",
-            label: isOpen ? "Close the chat" : again,
+            label: isOpen ? "Close chat" : again,
             run: closeOrReopen,
             ...online,
           },
@@ -41,22 +41,22 @@ export function More({
           wouldAsk &&
             !chat.waiting_since && {
               icon: "check",
-              label: "Close without “Did we help you?”",
+              label: "Close without asking for a rating",
               run: () => actions.close(chat, { ask: false }),
               ...online,
             },
-          !isWide && { icon: "person", label: "Customer, earlier chats", run: () => ask("customer") },
+          !isWide && { icon: "person", label: "Customer details", run: () => ask("customer") },
           isOpen &&
             !keeperOf(chat) && {
               icon: "forward",
-              label: "Take it",
+              label: "Claim chat",
               run: () => actions.claim(chat),
               ...online,
             },
-          isOpen && { icon: "people", label: "Give to…", run: () => ask("give"), ...online },
+          isOpen && { icon: "people", label: "Assign…", run: () => ask("give"), ...online },
           !!chat.waiting_since && {
             icon: "archive",
-            label: "No answer needed",
+            label: "No reply needed",
             run: () => actions.endWait(chat),
             ...online,
           },
@@ -70,12 +70,12 @@ export function More({
           },
         ],
         [
-          hasMail && { icon: "mail", label: "Mail this chat…", run: () => ask("mail"), ...online },
+          hasMail && { icon: "mail", label: "Email transcript…", run: () => ask("mail"), ...online },
           !chat.blocked && { icon: "stop", label: "Block…", run: () => ask("block"), ...online },
-          { icon: "link", label: "Withdraw links in texts", run: () => actions.revokeLinks(chat), ...online },
+          { icon: "link", label: "Revoke chat links", run: () => actions.revokeLinks(chat), ...online },
           isAdmin && {
             icon: "trash",
-            label: "Delete the chat…",
+            label: "Delete chat…",
             danger: true,
             run: () => ask("delete"),
             ...online,

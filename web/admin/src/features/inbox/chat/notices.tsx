@@ -20,7 +20,7 @@ export function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
         </span>
         <Icon name="next" size={16} />
       </summary>
-      <div className={styles.notices} role="group" aria-label="Texts and mails, the latest first">
+      <div className={styles.notices} role="group" aria-label="Notifications, newest first">
         {events.map((id) => (
           <Event key={id} deliveries={deliveries.filter(({ event_id }) => event_id === id)} />
         ))}

@@ -4,5 +4,5 @@ import { useIsOffline } from "../../../app/network.ts";
 import { Button } from "../../../ui/button.tsx";
 
 export function OnlineButton(props: ComponentProps<typeof Button>) {
-  return <Button {...props} {...(useIsOffline() && { busy: true, title: "Needs a network" })} />;
+  return <Button {...props} {...(useIsOffline() && { busy: true, title: "You're offline" })} />;
 }

@@ -17,12 +17,12 @@ import { exactTime } from "../time.ts";
 /** The heading over deliveries of one kind. */
 export function kindOf(...deliveries: readonly Delivery[]): string {
   const ways = [
-    deliveries.some(isPush) && "alert",
+    deliveries.some(isPush) && "push notification",
     deliveries.some(isText) && "text",
     deliveries.some(isCall) && "call",
-    deliveries.some(isMail) && "mail",
+    deliveries.some(isMail) && "email",
   ];
-  const way = new Intl.ListFormat("en-GB").format(ways.filter((one) => one !== false));
+  const way = new Intl.ListFormat("en-US").format(ways.filter((one) => one !== false));
   return `${way.charAt(0).toUpperCase()}${way.slice(1)}${kindNamed(deliveries[0]?.kind)?.inChat ?? ""}`;
 }
 
@@ -54,24 +54,24 @@ export function outcomeOf(delivery: Delivery): Outcome {
       const later = goesOutAt(delivery);
       return {
         who,
-        text: `${later ? `goes out ${exactTime(later)} if still needed` : "queued"}${why}`,
+        text: `${later ? `scheduled for ${exactTime(later)} if still needed` : "queued"}${why}`,
         remedy,
         tone: "plain",
       };
     }
     case "sending":
-      return plain("on its way");
+      return plain("sending");
     case "sent":
       if (byMail) return { who, text: `sent ${at}`, remedy: null, tone: "good" };
       return plain(`sent ${at}, not yet confirmed`);
     case "delivered":
-      return { who, text: `${isPush(delivery) ? "arrived" : "delivered"} ${at}`, remedy: null, tone: "good" };
+      return { who, text: `delivered ${at}`, remedy: null, tone: "good" };
     case "simulated":
-      return { who, text: `simulated ${at} (texts are switched off)`, remedy: null, tone: "good" };
+      return { who, text: `logged only ${at} (texting is off)`, remedy: null, tone: "good" };
     case "failed":
       return { who, text: `failed${why}`, remedy, tone: isPush(delivery) ? "plain" : "bad" };
     case "unknown":
-      return { who, text: `unknown whether it arrived${why}`, remedy, tone: "bad" };
+      return { who, text: `status unknown${why}`, remedy, tone: "bad" };
     case "not_sent":
       return { who, text: `not sent${why}`, remedy, tone: "plain" };
   }

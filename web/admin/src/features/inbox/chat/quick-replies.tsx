@@ -38,9 +38,9 @@ export function QuickReplyList({
           {found.length > 0
             ? "Quick replies"
             : !areRead
-              ? "The quick replies are not here yet."
+              ? "Quick replies haven't loaded yet."
               : isSearching
-                ? "No quick reply has these words."
+                ? "No matching quick replies."
                 : "No quick replies yet."}
         </small>
         {isAdmin && (

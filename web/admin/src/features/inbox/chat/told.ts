@@ -1,4 +1,4 @@
-/** Notices in a few words: "Texted Sam and Ana in 3 s · 3 people not told". Pure. */
+/** Notices in a few words: "Texted Sam and Ana in 3 sec · 3 people not notified". Pure. */
 import type { Delivery } from "../../../api/types.ts";
 import { isCall, isMail, isPush, isText, isUnanswered } from "../../notifications/way.ts";
 
@@ -8,12 +8,12 @@ const hasLeft = ({ step }: Delivery) => step === "sending" || step === "sent" ||
 /** Each person stands once, under the first of these that is true of one of their notices. */
 const WAYS: readonly [words: string, applies: (delivery: Delivery) => boolean][] = [
   ["Texted", (delivery) => hasLeft(delivery) && isText(delivery)],
-  ["Alerted", (delivery) => delivery.step === "delivered" && isPush(delivery)],
-  ["Mailed", (delivery) => hasLeft(delivery) && isMail(delivery)],
-  ["Alert sent to", hasLeft],
-  ["Perhaps reached", ({ step }) => step === "unknown"],
-  ["Not really sent to", ({ step }) => step === "simulated"],
-  ["A notice waits for", ({ step }) => step === "queued"],
+  ["Push delivered to", (delivery) => delivery.step === "delivered" && isPush(delivery)],
+  ["Emailed", (delivery) => hasLeft(delivery) && isMail(delivery)],
+  ["Push sent to", hasLeft],
+  ["Status unknown for", ({ step }) => step === "unknown"],
+  ["Logged only for", ({ step }) => step === "simulated"],
+  ["Notification queued for", ({ step }) => step === "queued"],
 ];
 
 export function whoWasTold(deliveries: readonly Delivery[]): {
@@ -38,10 +38,10 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
   const count = new Set(rest.map(personOf)).size;
   const hasFailed = rest.some((one) => one.step === "failed" && !isPush(one));
   if (parts.length === 0)
-    return { told: "Nobody was texted", others: hasFailed ? "it failed" : "", hasFailed };
+    return { told: "No one was texted", others: hasFailed ? "delivery failed" : "", hasFailed };
   return {
     told: parts.join(" · "),
-    others: count > 0 ? `${count} ${count > 1 ? "people" : "person"} not told` : "",
+    others: count > 0 ? `${count} ${count > 1 ? "people" : "person"} not notified` : "",
     hasFailed,
   };
 }
@@ -55,10 +55,10 @@ function took(deliveries: readonly Delivery[], people: number): string {
     .sort((a, b) => Date.parse(a.updated_at) - Date.parse(b.updated_at))[0];
   if (texts.filter(({ event_id }) => event_id === first?.event_id).length < people) return "";
   const seconds = first && (Date.parse(first.updated_at) - Date.parse(first.created_at)) / 1_000;
-  return seconds !== undefined && seconds < 60 ? ` in ${Math.max(1, Math.round(seconds))} s` : "";
+  return seconds !== undefined && seconds < 60 ? ` in ${Math.max(1, Math.round(seconds))} sec` : "";
 }
 
 function listed(names: readonly string[]): string {
   const shown = names.length > NAMES_MAX ? [...names.slice(0, 2), `${names.length - 2} others`] : names;
-  return new Intl.ListFormat("en-GB").format(shown);
+  return new Intl.ListFormat("en-US").format(shown);
 }

@@ -27,10 +27,10 @@ export function Tools({ kind, onKind, onQuickReplies, onPhoto, onVoice }: Props)
         {hasPhoto && <IconButton icon="camera" label="Photo or PDF" disabled={isNote} onClick={onPhoto} />}
         {hasVoice && <IconButton icon="mic" label="Voice message" disabled={isNote} onClick={onVoice} />}
         <IconButton icon="slash" label="Quick replies" onClick={onQuickReplies} />
-        <IconButton icon="note" label="Note for colleagues" aria-pressed={isNote} onClick={toggle} />
+        <IconButton icon="note" label="Add internal note" aria-pressed={isNote} onClick={toggle} />
       </div>
     );
-  const notInNotes = { disabled: isNote, hint: isNote ? "Not in notes" : undefined };
+  const notInNotes = { disabled: isNote, hint: isNote ? "Replies only" : undefined };
   return (
     <MenuButton
       label={hasPhoto ? `Photo, ${hasVoice ? "voice, " : ""}quick replies, note` : "Quick replies, note"}
@@ -48,7 +48,7 @@ export function Tools({ kind, onKind, onQuickReplies, onPhoto, onVoice }: Props)
           { icon: "bolt", label: "Quick replies", leadsTo: "composer", run: onQuickReplies },
           {
             icon: isNote ? "chat" : "note",
-            label: isNote ? "Answer the customer" : "Note for colleagues",
+            label: isNote ? "Reply to customer" : "Add internal note",
             leadsTo: "composer",
             run: toggle,
           },

@@ -9,7 +9,7 @@ import { useDraft } from "../drafts.ts";
 import { Files } from "../files/files.tsx";
 import styles from "./entry.module.css";
 
-const NO_NETWORK = "Waits for a network";
+const NO_NETWORK = "Waiting for connection";
 
 export function Unsent({ pending }: { pending: Pending }) {
   const { body, files, phase, meanwhile } = pending;
@@ -43,12 +43,12 @@ function Progress({ pending }: { pending: Pending }) {
       <p className={styles.meta} role={isLast ? "status" : undefined}>
         {words}
         {isCut && !("SyncManager" in window) && (
-          <span className={styles.remedy}>It is sent when you open Deskbell with a network.</span>
+          <span className={styles.remedy}>To send it, open Deskbell when you're back online.</span>
         )}
       </p>
       {isCut && (
         <Button small look="quiet" onClick={edit}>
-          Take it back
+          Cancel send
         </Button>
       )}
     </>
@@ -59,7 +59,7 @@ function Progress({ pending }: { pending: Pending }) {
 function progressIn(state: LiveState, chat: string): string {
   const [first] = waitingIn(state, chat);
   if (!first) return "Sending…";
-  return first.meanwhile ? "Waits for your choice above" : (first.reason ?? NO_NETWORK);
+  return first.meanwhile ? "On hold until you review the reply above" : (first.reason ?? NO_NETWORK);
 }
 
 function Refused({ pending }: { pending: Pending }) {
@@ -85,22 +85,23 @@ function Question({ pending, meanwhile }: { pending: Pending; meanwhile: Meanwhi
   return (
     <div className={styles.question} role="alert">
       {said === null ? (
-        <p>{by ? `${by} closed this chat meanwhile.` : "This chat was closed meanwhile."}</p>
+        <p>{by ? `${by} closed this chat in the meantime.` : "This chat was closed in the meantime."}</p>
       ) : (
         <p>
-          <bdi>{by ?? "Somebody"}</bdi> {isCustomer ? "wrote" : "answered"} meanwhile{said ? ": " : "."}
+          <bdi>{by ?? "Someone"}</bdi> {isCustomer ? "sent a new message" : "already replied"}
+          {said ? ": " : "."}
           <i dir="auto">{said}</i>
         </p>
       )}
       <div>
         <Button look="quiet" onClick={insist}>
-          {isCustomer ? "Send it anyway" : "Send mine too"}
+          {isCustomer ? "Send anyway" : "Send mine too"}
         </Button>
         <Button look="quiet" onClick={edit}>
-          Change it
+          Edit reply
         </Button>
         <Button look="quiet" onClick={remove}>
-          Delete it
+          Discard reply
         </Button>
       </div>
     </div>

@@ -47,7 +47,7 @@ export function Files({ files, ours, ...origin }: Origin & { files: readonly Cha
             </div>
             {isAdmin && file.state === "here" && (
               <MenuButton
-                label={`Options of this ${noun}`}
+                label={`Options for this ${noun}`}
                 className={`${buttonClass("icon")} ${styles.options}`}
                 entries={[[{ icon: "trash", label: `Remove ${noun}…`, danger: true, run, ...online }]]}
               >
@@ -97,7 +97,7 @@ function Present({ file, from, stored }: Origin & { file: ChatFile }) {
       type="button"
       className={styles.document}
       disabled={!isHere}
-      title="Save"
+      title="Download"
       onClick={() => void save(renew)}
     >
       <Icon name="file" size={24} />
@@ -117,10 +117,10 @@ function Absent({
   const isLate = useNow((now) => Number(stored !== undefined && !isAwaited(stored.at, now))) > 0;
   if (state === "removed") return <p className={styles.absent}>{titleOf(kind)} removed</p>;
   const noun = FILE_NOUNS[kind];
-  if (!(isLate || isGivenUp || refused)) return <p className={styles.absent}>A {noun} is on its way.</p>;
+  if (!(isLate || isGivenUp || refused)) return <p className={styles.absent}>A {noun} is uploading…</p>;
   return (
     <p className={styles.absent}>
-      The {noun} did not arrive. {ours ? "Send" : "Ask for"} it again.
+      The {noun} didn't upload. {ours ? "Send" : "Ask for"} it again.
     </p>
   );
 }
@@ -133,7 +133,7 @@ function Progress({ upload: { draft, state, code, chat } }: { upload: Upload }) 
   if (state === "failed")
     return (
       <p className={styles.failed} role="alert">
-        This {noun} could not be sent: {failureOf(code)}
+        Couldn't send this {noun}. {failureOf(code)}
         <span>
           <Button small look="quiet" onClick={() => kept.retry(draft.id)}>
             Try again
@@ -144,7 +144,7 @@ function Progress({ upload: { draft, state, code, chat } }: { upload: Upload }) 
         </span>
       </p>
     );
-  if (isOffline) return <p className={styles.progress}>The {noun} goes when you are online again.</p>;
+  if (isOffline) return <p className={styles.progress}>We'll send the {noun} when you're back online.</p>;
   // Until then its message says how things stand.
   return chat ? <p className={styles.progress}>Sending {noun}…</p> : null;
 }

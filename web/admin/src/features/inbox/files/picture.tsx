@@ -27,7 +27,7 @@ export function Picture({ address, alt, renew }: Props) {
     setFailed(address);
   };
   // On a network that hangs it would neither come nor fail.
-  if (isCut && loaded !== address) return <span>The photo needs a network.</span>;
-  if (failed === address) return <span>The photo could not be loaded. Open it again in a moment.</span>;
+  if (isCut && loaded !== address) return <span>Reconnect to view this photo.</span>;
+  if (failed === address) return <span>Couldn't load this photo. Try opening it again in a moment.</span>;
   return <img src={address} alt={alt} draggable={false} onLoad={() => setLoaded(address)} onError={mend} />;
 }

@@ -13,9 +13,8 @@ import styles from "./recorder.module.css";
 import type { Chosen } from "./use-chosen.ts";
 
 const WARN_FROM_MS = RECORDING_MAX_MS - 10_000;
-const DENIED =
-  "Your browser does not let this page use the microphone. You can allow it in the browser's settings, or write.";
-const MISSING = "No microphone can be used. Plug one in, close what else uses it, or write.";
+const DENIED = "Microphone access is blocked. Allow it in your browser settings, or type your message.";
+const MISSING = "No microphone is available. Connect one, close other apps using it, or type your message.";
 
 export default function Recorder({ chosen, onEnd }: { chosen: Chosen; onEnd: () => void }) {
   const [ms, setMs] = useState<number | null>(null);
@@ -88,5 +87,5 @@ function start(
 }
 
 function endedAt({ duration_ms = 0 }: Draft, why: Ending): string {
-  return `Recording ended at ${minutes(duration_ms)}${why === "full" ? ", the longest it can be" : ""}. Send it?`;
+  return `Recording ended at ${minutes(duration_ms)}${why === "full" ? ", the maximum length" : ""}. Send it?`;
 }

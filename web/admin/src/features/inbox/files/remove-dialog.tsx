@@ -36,10 +36,10 @@ export default function RemoveDialog({ chat, file, onClose }: Props) {
       open
       onClose={onClose}
       title={`Remove this ${FILE_NOUNS[file.kind]}?`}
-      action="Remove for good"
+      action="Remove permanently"
       run={remove}
     >
-      You and the customer see “{titleOf(file.kind)} removed” in its place. It is{" "}
+      You and the customer will see “{titleOf(file.kind)} removed” instead. The file will be{" "}
       {whenGone(storage?.backup_days ?? 0)}.
     </Confirm>
   );

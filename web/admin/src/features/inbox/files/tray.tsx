@@ -28,7 +28,7 @@ export function Tray({ chosen, isReply }: { chosen: Chosen; isReply: boolean }) 
   return (
     <div className={styles.tray}>
       {(all.length > 0 || preparing > 0) && (
-        <ul aria-label="Chosen files">
+        <ul aria-label="Attachments">
           {all.map((draft, index) => (
             <li key={draft.id} data-aside={waiting.includes(draft) ? "" : undefined}>
               <Small draft={draft} place={index + 1} onRemove={() => remove(draft.id)} />
@@ -36,17 +36,18 @@ export function Tray({ chosen, isReply }: { chosen: Chosen; isReply: boolean }) 
           ))}
           {preparing > 0 && (
             <li>
-              <Spinner label="Getting it ready" />
+              <Spinner label="Preparing file…" />
             </li>
           )}
         </ul>
       )}
       {waiting.length > 0 && (
         <p role="status">
-          Notes take no files. {waiting.length === 1 ? "This one is" : "These are"} kept here, and not sent.
+          Notes can't include attachments. {waiting.length === 1 ? "This file" : "These files"} will stay
+          here, unsent.
           {isReply && (
             <Button small look="quiet" onClick={takeUp}>
-              Add to the answer
+              Attach to reply
             </Button>
           )}
         </p>

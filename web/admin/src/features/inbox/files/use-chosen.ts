@@ -37,7 +37,7 @@ function enqueue(chat: string, name: string, make: () => Promise<string | undefi
   change(chat, ({ preparing }) => ({ preparing: preparing + 1 }));
   queue = queue.then(async () => {
     const sentence = await make().catch((error) =>
-      error instanceof MissingPart ? void toastMissing() : `${name} could not be read. Try it again.`,
+      error instanceof MissingPart ? void toastMissing() : `Couldn't read ${name}. Try again.`,
     );
     change(chat, ({ preparing, said }) => ({
       preparing: preparing - 1,
@@ -86,7 +86,7 @@ export function useChosen(chat: string, isReply: boolean) {
       return room > 0;
     },
     addRecording(draft: Draft, sentence: string | undefined): void {
-      enqueue(chat, "The recording", () => kept.add(chat, draft, "chosen").then(() => sentence));
+      enqueue(chat, "the recording", () => kept.add(chat, draft, "chosen").then(() => sentence));
     },
     remove(id: string): void {
       kept.remove(id);

@@ -29,8 +29,8 @@ export async function save(renew: Renew): Promise<void> {
   try {
     const address = (await renew())?.url;
     if (address) location.assign(`${address}?download`);
-    else toast({ title: "It is not on the server any more" });
+    else toast({ title: "This file is no longer available" });
   } catch (error) {
-    toastError("It was not saved", error);
+    toastError("Couldn't download the file", error);
   }
 }

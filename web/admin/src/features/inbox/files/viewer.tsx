@@ -50,7 +50,7 @@ export default function Viewer({ chat, id, open }: Props) {
             <Dialog.Title aria-live="polite">
               {photos.length > 1 ? `Photo ${index + 1} of ${photos.length}` : "Photo"}
             </Dialog.Title>
-            <Dialog.Close render={<IconButton icon="close" label="Back to the chat" />} />
+            <Dialog.Close render={<IconButton icon="close" label="Back to chat" />} />
           </header>
           <div className={styles.stage}>
             <Picture
@@ -69,7 +69,7 @@ export default function Viewer({ chat, id, open }: Props) {
                 Remove photo…
               </Button>
             )}
-            <Button onClick={() => void save(renew)}>Save</Button>
+            <Button onClick={() => void save(renew)}>Download</Button>
           </footer>
         </Dialog.Popup>
       </Dialog.Portal>

@@ -14,8 +14,8 @@ interface Props {
 }
 
 const TROUBLES = {
-  format: "This browser cannot play it. Ask for a few words, or call.",
-  network: "It could not be loaded. Check the connection, and press play again.",
+  format: "Your browser can't play this voice message. Ask the sender to type it, or call them.",
+  network: "Couldn't load this voice message. Check your connection and try again.",
 };
 
 /** By itself Chromium moves a hundredth of the length. */
@@ -50,7 +50,7 @@ export function Voice({ address, durationMs = 0, renew }: Props) {
       </button>
       <input
         type="range"
-        aria-label="Played"
+        aria-label="Playback position"
         aria-valuetext={`${minutes(at * 1000)} of ${minutes(durationMs)}`}
         max={length}
         step="any"
@@ -74,7 +74,7 @@ export function Voice({ address, durationMs = 0, renew }: Props) {
           {TROUBLES[trouble]}
           {trouble === "format" && renew && (
             <Button small look="quiet" onClick={() => void save(renew)}>
-              Save
+              Download
             </Button>
           )}
         </p>

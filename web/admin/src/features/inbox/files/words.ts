@@ -3,31 +3,31 @@ import type { ChatFile, Message } from "../../../api/types.ts";
 import { locale } from "../../../ui/locale.ts";
 import { FILE_NOUNS } from "../words.ts";
 
-export const TOO_MANY = "Ten at a time, please.";
-export const NO_PLACE = "There is no place for files yet. Tell whoever runs the server.";
-const NOT_A_FILE = "This is not a photo or a PDF.";
-const HEIC = "This photo's format (HEIC) cannot be read here. Take a screenshot of it and send that.";
+export const TOO_MANY = "You can attach up to 10 files at a time.";
+export const NO_PLACE = "File storage isn't set up. Contact your server administrator.";
+const NOT_A_FILE = "This file type isn't supported. Choose a photo or PDF.";
+const HEIC = "This photo's format (HEIC) isn't supported. Send a screenshot of it instead.";
 
 /** Why the browser does not take a file. */
 export const REFUSALS = {
   not_a_file: NOT_A_FILE,
-  too_large: "It has more than 25 MB. Send a smaller one.",
+  too_large: "This file is over 25 MB. Choose a smaller one.",
   heic: HEIC,
 };
 
 const FAILURES: Readonly<Record<string, string>> = {
-  unreadable_file: "The server cannot read it. Remove it, and send another one.",
+  unreadable_file: "The file is unreadable. Remove it and choose another.",
   heic_unreadable: HEIC,
-  too_many_pixels: "It is too large. Take a screenshot of it and send that.",
-  body_too_large: "It is too large for the server. Send a smaller one.",
-  files_full: "The server has no room for files. Tell whoever runs it.",
-  chat_files_full: "This chat has as many files as it can hold. Describe it in words.",
+  too_many_pixels: "The image is too large. Send a screenshot of it instead.",
+  body_too_large: "The file is too large to upload. Choose a smaller one.",
+  files_full: "File storage is full. Contact your server administrator.",
+  chat_files_full: "This chat has reached its attachment limit. Type a message instead.",
   files_off: NO_PLACE,
-  file_not_found: "Its message does not expect it any more. Remove it, and send it anew.",
+  file_not_found: "This upload is no longer valid. Remove the file and send it again.",
 };
 
 /** Why the server has not taken a file. */
-export const failureOf = (code = "") => FAILURES[code] ?? "The server did not take it.";
+export const failureOf = (code = "") => FAILURES[code] ?? "The server rejected the file.";
 
 /** "Photo", "PDF", "Voice message". */
 export const titleOf = (kind: ChatFile["kind"]) =>
@@ -41,7 +41,7 @@ export function spoken({ body, files = [] }: Message): string {
 
 export function whenGone(backupDays: number): string {
   const days = backupDays === 1 ? "a day" : `${backupDays} days`;
-  return `gone from the server within a minute${backupDays > 0 ? `, and from the backups after ${days}` : ""}`;
+  return `deleted from the server within a minute${backupDays > 0 ? `, and from backups after ${days}` : ""}`;
 }
 
 /** "480 kB", "1.2 MB". */

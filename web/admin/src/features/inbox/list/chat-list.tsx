@@ -105,7 +105,7 @@ function LineOf({ line, openId }: { line: Line | undefined; openId: string | nul
     case "more":
       return (
         <div className={styles.more}>
-          <Spinner label="More chats are being read" />
+          <Spinner label="Loading more chats…" />
         </div>
       );
     default:
@@ -119,10 +119,8 @@ function NoChats() {
   const { data: snippet } = useQuery({ ...snippetQuery, enabled: !isInstalled });
   if (isInstalled || !snippet)
     return (
-      <Empty title="Nobody is waiting">
-        <p>
-          When somebody writes on your website, the chat appears here at once, and those you chose get a text.
-        </p>
+      <Empty title="No open chats">
+        <p>When a customer starts a chat on your website, it appears here and we text your recipients.</p>
       </Empty>
     );
   return (
@@ -138,25 +136,25 @@ function Instead({ inbox }: { inbox: Inbox }) {
   if (inbox.state === "loading")
     return (
       <div className={styles.more}>
-        <Spinner label="Chats are being read" />
+        <Spinner label="Loading chats…" />
       </div>
     );
   if (inbox.state === "failed")
     return (
-      <Empty title="The chats could not be read">
+      <Empty title="Couldn't load chats. Try again.">
         <p>{inbox.error?.message}</p>
       </Empty>
     );
   if (inbox.q)
     return (
-      <Empty title="Nothing found">
-        <p>No name, number, address, message or note contains “{inbox.q}”.</p>
+      <Empty title="No results">
+        <p>No names, phone numbers, emails, messages, or notes match “{inbox.q}”.</p>
       </Empty>
     );
   if (inbox.view === "all") return <NoChats />;
   const { title, text } = EMPTY[inbox.view] ?? {
-    title: "No chats here",
-    text: "The others are under “All”.",
+    title: "No chats in this view",
+    text: "Select All to see other chats.",
   };
   return (
     <Empty title={title}>
@@ -167,16 +165,16 @@ function Instead({ inbox }: { inbox: Inbox }) {
 
 const EMPTY: Record<Inbox["view"], { title: string; text: string }> = {
   mine: {
-    title: "You have no chats",
-    text: "Take one from “All”: whoever takes a chat first has it, and so has whoever answers first.",
+    title: "No chats assigned to you",
+    text: "Pick one from All. A chat goes to the first person who claims it or replies.",
   },
   nobodys: {
-    title: "Every chat has somebody",
-    text: "New ones stand here until somebody takes or answers them.",
+    title: "No unassigned chats",
+    text: "New chats stay here until someone claims them or replies.",
   },
-  urgent: { title: "Nothing is urgent", text: "Emergencies stand here until they are answered." },
+  urgent: { title: "No urgent chats", text: "Urgent chats stay here until someone replies." },
   closed: {
     title: "No closed chats yet",
-    text: "What is done and closed is kept here, and can be searched.",
+    text: "Closed chats are saved here, and you can search them anytime.",
   },
 };

@@ -68,7 +68,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
         {hit.after}
       </span>
     );
-  if (isWriting) return <span className={styles.preview}>Writing…</span>;
+  if (isWriting) return <span className={styles.preview}>Typing…</span>;
   const trouble = insteadOfPreview(conversation);
   if (trouble) return <span className={styles.notReached}>{trouble}</span>;
   return (
@@ -115,15 +115,15 @@ function Marks({ conversation }: { conversation: Conversation }) {
       {trouble && <Badge tone="bad">{trouble}</Badge>}
       {unsent && <Badge tone="bad">Not sent</Badge>}
       {waiting > 0 && (
-        <Badge tone="notice">{waiting > 1 ? `${waiting} answers wait` : "1 answer waits"}</Badge>
+        <Badge tone="notice">{waiting > 1 ? `${waiting} replies pending` : "1 reply pending"}</Badge>
       )}
       {(draft || hasFiles) && <Badge>Draft</Badge>}
-      {rating?.rating === "bad" && <Badge tone="notice">Not helped</Badge>}
+      {rating?.rating === "bad" && <Badge tone="notice">Not helpful</Badge>}
       {blocked && <Badge>Blocked</Badge>}
       {handOver && <Badge tone="accent">{`From ${handOver.by.name.split(" ")[0]}`}</Badge>}
       {!handOver && waiting_since && keeper && (
         <Badge>
-          <span className="unseen">with </span>
+          <span className="unseen">assigned to </span>
           {keeper}
         </Badge>
       )}

@@ -14,7 +14,7 @@ import styles from "./list-header.module.css";
 const TABS: Readonly<Record<View, string>> = {
   all: "All",
   mine: "Mine",
-  nobodys: "Nobody's",
+  nobodys: "Unassigned",
   closed: "Closed",
 };
 
@@ -25,8 +25,8 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
   const colleagues = users.filter(({ id, active }) => active && id !== me.id);
   const show = (next: View) => void navigate({ to: ".", search: { view: next, ...(q && { q }) } });
   const choice = (of: View) => ({ checked: view === of, run: () => show(view === of ? "all" : of) });
-  const whose = `${users.find(({ id }) => id === view)?.name ?? "A colleague"}'s`;
-  const narrowed = [TABS[view] ? "" : view === "urgent" ? "Only urgent" : whose, q && `“${q}”`].filter(
+  const whose = `Assigned to ${users.find(({ id }) => id === view)?.name ?? "a teammate"}`;
+  const narrowed = [TABS[view] ? "" : view === "urgent" ? "Urgent only" : whose, q && `“${q}”`].filter(
     Boolean,
   );
   return (
@@ -39,14 +39,14 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
           className={buttonClass("icon")}
           align="end"
           entries={[
-            [{ icon: "alert", label: "Only urgent", ...choice("urgent") }],
-            colleagues.map(({ id, name }) => ({ face: name, label: `${name}'s`, ...choice(id) })),
+            [{ icon: "alert", label: "Urgent only", ...choice("urgent") }],
+            colleagues.map(({ id, name }) => ({ face: name, label: `Assigned to ${name}`, ...choice(id) })),
           ]}
         >
           <Icon name="filter" />
         </MenuButton>
       </div>
-      <div className={styles.views} role="group" aria-label="Show">
+      <div className={styles.views} role="group" aria-label="Chat views">
         {Object.entries(TABS).map(([tab, label]) => (
           <button key={tab} type="button" aria-pressed={tab === view} onClick={() => show(tab)}>
             {label}

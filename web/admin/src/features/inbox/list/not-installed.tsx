@@ -5,9 +5,9 @@ import { SnippetIsLocal } from "../../website/local-only.tsx";
 
 export default function NotInstalled({ html, isLocal }: { html: string; isLocal: boolean }) {
   return (
-    <Empty title="Not on your website yet">
-      <p>Paste this line before the end of the page's body, and the chats come here.</p>
-      <CopyBox text={html} what="the line" />
+    <Empty title="Chat widget not installed">
+      <p>To start receiving chats, paste this code into your website just before the closing body tag.</p>
+      <CopyBox text={html} what="install code" />
       {isLocal && <SnippetIsLocal />}
     </Empty>
   );
