@@ -42,33 +42,36 @@ pub(crate) async fn checks(account: &TwilioAccount, notifier_url: Option<&Url>) 
 /// A stand-in passes every other check.
 fn stand_in(api: &Url) -> Option<Check> {
     let is_twilio = api.host_str().is_some_and(|host| host.ends_with(".twilio.com"));
-    let check =
-        Check::warning("SMS", format!("texts go to {api} and not to Twilio: a stand-in reaches no phone"));
+    let check = Check::warning(
+        "SMS",
+        format!("texts are going to {api} instead of Twilio; a simulator doesn't text real phones"),
+    );
     (!is_twilio).then(|| {
-        check.with_remedy("For real texts, delete TWILIO_API_BASE_URL and enter your Twilio account.")
+        check.with_remedy("To send real texts, remove TWILIO_API_BASE_URL and set your Twilio credentials.")
     })
 }
 
 async fn state(client: &Client) -> Check {
     match client.fetch_account().await {
         Ok(found) if found.status.as_deref().is_some_and(|status| status != "active") => {
-            Check::failed(ACCOUNT, format!("it is {}", found.status.unwrap_or_default()))
-                .with_remedy("Look at Twilio's console.")
+            Check::failed(ACCOUNT, format!("the account is {}", found.status.unwrap_or_default()))
+                .with_remedy("Check your account status in the Twilio Console.")
         }
         Ok(found) if found.kind.as_deref() == Some("Trial") => Check::warning(
             ACCOUNT,
-            "it is a trial account, from which Twilio only sends sample texts of its own: nobody is told of a chat",
+            "this is a trial account, so Twilio sends only its own sample texts and no chat notifications",
         )
         .with_remedy(
-            "Upgrade the account in Twilio's console, and get its compliance profile approved there, under Trust Hub.",
+            "Upgrade your account in the Twilio Console, then get your compliance profile approved \
+             in Trust Hub.",
         ),
-        Ok(_) => Check::ok(ACCOUNT, "active, and the credentials are right"),
+        Ok(_) => Check::ok(ACCOUNT, "the account is active and the credentials are valid"),
         Err(ReadError::Api { status: 401 | 403, .. }) => {
-            Check::failed(ACCOUNT, "the credentials are refused")
-                .with_remedy("Mend TWILIO_ACCOUNT_SID and TWILIO_AUTH_TOKEN (or the API key).")
+            Check::failed(ACCOUNT, "Twilio rejected the credentials")
+                .with_remedy("Check TWILIO_ACCOUNT_SID and TWILIO_AUTH_TOKEN (or the API key).")
         }
         Err(error) => Check::failed(ACCOUNT, error.to_string())
-            .with_remedy("Look at TWILIO_API_BASE_URL and at the network."),
+            .with_remedy("Check TWILIO_API_BASE_URL and the server's network connection."),
     }
 }
 
@@ -82,22 +85,22 @@ async fn sender(client: &Client, setting: &str, number: &str, notifier_url: Opti
     let found = client.find_number(number).await.ok()?;
     let inbound = notifier_url.map(|url| format!("{}/twilio/inbound", url.as_str().trim_end_matches('/')));
     Some(match (found, inbound) {
-        (None, _) => Check::failed(SENDER, format!("{number} is not among the account's numbers"))
-            .with_remedy(format!(
-                "Correct {setting}: Twilio's console lists the account's under Phone Numbers."
-            )),
+        (None, _) => Check::failed(SENDER, format!("{number} isn't in your Twilio account")).with_remedy(
+            format!("Check {setting} against the list under Phone Numbers in the Twilio Console."),
+        ),
         (Some(found), _) if !found.capabilities.sms => {
-            Check::failed(SENDER, format!("{number} cannot send SMS"))
-                .with_remedy("Take a number in Twilio's console that can.")
+            Check::failed(SENDER, format!("{number} can't send texts"))
+                .with_remedy("Choose a number that supports SMS in the Twilio Console.")
         }
-        (Some(found), Some(inbound)) if found.sms_url.as_deref() != Some(&*inbound) => Check::warning(
-            SENDER,
-            format!("what people answer to {number} comes here minutes late"),
-        )
-        .with_remedy(format!(
-            "In Twilio's console, under this number, let \"A message comes in\" call {inbound} by POST."
-        )),
-        (Some(_), _) => Check::ok(SENDER, format!("{number} belongs to the account")),
+        (Some(found), Some(inbound)) if found.sms_url.as_deref() != Some(&*inbound) => {
+            Check::warning(SENDER, format!("replies to {number} take a few minutes to arrive")).with_remedy(
+                format!(
+                    "In the Twilio Console, set this number's \"A message comes in\" webhook to {inbound} \
+             (HTTP POST)."
+                ),
+            )
+        }
+        (Some(_), _) => Check::ok(SENDER, format!("{number} is in your Twilio account")),
     })
 }
 
@@ -105,13 +108,13 @@ fn callbacks(notifier_url: Option<&Url>) -> Check {
     match notifier_url {
         None => Check::warning(
             CALLBACKS,
-            "Twilio cannot call back: it is asked whether SMS arrived, and answers to them come minutes late",
+            "callbacks aren't set up, so delivery updates and text replies take a few minutes to arrive",
         )
-        .with_remedy("Set PUBLIC_NOTIFIER_URL to where Twilio reaches sms-notifier."),
+        .with_remedy("Set PUBLIC_NOTIFIER_URL to the public URL of sms-notifier."),
         Some(url) if url.scheme() != "https" => {
-            Check::warning(CALLBACKS, format!("Twilio reports to {url}, which is not encrypted"))
-                .with_remedy("Set PUBLIC_NOTIFIER_URL to an https address.")
+            Check::warning(CALLBACKS, format!("Twilio sends callbacks to {url}, which isn't encrypted"))
+                .with_remedy("Set PUBLIC_NOTIFIER_URL to an HTTPS URL.")
         }
-        Some(url) => Check::ok(CALLBACKS, format!("Twilio reports to {url}")),
+        Some(url) => Check::ok(CALLBACKS, format!("Twilio sends callbacks to {url}")),
     }
 }

@@ -19,17 +19,17 @@ pub(crate) fn check(public: &PublicSettings, warnings: &[SettingsWarning]) -> Ch
     }
     let PublicSettings { chat_url, admin_url, .. } = public;
     let chat = place(chat_url).map(|place| {
-        (format!("the chat works {place} only"), "PUBLIC_CHAT_URL to where your customers reach chat-api")
+        (format!("the chat widget only works {place}"), "PUBLIC_CHAT_URL to the public URL of chat-api")
     });
     let links = place(admin_url).map(|place| {
-        (
-            format!("the links in SMS open {place} only"),
-            "PUBLIC_ADMIN_URL to where your phones reach admin-api",
-        )
+        (format!("links in texts only open {place}"), "PUBLIC_ADMIN_URL to the public URL of admin-api")
     });
     let (found, settings): (Vec<String>, Vec<&str>) = [chat, links].into_iter().flatten().unzip();
     if found.is_empty() {
-        return Check::ok(ADDRESSES, format!("{chat_url} for websites, {admin_url} for phones"));
+        return Check::ok(
+            ADDRESSES,
+            format!("the chat widget uses {chat_url} and the admin panel uses {admin_url}"),
+        );
     }
     Check::warning(ADDRESSES, found.join(", and ")).with_remedy(format!("Set {}.", settings.join(", and ")))
 }
@@ -49,10 +49,11 @@ async fn try_one(setting: &str, url: Option<&Url>, path: &str, status: u16) -> O
     let url = url?.as_str().trim_end_matches('/');
     let found = match http_client(ANSWERS_WITHIN).ok()?.get(format!("{url}/{path}")).send().await {
         Ok(answer) if answer.status() == status => return None,
-        Ok(answer) => format!("leads to something else, which answers {}", answer.status()),
-        Err(_) => "does not answer from here, or has no valid certificate".to_owned(),
+        Ok(answer) => format!("returned an unexpected response ({})", answer.status()),
+        Err(_) => "is unreachable from this server or has an invalid certificate".to_owned(),
     };
-    let remedy = format!("Check {setting} for a typo, and that the proxy runs and passes this name on.");
+    let remedy =
+        format!("Check {setting} for typos, and make sure the proxy is running and forwards this hostname.");
     Some(Check::warning(ADDRESSES, format!("{url} {found}")).with_remedy(remedy))
 }
 
@@ -60,7 +61,7 @@ async fn try_one(setting: &str, url: Option<&Url>, path: &str, status: u16) -> O
 fn place(url: &Url) -> Option<&'static str> {
     match Reach::of(url) {
         Reach::ThisMachine => Some("on this computer"),
-        Reach::ThisNetwork => Some("inside your own network"),
+        Reach::ThisNetwork => Some("on your local network"),
         Reach::Everywhere => None,
     }
 }
@@ -70,28 +71,30 @@ pub(crate) fn proxies(warnings: &[SettingsWarning]) -> Check {
     let met = ProxyWarnings::so_far();
     if let Some(proxy) = met.untrusted {
         let title = format!(
-            "all visitors come through {proxy}, which is not trusted, so they count as one and are limited together"
+            "all customers connect through an untrusted proxy ({proxy}), so they share one rate limit"
         );
         return Check::warning(PROXIES, title)
             .with_remedy(format!("Add {proxy} to DESKBELL__HTTP__TRUSTED_PROXIES."));
     }
     if let Some(proxy) = met.cdn {
-        let title = format!("several visitors come through {proxy} and count as one");
+        let title = format!("multiple customers connect through {proxy} and share one rate limit");
         return Check::warning(PROXIES, title).with_remedy(
-            "If it belongs to your CDN, let its networks be trusted, as deploy/README.md shows under Behind a CDN.",
+            "If this address belongs to your CDN, add its IP ranges as trusted proxies. See \"Behind a \
+             CDN\" in deploy/README.md.",
         );
     }
     if met.drops_websockets {
-        let title =
-            "the proxy in front does not pass WebSockets on, so chats are only looked at every few seconds";
+        let title = "the proxy isn't forwarding WebSockets, so chats only update every few seconds";
         return Check::warning(PROXIES, title).with_remedy(
-            "Let it pass on the headers Upgrade and Connection, as docs/hosting.md shows for nginx.",
+            "Configure the proxy to forward the Upgrade and Connection headers (see the nginx example in \
+             docs/hosting.md).",
         );
     }
     match warnings.iter().find(|warning| warning.topic == WarningTopic::Proxies) {
         Some(warning) => Check::warning(PROXIES, &warning.finding).with_remedy(&warning.remedy),
-        None => {
-            Check::ok(PROXIES, "none is known to hide the visitors; the log of chat-api names one that does")
-        }
+        None => Check::ok(
+            PROXIES,
+            "no proxy issues detected. Any untrusted proxies are reported in the chat-api log",
+        ),
     }
 }

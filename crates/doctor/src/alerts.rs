@@ -9,21 +9,23 @@ impl Doctor {
     /// Alerts that are off are no fault: texts come at once then.
     pub async fn alerts(&self, store: &Store) -> Check {
         if let Some(why) = self.alerts_off {
-            return Check::ok(ALERTS, "off, so every notice is a text").with_remedy(why);
+            return Check::ok(ALERTS, "push notifications are off, so texts are sent instead")
+                .with_remedy(why);
         }
         let failing = match store.failing_devices().await {
             Ok(failing) => failing,
-            Err(error) => return Check::warning(ALERTS, format!("not known ({error})")),
+            Err(error) => return Check::warning(ALERTS, format!("couldn't run this check ({error})")),
         };
         let Some((device, _, name)) = failing.first() else {
-            return Check::ok(ALERTS, "no push service refuses them");
+            return Check::ok(ALERTS, "no push delivery issues detected");
         };
         let more = if failing.len() > 1 { format!(" and {} more", failing.len() - 1) } else { String::new() };
         let service = service_name(&device.endpoint);
-        let title = format!("{service} refuses this server's alerts to {name}'s {}{more}", device.name);
+        let title = format!("{service} is rejecting push notifications to {name}'s {}{more}", device.name);
         Check::warning(ALERTS, title).with_remedy(
-            "Texts go at once meanwhile. Open the app there, and switch alerts off and on under Your phone. If that \
-             does not help, check this server's clock: the log of Mobile Notifications has the refusal's words.",
+            "Until this is fixed, texts are sent right away instead. On that device, open My \
+             notifications and turn push notifications off and back on. If that doesn't help, check the \
+             server's clock and find the error in Mobile Notifications > Log.",
         )
     }
 }

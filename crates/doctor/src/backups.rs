@@ -12,11 +12,12 @@ const LATE_AFTER_HOURS: u64 = 26;
 
 pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Timestamp) -> Check {
     let Some(nightly) = NightlyBackups::of(database, settings.folder.as_deref(), settings.days.into()) else {
-        return Check::ok(BACKUP, "nightly backups are switched off");
+        return Check::ok(BACKUP, "nightly backups are turned off");
     };
     if nightly.newest().is_some_and(|backup| backup.lacks_files()) {
-        let remedy = format!("Make room in {}. Deskbell tries again by itself.", nightly.folder().display());
-        return Check::warning(BACKUP, "the last backup has the chats, but not all their photos")
+        let remedy =
+            format!("Free up space in {}. Deskbell will retry automatically.", nightly.folder().display());
+        return Check::warning(BACKUP, "the last backup includes chats but is missing some attachments")
             .with_remedy(remedy);
     }
     let age = nightly.newest().map(|backup| {
@@ -29,26 +30,28 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
 
 /// A database that begins anew may have been lost.
 pub fn earlier_backups(nightly: &NightlyBackups) -> Option<Check> {
-    let title = format!("the backups of an earlier database are in {}", nightly.earlier()?.display());
+    let title = format!("found backups of a previous database in {}", nightly.earlier()?.display());
     Some(Check::warning(BACKUP, title).with_remedy(
-        "If chats are missing, stop Deskbell and run `deskbell restore FILE` with one of them. Then delete that folder.",
+        "If chats are missing, stop Deskbell and run `deskbell restore FILE` with one of these backups. \
+         Then delete the folder.",
     ))
 }
 
 fn of_age(age: Option<Duration>, folder: &str) -> Check {
     let hours = age.map(|age| age.as_secs() / 3_600);
     let title = match hours {
-        None => "there is no backup yet".to_owned(),
-        Some(0) => format!("the last backup is less than an hour old, in {folder}"),
-        Some(1) => format!("the last backup is an hour old, in {folder}"),
-        Some(hours @ ..48) => format!("the last backup is {hours} hours old, in {folder}"),
-        Some(hours) => format!("the last backup is {} days old, in {folder}", hours / 24),
+        None => "no backups yet".to_owned(),
+        Some(0) => format!("the last backup is less than an hour old (saved in {folder})"),
+        Some(1) => format!("the last backup is an hour old (saved in {folder})"),
+        Some(hours @ ..48) => format!("the last backup is {hours} hours old (saved in {folder})"),
+        Some(hours) => format!("the last backup is {} days old (saved in {folder})", hours / 24),
     };
     if hours.is_some_and(|hours| hours < LATE_AFTER_HOURS) {
         return Check::ok(BACKUP, title);
     }
     Check::warning(BACKUP, title).with_remedy(format!(
-        "Deskbell makes one each night while it runs. See that it may write to {folder}, and that the disk has room. The log says what failed."
+        "Backups run nightly while Deskbell is running. Make sure {folder} is writable and the disk has \
+         free space. Check the server log for errors."
     ))
 }
 

@@ -7,9 +7,9 @@ use deskbell_twilio::Capabilities;
 use crate::{Check, Doctor, account};
 
 const CALLS: &str = "Calls";
-const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a number of your Twilio account that can make calls.";
-const UNSEEN: &str = "Not visible from here: a trial account calls verified numbers only, and each country has to be \
-                      allowed in Twilio's console, under Voice, Geo permissions.";
+const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a voice-capable number in your Twilio account.";
+const UNSEEN: &str = "Make sure each country you call is enabled under Voice > Geo permissions in the \
+     Twilio Console; Deskbell can't check this. Trial accounts can only call verified numbers.";
 
 /// What Twilio says of the number that calls come from.
 #[derive(Clone, Copy, Debug)]
@@ -26,13 +26,18 @@ impl Doctor {
         store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
         match self.sms.as_ref().ok()? {
             SmsProviderSettings::DryRun { .. } if !self.knows_account => None,
-            SmsProviderSettings::DryRun { reason } => Some(
-                Check::warning(CALLS, format!("with these settings nobody is called: {reason}"))
-                    .with_remedy("Calls need a Twilio account that sends texts. Set one, or switch calls off in the panel."),
-            ),
+            SmsProviderSettings::DryRun { reason } => {
+                Some(Check::warning(CALLS, format!("calls can't be placed because {reason}")).with_remedy(
+                    "Calls require a Twilio account with texting turned on. Set one up, or \
+                     turn off calls in Mobile Notifications > Routing.",
+                ))
+            }
             SmsProviderSettings::Twilio(account) => {
                 let Some(from) = &account.call_number else {
-                    return Some(Check::failed(CALLS, "there is no number to call from").with_remedy(SET_NUMBER));
+                    return Some(
+                        Check::failed(CALLS, "no phone number is set up for outgoing calls")
+                            .with_remedy(SET_NUMBER),
+                    );
                 };
                 Some(judge(from, look_up(account, from).await, self.public.notifier_url.is_some()))
             }
@@ -52,26 +57,21 @@ async fn look_up(account: &TwilioAccount, from: &str) -> Number {
 fn judge(from: &str, number: Number, hears_keys: bool) -> Check {
     match number {
         Number::Owned(capabilities) if !capabilities.voice => {
-            Check::failed(CALLS, format!("{from} cannot make calls")).with_remedy(SET_NUMBER)
+            Check::failed(CALLS, format!("{from} can't make calls")).with_remedy(SET_NUMBER)
         }
         Number::Foreign => Check::warning(
             CALLS,
-            format!(
-                "{from} is not among the account's numbers, so it calls only if it is a verified caller ID"
-            ),
+            format!("{from} isn't in your Twilio account, so calls only work if it's a verified caller ID"),
         )
         .with_remedy(SET_NUMBER),
-        Number::Owned(_) | Number::Unknown if !hears_keys => {
-            Check::warning(CALLS, format!("they come from {from}, but nobody can press 1 to take a chat"))
-                .with_remedy(format!(
-                    "Set PUBLIC_NOTIFIER_URL to where Twilio reaches sms-notifier. {UNSEEN}"
-                ))
-        }
-        Number::Unknown => {
-            Check::warning(CALLS, format!("Twilio does not say whether {from} can make calls"))
-                .with_remedy(format!("Look in Twilio's console, under Phone Numbers. {UNSEEN}"))
-        }
-        Number::Owned(_) => Check::ok(CALLS, format!("they come from {from}")).with_remedy(UNSEEN),
+        Number::Owned(_) | Number::Unknown if !hears_keys => Check::warning(
+            CALLS,
+            format!("calls come from {from}, but pressing 1 to claim a chat won't work"),
+        )
+        .with_remedy(format!("Set PUBLIC_NOTIFIER_URL to the public URL of sms-notifier. {UNSEEN}")),
+        Number::Unknown => Check::warning(CALLS, format!("couldn't confirm that {from} can make calls"))
+            .with_remedy(format!("Check Phone Numbers in the Twilio Console. {UNSEEN}")),
+        Number::Owned(_) => Check::ok(CALLS, format!("calls come from {from}")).with_remedy(UNSEEN),
     }
 }
 

@@ -28,7 +28,7 @@ pub async fn connections(store: &Store, now: Timestamp) -> StoreResult<Option<Ch
         .iter()
         .filter_map(switched_off)
         .chain(hooks.iter().filter_map(|hook| failing(hook, now)))
-        .chain(unmailed.as_deref().map(|error| ("chats are not mailed".to_owned(), error)))
+        .chain(unmailed.as_deref().map(|error| ("transcript emails aren't being sent".to_owned(), error)))
         .chain(tokens.iter().filter_map(|token| ending(token, now)))
         .take(TROUBLES_MAX)
         .unzip();
@@ -43,31 +43,32 @@ type Trouble<'a> = (String, &'a str);
 fn switched_off(hook: &Hook) -> Option<Trouble<'_>> {
     let why = match hook.off_reason? {
         OffReason::ByHand => return None,
-        OffReason::Gone => "it says that it is gone",
-        OffReason::Failing => "it has failed for five days",
+        OffReason::Gone => "the endpoint no longer exists",
+        OffReason::Failing => "it failed for five days",
     };
     Some((
-        format!("the connection to {} is switched off: {why}", hook.host()),
-        "Under Connections, mend its address and switch it on again, or remove it.",
+        format!("the webhook for {} was turned off because {why}", hook.host()),
+        "In Settings > Integrations, fix the webhook's URL and turn it back on, or delete it.",
     ))
 }
 
 fn failing(hook: &Hook, now: Timestamp) -> Option<Trouble<'_>> {
     hook.failing_since.filter(|since| hook.off_reason.is_none() && now.since(*since) >= FAILING_FOR)?;
     Some((
-        format!("the connection to {} keeps failing", hook.host()),
-        "Its log under Connections says why. After five days of this it is switched off.",
+        format!("the webhook for {} keeps failing", hook.host()),
+        "Check the webhook's log in Settings > Integrations. Webhooks are turned off after five days \
+         of failures.",
     ))
 }
 
 fn ending(token: &ApiToken, now: Timestamp) -> Option<Trouble<'_>> {
     let is_in_use = token.last_used_at.is_some_and(|at| now.since(at) < TOKEN_NOTICE);
     let is_for_long = token.expires_at.since(token.created_at) > TOKEN_NOTICE;
-    let what = if token.expires_at <= now { "has ended" } else { "ends within two weeks" };
+    let what = if token.expires_at <= now { "has expired" } else { "expires within two weeks" };
     (is_in_use && is_for_long && token.expires_at.since(now) < TOKEN_NOTICE).then(|| {
         (
-            format!("the token “{}” {what}", token.name),
-            "Under Connections, make a new one for that program, and remove the old one.",
+            format!("the API token “{}” {what}", token.name),
+            "In Settings > Integrations, create a replacement token and revoke the old one.",
         )
     })
 }

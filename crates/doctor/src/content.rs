@@ -37,8 +37,8 @@ pub(crate) async fn checks(store: &Store, default_country: Country, now: Timesta
 }
 
 fn hidden(name: &'static str, error: &StoreError) -> Check {
-    Check::warning(name, format!("not known ({error})"))
-        .with_remedy("Run `deskbell doctor` with the DATABASE_URL that `deskbell migrate` is given.")
+    Check::warning(name, format!("couldn't run this check ({error})"))
+        .with_remedy("Run `deskbell doctor` with the same DATABASE_URL you use for `deskbell migrate`.")
 }
 
 async fn recipients(store: &Store) -> StoreResult<Check> {
@@ -48,26 +48,29 @@ async fn recipients(store: &Store) -> StoreResult<Check> {
         recipients.iter().filter(|person| person.is_lost()).map(|person| person.name.as_str()).collect();
     let is_on = store.settings().await?.settings.enabled;
     Ok(match reachable {
-        1.. if !is_on => Check::warning(RECIPIENTS, "nobody is told of chats: texts and alerts are switched off")
-            .with_remedy("Switch them on in the panel, under Mobile Notifications."),
-        0 if !recipients.is_empty() => Check::failed(RECIPIENTS, "nobody on the list can be texted")
-            .with_remedy("See in the panel, under Mobile Notifications, why, and what to do about it."),
-        0 => Check::failed(RECIPIENTS, "nobody can be texted").with_remedy(
-            "Add the owner's number in the panel, or set OWNER_PHONE_NUMBER, with + and country code, and start Deskbell again.",
+        1.. if !is_on => {
+            Check::warning(RECIPIENTS, "notifications are turned off, so no one is notified about chats")
+                .with_remedy("Turn them on in Mobile Notifications.")
+        }
+        0 if !recipients.is_empty() => Check::failed(RECIPIENTS, "none of your recipients can receive texts")
+            .with_remedy("Go to Mobile Notifications > Recipients to see why and how to fix it."),
+        0 => Check::failed(RECIPIENTS, "no recipients have been added").with_remedy(
+            "Add the owner's number in Mobile Notifications > Recipients. Or set OWNER_PHONE_NUMBER (with \
+             + and the country code) and restart Deskbell.",
         ),
         _ if !lost.is_empty() => {
-            Check::warning(RECIPIENTS, format!("texts do not reach {} any more", lost.join(", ")))
-                .with_remedy("See in the panel, under Mobile Notifications, why, and what to do about it.")
+            Check::warning(RECIPIENTS, format!("{} can no longer receive texts", lost.join(", ")))
+                .with_remedy("Go to Mobile Notifications > Recipients to see why and how to fix it.")
         }
-        _ => Check::ok(RECIPIENTS, format!("{reachable} of {} can be texted", recipients.len())),
+        _ => Check::ok(RECIPIENTS, format!("{reachable} of {} can receive texts", recipients.len())),
     })
 }
 
 async fn users(store: &Store) -> StoreResult<Check> {
     Ok(match store.count_users().await? {
-        0 => Check::failed(USERS, "nobody can log in")
-            .with_remedy("Open the link in Deskbell's log, or run `deskbell admin create EMAIL`."),
-        _ => Check::ok(USERS, "somebody can log in"),
+        0 => Check::failed(USERS, "no accounts exist yet, so no one can log in")
+            .with_remedy("Open the setup link in the server log, or run `deskbell admin create EMAIL`."),
+        _ => Check::ok(USERS, "at least one account exists"),
     })
 }
 
@@ -76,8 +79,10 @@ async fn time_zone(store: &Store) -> StoreResult<Option<Check>> {
     let stored = store.settings().await?;
     let is_unknown = stored.version > 0 && stored.settings.known_time_zone().is_none();
     Ok(is_unknown.then(|| {
-        Check::warning(TIMES, "they are in UTC, for nobody has said where the company is")
-            .with_remedy("Choose the time zone in the panel, under Opening hours, or set TIME_ZONE before the first start.")
+        Check::warning(TIMES, "no time zone is set, so texts show times in UTC").with_remedy(
+            "Choose a time zone in Settings > Business. For new installations, you can also \
+             set TIME_ZONE before the first start.",
+        )
     }))
 }
 
@@ -94,20 +99,25 @@ async fn websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
     };
     let elsewhere = match refused.as_slice() {
         [] => String::new(),
-        [site] => format!("; it may not be used on {}, which has it too", site.origin),
+        [site] => format!("; it's installed but blocked on {}", site.origin),
         [site, more @ ..] => {
-            format!("; it may not be used on {} and {} more that have it too", site.origin, more.len())
+            format!("; it's installed but blocked on {} and {} more", site.origin, more.len())
         }
     };
     Ok(match (refused.iter().find(ours), allowed.len()) {
-        (Some(site), _) => {
-            Check::failed(WEBSITES, format!("{} has the chat on its pages but may not use it", site.origin))
-                .with_remedy(
-                    "If it is yours, allow it in the panel, under Chat window, or in ALLOWED_ORIGINS.",
-                )
-        }
-        (None, 0) => Check::ok(WEBSITES, "the chat was not seen on any lately"),
-        (None, count) => Check::ok(WEBSITES, format!("the chat was seen on {count} lately{elsewhere}")),
+        (Some(site), _) => Check::failed(
+            WEBSITES,
+            format!("the chat widget is installed on {}, which isn't an allowed website", site.origin),
+        )
+        .with_remedy(
+            "If this is your website, add it to Allowed websites in Settings > Chat widget. You \
+             can also add it to ALLOWED_ORIGINS.",
+        ),
+        (None, 0) => Check::ok(WEBSITES, "the chat widget hasn't loaded on any website recently"),
+        (None, count) => Check::ok(
+            WEBSITES,
+            format!("the chat widget recently loaded on {count} of your websites{elsewhere}"),
+        ),
     })
 }
 
@@ -121,12 +131,13 @@ fn is_related(origin: &str, other: &str) -> bool {
     one.ends_with(&other) || other.ends_with(&one)
 }
 
-const LATE_REMEDY: &str = "Start an sms-notifier that has the Twilio account (TWILIO_ACCOUNT_SID and what goes with it). If \
-     one runs, the log of Mobile Notifications in the panel says what it waits for.";
+const LATE_REMEDY: &str = "Start sms-notifier with your Twilio credentials (TWILIO_ACCOUNT_SID and \
+     related settings). If it's already running, check Mobile Notifications > Log for the cause \
+     of the delay.";
 
 pub fn late_remedy(health: &NoticeHealth) -> &'static str {
     if health.circuit_until.is_some() || refusal(health).is_some() {
-        "They go out as soon as nothing holds texts back any more."
+        "Queued texts will be sent once the texting issue is resolved."
     } else if health.is_oldest_started {
         "Sending was interrupted. A running sms-notifier checks with Twilio and resends the text if needed, which \
          takes a few minutes. Watch Live Chat until then."
@@ -155,11 +166,12 @@ pub async fn chat_numbers(store: &Store, now: Timestamp) -> StoreResult<Option<C
     Ok(failures.into_iter().find_map(|(number, code)| {
         let error = known(code.try_into().ok()?).filter(|error| error.class.needs_human_action())?;
         let title = format!(
-            "a text from {number} failed and went from the main number. {}",
+            "a text from {number} failed and was resent from the main number. {}",
             error.title.trim_end_matches('.')
         );
         Some(Check::warning("Chat numbers", title).with_remedy(
-            "Mend that number at Twilio, or take it out of TWILIO_CHAT_NUMBERS. This note stays for a day.",
+            "Fix this number in Twilio, or remove it from TWILIO_CHAT_NUMBERS. This warning clears \
+             after a day.",
         ))
     }))
 }
@@ -168,18 +180,22 @@ async fn notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
     let health = store.notice_health(now).await?;
     let late = health.oldest_due_at.map(|due_at| now.since(due_at).as_secs()).filter(|age| *age > LATE_S);
     let notices = match (late, health.over_cap) {
-        (Some(age), _) => Check::failed(NOTICES, format!("the oldest due notice has waited for {age} s"))
-            .with_remedy(late_remedy(&health)),
-        (None, 0) => Check::ok(NOTICES, "none is late"),
+        (Some(age), _) => {
+            Check::failed(NOTICES, format!("the oldest queued notification is {age} seconds overdue"))
+                .with_remedy(late_remedy(&health))
+        }
+        (None, 0) => Check::ok(NOTICES, "no notifications are delayed"),
         (None, count) => {
-            Check::failed(NOTICES, format!("the daily limit is reached, {count} wait for tomorrow"))
-                .with_remedy("Raise the limit in the panel, under Mobile Notifications.")
+            Check::failed(NOTICES, format!("daily limit reached; {count} queued until tomorrow"))
+                .with_remedy("Raise the limit in Mobile Notifications > Usage.")
         }
     };
     let letters = match health.dead_letters {
         0 => Check::ok(DEAD_LETTERS, "none"),
-        count => Check::warning(DEAD_LETTERS, format!("{count} could not be handled"))
-            .with_remedy("See `deskbell dead-letters list`, or Health in the panel, and replay them."),
+        count => Check::warning(DEAD_LETTERS, format!("{count} couldn't be processed")).with_remedy(
+            "Review and retry failed events in Settings > Health. You can also view them \
+             with `deskbell dead-letters list`.",
+        ),
     };
     let mails = crate::mails(store, &health, now).await?;
     Ok(refusal(&health)

@@ -25,27 +25,29 @@ fn judge(texting: &Texting<'_>) -> Check {
     if texting.is_on() {
         let mut countries = settings.customer_texts.countries.iter().copied().chain([texting.country()]);
         if let Some(country) = countries.find(|country| TEMPLATES_ONLY.contains(&country.code())) {
-            let title = format!("carriers in {} take registered templates only", country.code());
-            return Check::warning(CUSTOMERS, title).with_remedy(
-                "Stop texting that country in the panel, under Texts to customers, and use mail.",
-            );
+            let title = format!("carriers in {} accept registered templates only", country.code());
+            return Check::warning(CUSTOMERS, title)
+                .with_remedy("Turn off texts to this country in Settings > Replies, and use email instead.");
         }
         let how = if texting.sender == Some(SenderKind::Simulated) { "simulated text" } else { "text" };
         return Check::ok(
             CUSTOMERS,
-            format!("answers follow by {how}{}", if by_mail { " or mail" } else { "" }),
+            format!("offline replies are sent by {how}{}", if by_mail { " or email" } else { "" }),
         );
     }
-    let title = if by_mail { "answers follow by mail only" } else { "answers do not follow them" };
+    let title =
+        if by_mail { "offline replies are sent by email only" } else { "offline replies aren't being sent" };
     let is_wanted =
         settings.enabled && settings.customer_texts.enabled && settings.customer_texts.daily_cap_segments > 0;
     match texting.sender {
-        _ if !is_wanted => Check::ok(CUSTOMERS, format!("{title}, as chosen in the panel")),
+        _ if !is_wanted => Check::ok(CUSTOMERS, format!("{title}, based on your settings")),
         None if by_mail => Check::ok(CUSTOMERS, title),
-        None => Check::warning(CUSTOMERS, title)
-            .with_remedy("Set PUBLIC_CHAT_URL, and a Twilio account or MAIL_URL, then restart."),
+        None => Check::warning(CUSTOMERS, title).with_remedy(
+            "Set PUBLIC_CHAT_URL and either Twilio credentials or MAIL_URL, then restart Deskbell.",
+        ),
         Some(_) => Check::warning(CUSTOMERS, title).with_remedy(
-            "Carriers want your terms and privacy policy linked: give both in the panel, under Texts to customers.",
+            "Carriers require links to your terms and privacy policy. Add both under Offline replies in \
+             Settings > Replies.",
         ),
     }
 }
@@ -61,12 +63,12 @@ mod tests {
     fn it_names_what_keeps_answers_from_following() {
         let (number, mail) = (Some(SenderKind::TwoWay), Some(MailAudience::Everybody));
         for (country, is_on, sender, mail, title, remedy) in [
-            ("GB", true, number, mail, "by text or mail", None),
-            ("GB", true, None, mail, "by mail only", None),
-            ("GB", true, None, None, "do not follow", Some("PUBLIC_CHAT_URL")),
-            ("US", true, number, None, "do not follow", Some("privacy policy")),
-            ("US", false, number, None, "as chosen", None),
-            ("IN", true, number, None, "templates only", Some("use mail")),
+            ("GB", true, number, mail, "by text or email", None),
+            ("GB", true, None, mail, "by email only", None),
+            ("GB", true, None, None, "aren't being sent", Some("PUBLIC_CHAT_URL")),
+            ("US", true, number, None, "aren't being sent", Some("privacy policy")),
+            ("US", false, number, None, "based on your settings", None),
+            ("IN", true, number, None, "templates only", Some("use email")),
         ] {
             let mut settings = NotificationSettings::default();
             settings.customer_texts.enabled = is_on;

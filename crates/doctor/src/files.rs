@@ -14,7 +14,7 @@ use crate::{Check, Doctor};
 
 const FILES: &str = "Files";
 const SET_PLACE: &str = "Set DESKBELL__FILES__STORE to a folder that all services share, or to a bucket.";
-const TEXT_ONLY: &str = "there is no place for photos, so chats are text only";
+const TEXT_ONLY: &str = "file storage isn't set up, so chats are text only";
 const PROBE: &[u8] = b"The doctor was here.";
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -23,17 +23,17 @@ impl Doctor {
         if self.file_place.is_none() {
             let check = match used.files {
                 0 => Check::ok(FILES, TEXT_ONLY),
-                _ => Check::warning(FILES, "chats have photos, but their place is not known"),
+                _ => Check::warning(FILES, "some chats have attachments, but file storage isn't set up"),
             };
             return check.with_remedy(SET_PLACE);
         }
         let [used_mb, max_mb] = [used.bytes, self.file_bytes_max].map(|bytes| bytes / 1_000_000);
-        let title = format!("photos and files take {used_mb} of {max_mb} MB");
-        let remedy = "Delete old chats, or have DESKBELL__FILES__MAX_TOTAL_MB raised.";
+        let title = format!("attachments are using {used_mb} of {max_mb} MB");
+        let remedy = "Delete old chats, or increase DESKBELL__FILES__MAX_TOTAL_MB.";
         match used.bytes * 100 / self.file_bytes_max {
             ..80 => Check::ok(FILES, title),
             80..100 => Check::warning(FILES, title).with_remedy(remedy),
-            _ => Check::warning(FILES, format!("{title}, so new ones are refused")).with_remedy(remedy),
+            _ => Check::warning(FILES, format!("{title}, so new uploads are blocked")).with_remedy(remedy),
         }
     }
 
@@ -41,8 +41,8 @@ impl Doctor {
     pub async fn files(&self, store: &Store) -> Check {
         let Some(place) = self.file_place.clone() else {
             if store.newest_file().await.is_ok_and(|newest| newest.is_some()) {
-                return Check::failed(FILES, "chats have photos or files, but no file store is set")
-                    .with_remedy("Set DESKBELL__FILES__STORE to the folder or bucket that holds them.");
+                return Check::failed(FILES, "some chats have attachments, but file storage isn't set up")
+                    .with_remedy("Set DESKBELL__FILES__STORE to the folder or bucket that contains them.");
             }
             return Check::warning(FILES, TEXT_ONLY).with_remedy(SET_PLACE);
         };
@@ -52,26 +52,29 @@ impl Doctor {
         };
         let (room, newest) = match tokio::try_join!(store.file_usage(None), store.newest_file()) {
             Ok((used, newest)) => (self.room_for_files(used), newest),
-            Err(error) => return Check::warning(FILES, format!("not known ({error})")),
+            Err(error) => return Check::warning(FILES, format!("couldn't run this check ({error})")),
         };
         // Made here, it might belong to root.
         if storage.folder().is_some_and(|folder| !folder.exists()) {
             if newest.is_some() {
                 return lost(&storage);
             }
-            return Check::warning(FILES, format!("there is no folder {storage}"))
-                .with_remedy("Start Deskbell, which makes it. If it runs, let it write there, or correct DESKBELL__FILES__STORE.");
+            return Check::warning(FILES, format!("the folder {storage} doesn't exist")).with_remedy(
+                "Start Deskbell to create it. If it's already running, check the folder \
+                 permissions and DESKBELL__FILES__STORE.",
+            );
         }
         if let Err(error) =
             tokio::time::timeout(TIMEOUT, probe(&storage)).await.unwrap_or_else(|late| Err(late.into()))
         {
-            return Check::failed(FILES, "new photos and files cannot be kept").with_remedy(format!(
-                "{storage} takes none: {error}. See that it has room and that Deskbell may write there, or correct its settings (docs/files.md)."
+            return Check::failed(FILES, "new attachments can't be saved").with_remedy(format!(
+                "Couldn't write to {storage}: {error}. Check its free space, permissions, and settings \
+                 (see docs/files.md)."
             ));
         }
         match newest {
             Some(key) if is_lost(&storage, store, key).await => lost(&storage),
-            _ => Check { title: format!("{}, in {storage}", room.title), ..room },
+            _ => Check { title: format!("{} (stored in {storage})", room.title), ..room },
         }
     }
 }
@@ -84,8 +87,8 @@ async fn is_lost(storage: &Storage, store: &Store, key: FileId) -> bool {
 }
 
 fn lost(storage: &Storage) -> Check {
-    Check::failed(FILES, format!("the latest photo or file is not in {storage}"))
-        .with_remedy("Give all services the same DESKBELL__FILES__STORE, and copy the files there.")
+    Check::failed(FILES, format!("the latest attachment is missing from {storage}"))
+        .with_remedy("Use the same DESKBELL__FILES__STORE for all services, and copy existing files there.")
 }
 
 async fn probe(storage: &Storage) -> io::Result<()> {
@@ -96,5 +99,9 @@ async fn probe(storage: &Storage) -> io::Result<()> {
         storage.read(&name, 0..PROBE.len() as u64).await?.try_collect::<Vec<_>>().await
     };
     let (read, deleted) = (read.await, storage.delete(&name).await);
-    if read?.concat() == PROBE { deleted } else { Err(io::Error::other("it gives back something else")) }
+    if read?.concat() == PROBE {
+        deleted
+    } else {
+        Err(io::Error::other("the test file didn't match when read back"))
+    }
 }

@@ -147,17 +147,17 @@ impl Doctor {
         }
         let is_newer = store.migrations().await.is_ok_and(|migrations| !migrations.unknown.is_empty());
         match (store.beat(DOCTOR, now).await, store.check_writes()) {
-            (Ok(()), _) if is_newer => {
-                Check::warning(DATABASE, "a newer release has extended it; this one still works on it")
-                    .with_remedy("Install the newer release here too.")
-            }
+            (Ok(()), _) if is_newer => Check::warning(
+                DATABASE,
+                "a newer release has upgraded the database; this release is still compatible",
+            )
+            .with_remedy("Upgrade this server to the newer release."),
             (Err(error), _) if error.is_transaction_pooling() => unusable_database(error),
             // This database user may lack write permission here, which is fine.
-            (Ok(()) | Err(StoreError::Query(_)), _) => {
-                Check::ok(DATABASE, "reached, and takes what is written")
-            }
-            (_, Err(refusal)) => Check::failed(DATABASE, refusal.to_string())
-                .with_remedy("Free its disk, or have DATABASE_URL name the server that may be written to."),
+            (Ok(()) | Err(StoreError::Query(_)), _) => Check::ok(DATABASE, "connected and accepting writes"),
+            (_, Err(refusal)) => Check::failed(DATABASE, refusal.to_string()).with_remedy(
+                "Free up disk space on the database server, or point DATABASE_URL to a writable server.",
+            ),
             (Err(error), Ok(())) => no_database(error),
         }
     }
@@ -169,15 +169,18 @@ impl Doctor {
         // Without a broker, one process runs all services.
         let is_running = missing.len() < SERVICES.len();
         let check = if missing.is_empty() || (is_running && !self.needs_broker) {
-            Check::ok(SERVICES_NAME, "all are running")
+            Check::ok(SERVICES_NAME, "all services are running")
         } else if store.check_writes().is_err() {
-            Check::warning(SERVICES_NAME, "which are running is not known while the database takes nothing")
+            Check::warning(
+                SERVICES_NAME,
+                "service status is unavailable while the database is rejecting writes",
+            )
         } else if !is_running {
             not_running()
         } else {
             let (services, are) = (missing.join(" and "), if missing.len() > 1 { "are" } else { "is" });
             Check::failed(SERVICES_NAME, format!("{services} {are} not running"))
-                .with_remedy(format!("Start {services}, or look at the log."))
+                .with_remedy(format!("Start {services}, or check the server log."))
         };
         Some(check)
     }
@@ -188,9 +191,9 @@ impl Doctor {
         let off = own.since(right).max(right.since(own));
         let check = Check::warning(
             "Clock",
-            format!("this machine's and the database's are {} s apart", off.as_secs()),
+            format!("the server and database clocks are {} seconds apart", off.as_secs()),
         );
-        (off > CLOCK_SKEW_MAX).then(|| check.with_remedy("Set the wrong one right, for instance with NTP."))
+        (off > CLOCK_SKEW_MAX).then(|| check.with_remedy("Sync both clocks, for example with NTP."))
     }
 
     /// The age of the last nightly backup. `None` for PostgreSQL, whose backups Deskbell does not make.
@@ -200,15 +203,15 @@ impl Doctor {
 
     pub async fn broker(&self, bus: &Bus) -> Check {
         if !self.needs_broker {
-            return Check::ok("Broker", "not needed, events stay in this process");
+            return Check::ok("Broker", "not needed when Deskbell runs as a single process");
         }
         let reached = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await.is_ok();
         let health = bus.health();
         match (reached, health.blocked) {
-            (true, None) => Check::ok("Broker", "reached"),
-            (true, Some(reason)) => Check::failed("Broker", format!("takes no messages: {reason}"))
-                .with_remedy("Free memory or disk on the broker's machine."),
-            (false, _) => no_broker(health.last_error.unwrap_or_else(|| "no answer in time".to_owned())),
+            (true, None) => Check::ok("Broker", "connected"),
+            (true, Some(reason)) => Check::failed("Broker", format!("not accepting messages: {reason}"))
+                .with_remedy("Free up memory or disk space on the RabbitMQ server."),
+            (false, _) => no_broker(health.last_error.unwrap_or_else(|| "timed out".to_owned())),
         }
     }
 
@@ -248,18 +251,19 @@ impl Doctor {
             Ok(SmsProviderSettings::DryRun { .. }) if !self.knows_account => vec![
                 Check::warning(
                     "Twilio account",
-                    "known to sms-notifier alone, so it cannot be looked at here",
+                    "can't be checked here because only sms-notifier has the credentials",
                 )
-                .with_remedy("Run `deskbell doctor` with the settings of sms-notifier."),
+                .with_remedy("Run `deskbell doctor` with the sms-notifier settings."),
             ],
             Ok(SmsProviderSettings::DryRun { reason }) if self.needs_broker => vec![
-                Check::warning("SMS", format!("with these settings nothing is sent, only shown: {reason}"))
-                    .with_remedy(
-                        "Only the settings of sms-notifier count: run `deskbell doctor` with those.",
-                    ),
+                Check::warning(
+                    "SMS",
+                    format!("with these settings, texts are logged but not sent because {reason}"),
+                )
+                .with_remedy("Texts are sent by sms-notifier, so run `deskbell doctor` with its settings."),
             ],
             Ok(SmsProviderSettings::DryRun { reason }) => {
-                vec![Check::warning("SMS", format!("nothing is sent, only shown: {reason}"))]
+                vec![Check::warning("SMS", format!("texts are logged but not sent because {reason}"))]
             }
             Ok(SmsProviderSettings::Twilio(account)) => {
                 let mut checks = account::checks(account, self.public.notifier_url.as_ref()).await;
@@ -289,13 +293,14 @@ pub fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'
 
 pub fn not_running() -> Check {
     Check::warning(SERVICES_NAME, "Deskbell is not running").with_remedy(
-        "Start it. If you have, its log says what is wrong: with systemd, `journalctl -u deskbell`.",
+        "Start Deskbell. If it won't start, check the server log (with systemd: `journalctl -u deskbell`).",
     )
 }
 
 pub fn no_database(error: impl std::fmt::Display) -> Check {
     Check::failed(DATABASE, error.to_string()).with_remedy(
-        "See that it runs and has room, and that DATABASE_URL has the right address and password.",
+        "Check that the database is running and has free disk space, and that DATABASE_URL has the \
+         correct host and password.",
     )
 }
 
@@ -306,11 +311,12 @@ pub fn unusable_database(error: impl std::fmt::Display) -> Check {
 
 /// For a SQLite file that the next start makes or brings up to date.
 pub fn database_not_yet(title: impl Into<String>) -> Check {
-    Check::warning(DATABASE, title).with_remedy("Start Deskbell, and run this again.")
+    Check::warning(DATABASE, title).with_remedy("Start Deskbell, then run this command again.")
 }
 
 pub fn no_broker(error: impl std::fmt::Display) -> Check {
-    Check::failed("Broker", format!("not reached: {error}")).with_remedy("Start RabbitMQ, or mend AMQP_URL.")
+    Check::failed("Broker", format!("couldn't connect: {error}"))
+        .with_remedy("Check that RabbitMQ is running and AMQP_URL is correct.")
 }
 
 #[cfg(test)]

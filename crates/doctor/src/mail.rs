@@ -18,7 +18,7 @@ pub(crate) async fn server(account: &Account) -> Check {
         return Check::ok(
             SERVER,
             format!(
-                "{server} takes mails from {}; a test notification shows whether they arrive",
+                "{server} accepts email from {}; send a test notification to confirm delivery",
                 from.email
             ),
         );
@@ -27,32 +27,37 @@ pub(crate) async fn server(account: &Account) -> Check {
     let remedy = match error.failure {
         Failure::Deferred => return Check::warning(SERVER, title).with_remedy("Try again in a few minutes."),
         Failure::Address => {
-            return Check::warning(SERVER, title)
-                .with_remedy("Replies would be lost: set MAIL_REPLY_TO to a mailbox that somebody reads.");
+            return Check::warning(SERVER, title).with_remedy(
+                "Email replies won't reach you until you set MAIL_REPLY_TO to a working address.",
+            );
         }
-        _ if error.detail.contains("cannot be read") => {
-            "Let ?ca= in MAIL_URL name a PEM file with your authority's certificate."
+        _ if error.detail.contains("couldn't read the CA certificates") => {
+            "Set ?ca= in MAIL_URL to a PEM file that contains your CA certificate."
         }
         _ if error.detail.contains("CaUsedAsEndEntity") => {
-            "The server shows an authority's certificate as its own. Give it one with CA:FALSE that names its host."
+            "The email server is using a CA certificate as its server certificate. Issue one for its \
+             hostname with CA:FALSE."
         }
         _ if error.detail.contains("STARTTLS") && error.detail.contains("530") => {
-            "The server wants encryption: use ?tls=required in MAIL_URL."
+            "Add ?tls=required to MAIL_URL. The email server requires encryption."
         }
         _ if error.detail.contains("authentication mechanism") => {
-            "The server offers no password login on this connection. Try ?tls=required in MAIL_URL, or its port 587."
+            "The email server doesn't support password login on this connection. Try ?tls=required or \
+             port 587 in MAIL_URL."
         }
         _ if error.detail.contains("certificate") => {
-            "Use the host that its certificate names. For an authority of your own, add ?ca=FILE to MAIL_URL."
+            "Use the hostname on the email server's certificate. For a private CA, add ?ca=FILE to MAIL_URL."
         }
         _ if error.detail.contains("STARTTLS") => {
-            "Use the server's port 465 or 587. For a relay without TLS, add ?tls=none to MAIL_URL."
+            "Use port 465 or 587. For a relay without TLS, add ?tls=none to MAIL_URL."
         }
         Failure::Account => {
-            "Mend user and password in MAIL_URL (many mailboxes want an app password), and see that this user may send as MAIL_FROM."
+            "Check the username and password in MAIL_URL (many providers require an app password), and \
+             make sure this user can send as MAIL_FROM."
         }
         _ => {
-            "Look at host and port in MAIL_URL: smtps:// is for TLS, smtp:// for STARTTLS. Some hosters block ports 25 and 465."
+            "Check the host and port in MAIL_URL. Use smtps:// for TLS or smtp:// for STARTTLS. Some \
+             hosting providers block ports 25 and 465."
         }
     };
     Check::failed(SERVER, title).with_remedy(remedy)
@@ -65,22 +70,24 @@ pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> Stor
     }
     let missing = store.recipients_missing_mails().await?;
     let (title, remedy, is_alert) = if !missing.is_empty() {
-        let title = format!("the latest mail to {} did not get out", missing.join(", "));
+        let title = format!("couldn't send the latest email to {}", missing.join(", "));
         (
             title,
-            "The log of Mobile Notifications has the mail server's words. Mend the address or MAIL_URL, then send a test.",
+            "Check Mobile Notifications > Log for the error. Fix the email address or MAIL_URL, then \
+             send a test.",
             true,
         )
     } else if let Some((mail, refusal)) = store.late_mail(now.minus(LATE)).await? {
         let why = refusal.map(|words| format!(": {}", words.trim_end_matches('.'))).unwrap_or_default();
-        let title = format!("a mail has waited for {} min{why}", now.since(mail.due_at).as_secs() / 60);
+        let title =
+            format!("an email has been queued for {} min{why}", now.since(mail.due_at).as_secs() / 60);
         (
             title,
-            "It is tried again by itself. If this lasts, look at the mail server and at MAIL_URL.",
+            "Deskbell will retry automatically. If this continues, check the email server and MAIL_URL.",
             !mail.is_to_customer(),
         )
     } else {
-        return Ok(Some(Check::ok(MAILS, "no mail is overdue")));
+        return Ok(Some(Check::ok(MAILS, "no emails are delayed")));
     };
     // Without texts, mail is the only way to alert anyone.
     let check = if is_alert && health.is_dry_run {

@@ -79,8 +79,7 @@ impl Step {
         work: impl Future<Output = Result<T, Error>>,
     ) -> Result<T, SendError> {
         let cut_off = if self == Self::Content { Failure::Unconfirmed } else { Failure::Unreachable };
-        let ended =
-            timeout_at(deadline, work).await.map_err(|_| SendError::new(cut_off, "no answer in time"))?;
+        let ended = timeout_at(deadline, work).await.map_err(|_| SendError::new(cut_off, "timed out"))?;
         ended.map_err(|error| {
             let failure = match self {
                 _ if error.is_transient() => Failure::Deferred,
@@ -121,7 +120,7 @@ impl Mailer {
     pub fn new(account: Account, timeout: Duration) -> Result<Self, SendError> {
         let tls = (account.server.encryption != Encryption::None).then(|| tls(&account.server)).transpose();
         let tls = tls.map_err(|error| {
-            SendError::new(Failure::Account, format!("its certificates cannot be read: {error}"))
+            SendError::new(Failure::Account, format!("couldn't read the CA certificates: {error}"))
         })?;
         Ok(Self { account, tls, timeout })
     }
@@ -180,7 +179,7 @@ fn tls(server: &Server) -> Result<TlsParameters, Box<dyn std::error::Error>> {
     if let Some(file) = &server.ca_file {
         let pem = std::fs::read_to_string(file).map_err(|error| format!("{file}: {error}"))?;
         if !pem.contains("BEGIN CERTIFICATE") {
-            return Err(format!("{file} holds none").into());
+            return Err(format!("no certificates found in {file}").into());
         }
         tls = tls.add_root_certificate(Certificate::from_pem(pem.as_bytes())?);
     }
