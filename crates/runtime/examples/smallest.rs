@@ -26,7 +26,7 @@ fn main() -> ExitCode {
             }
         };
         drain(
-            "the work in flight",
+            "in-flight work",
             Duration::from_millis(settings.process.shutdown_timeout_ms),
             endless_when_told_so,
         )

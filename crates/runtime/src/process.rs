@@ -31,7 +31,8 @@ where
 pub fn reject_arguments(process: &str) -> Option<ExitCode> {
     let argument = std::env::args_os().nth(1)?;
     eprintln!(
-        "Usage: {process}\n\nIt takes no arguments. Settings come from the environment, .env, and deskbell.toml."
+        "Usage: {process}\n\nThis command takes no arguments. Configure it with environment variables, \
+         .env, or deskbell.toml."
     );
     Some(if argument == "--help" || argument == "-h" { ExitCode::SUCCESS } else { ExitCode::from(2) })
 }
@@ -44,9 +45,9 @@ fn raise_open_files() {
     match limit {
         Some(limit) if limit < OPEN_FILES_WANTED => tracing::warn!(
             limit,
-            "this process may hold only {limit} files and connections at once; raise the limit (nofile, ulimit -n)"
+            "open file limit is only {limit}, which also caps connections; raise it (nofile, ulimit -n)"
         ),
-        Some(limit) => tracing::debug!(limit, "up to {limit} files and connections at once"),
+        Some(limit) => tracing::debug!(limit, "open file limit is {limit} (including connections)"),
         None => {}
     }
 }
@@ -58,14 +59,14 @@ where
 {
     let settings = Settings::load()?;
     telemetry::init(&settings.telemetry);
-    tracing::info!("the settings come from {}", settings.sources());
+    tracing::info!("loaded settings from {}", settings.sources());
     raise_open_files();
     tls::install_provider();
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     if settings.process.worker_threads > 0 {
         builder.worker_threads(settings.process.worker_threads);
     }
-    let runtime = builder.enable_all().build().context("the async runtime cannot be started")?;
+    let runtime = builder.enable_all().build().context("couldn't start the async runtime")?;
     let result = runtime.block_on(async {
         tokio::spawn(metrics::upkeep(metrics::install()));
         let shutdown = shutdown::signal();

@@ -50,10 +50,10 @@ impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unavailable { what, limit, .. } => {
-                write!(f, "{what} could not be reached within {} s", limit.as_secs_f64())
+                write!(f, "couldn't connect to {what} within {} s", limit.as_secs_f64())
             }
-            Self::Refused { what, .. } => write!(f, "{what} cannot be used"),
-            Self::Interrupted => f.write_str("told to stop while starting"),
+            Self::Refused { what, .. } => write!(f, "couldn't use {what}"),
+            Self::Interrupted => f.write_str("interrupted during startup"),
         }
     }
 }
@@ -92,7 +92,7 @@ where
                 return Err(StartError::Refused { what: what.to_owned(), source });
             }
             Ok(Err(TryError::Again(source))) => source,
-            Err(_elapsed) => anyhow::anyhow!("no answer"),
+            Err(_elapsed) => anyhow::anyhow!("timed out"),
         };
         if Instant::now() + delay >= deadline {
             return Err(StartError::Unavailable { what: what.to_owned(), limit, source });
@@ -100,7 +100,7 @@ where
         tracing::warn!(
             error = chain(source.as_ref()),
             retry_delay_ms = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX),
-            "{what} cannot be reached yet, trying again"
+            "failed to connect to {what}; retrying"
         );
         tokio::select! {
             () = tokio::time::sleep(delay) => {}

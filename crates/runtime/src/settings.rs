@@ -124,7 +124,7 @@ impl Settings {
         layers.add_environment(environment);
         let settings = Self::read(&mut layers);
         layers.finish()?;
-        Ok(settings.expect("a section that cannot be read is a reported problem"))
+        Ok(settings.expect("unreadable sections are reported above"))
     }
 
     fn read(layers: &mut Layers) -> Option<Self> {
@@ -192,15 +192,15 @@ impl Settings {
         if self.database.is_sqlite() {
             return Err(SettingsError::missing(
                 "database.url",
-                "this service shares its database with the others and needs postgres://user:password@host/database \
-                 (`deskbell` without a command runs everything on SQLite)",
+                "running services separately requires PostgreSQL, such as \
+                 postgres://user:password@host/database (to use SQLite, run `deskbell` with no command)",
             ));
         }
         if self.bus.is_memory() {
             return Err(SettingsError::missing(
                 "bus.url",
-                "this service talks to the others through RabbitMQ and needs amqp://user:password@host:5672/%2f \
-                 (`deskbell` without a command runs without a broker)",
+                "running services separately requires RabbitMQ, such as \
+                 amqp://user:password@host:5672/%2f (to run without it, use `deskbell` with no command)",
             ));
         }
         Ok(())
@@ -231,7 +231,9 @@ fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<Setti
         // UTF-16 without a byte order mark passes for UTF-8.
         Ok(text) if !text.contains('\0') => return Ok(SettingsFile { name: path.to_owned(), text, format }),
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {
-            "run commands with sudo; the package's service needs it to have the group deskbell and the mode 640".to_owned()
+            "permission denied. Run commands with sudo. For the packaged service, the file needs group \
+             deskbell and mode 640"
+                .to_owned()
         }
         Err(error) if error.kind() != ErrorKind::InvalidData => error.to_string(),
         _ => "save it as UTF-8".to_owned(),
@@ -239,6 +241,6 @@ fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<Setti
     Err(SettingsError::new(vec![SettingProblem {
         name: named_by.to_owned(),
         origin: path.to_owned(),
-        detail: format!("the settings file cannot be read: {detail}"),
+        detail: format!("couldn't read the settings file: {detail}"),
     }]))
 }

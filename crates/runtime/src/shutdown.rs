@@ -18,10 +18,10 @@ pub fn signal() -> CancellationToken {
     let cancelled = token.clone();
     tokio::spawn(async move {
         let name = signals.next().await;
-        tracing::info!("{name} received: finishing what is in flight");
+        tracing::info!("{name} received; shutting down gracefully");
         cancelled.cancel();
         let name = signals.next().await;
-        tracing::warn!("{name} received again: stopping at once");
+        tracing::warn!("{name} received again; exiting immediately");
         std::process::exit(SECOND_SIGNAL_EXIT_CODE);
     });
     token
@@ -46,7 +46,10 @@ pub async fn drain(what: &str, limit: Duration, work: impl Future<Output = ()>) 
     let done = tokio::time::timeout(limit, work).await.is_ok();
     if !done {
         let limit_ms = u64::try_from(limit.as_millis()).unwrap_or(u64::MAX);
-        tracing::warn!(limit_ms, "{what} was not finished in time and is left for the next start");
+        tracing::warn!(
+            limit_ms,
+            "timed out waiting for {what}; unfinished work will resume on the next start"
+        );
     }
     done
 }

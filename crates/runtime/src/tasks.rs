@@ -28,8 +28,8 @@ impl Tasks {
             let is_early = !shutdown.is_cancelled();
             shutdown.cancel();
             match ended {
-                Err(error) => Err(anyhow!("{what} has failed: {error}")),
-                Ok(()) if is_early => Err(anyhow!("{what} has ended too early")),
+                Err(error) => Err(anyhow!("task '{what}' failed: {error}")),
+                Ok(()) if is_early => Err(anyhow!("task '{what}' exited unexpectedly")),
                 Ok(()) => Ok(()),
             }
         }));
@@ -41,7 +41,7 @@ impl Tasks {
         for task in self.watched {
             let ended = task.await.unwrap_or_else(|error| Err(error.into()));
             if let Err(error) = &ended {
-                tracing::error!(error = %error, "a background task did not do what it should");
+                tracing::error!(error = %error, "background task failed");
             }
             result = result.and(ended);
         }
@@ -62,7 +62,7 @@ mod tests {
             tasks.watch("publishing events", task);
             shutdown.cancelled().await;
             let error = tasks.finish().await.unwrap_err().to_string();
-            assert!(error.starts_with("publishing events has "), "{error}");
+            assert!(error.starts_with("task 'publishing events' "), "{error}");
         }
     }
 

@@ -26,7 +26,7 @@ const SILENT: [&str; 4] = [
 /// Does nothing if a subscriber is already set, as in tests.
 pub fn init(settings: &TelemetrySettings) {
     let filter = SILENT.iter().fold(EnvFilter::new(&settings.filter), |filter, directive| {
-        filter.add_directive(directive.parse().expect("a directive that a test reads"))
+        filter.add_directive(directive.parse().expect("built-in directives are valid"))
     });
     let lines = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
     // On a terminal the library chooses colours, unless NO_COLOR is set.

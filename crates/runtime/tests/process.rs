@@ -96,7 +96,7 @@ fn work_that_does_not_end_is_left_after_its_time() {
     ]);
     process.wait_for("running");
     process.signal("TERM");
-    process.wait_for("the work in flight was not finished in time");
+    process.wait_for("timed out waiting for in-flight work");
     assert_eq!(process.end().0, 0);
 }
 
@@ -105,7 +105,7 @@ fn broken_settings_end_it_with_78_and_all_their_names() {
     let process = Process::start(&[("DESKBELL__NOTIFIER__IN_FLIGHT", "many"), ("CHAT_API_BIND", "here")]);
     let (code, said) = process.end();
     assert_eq!(code, 78);
-    assert!(said.starts_with("smallest: 2 settings need mending:\n"), "{said}");
+    assert!(said.starts_with("smallest: 2 configuration errors:\n"), "{said}");
     assert!(said.contains("DESKBELL__NOTIFIER__IN_FLIGHT") && said.contains("CHAT_API_BIND"), "{said}");
 }
 
@@ -145,7 +145,7 @@ fn it_may_open_as_many_files_as_the_system_lets_it() {
     let mut command = Command::new("sh");
     command.args(["-c", &script]).env_clear().env("DESKBELL__TELEMETRY__FILTER", "debug");
     let mut process = Process::run(&mut command, &std::env::temp_dir());
-    let said = process.wait_for("files and connections at once");
+    let said = process.wait_for("open file limit is");
     assert!(!said.contains(" 64 "), "{said}");
     process.wait_for("running");
     process.signal("TERM");
@@ -156,7 +156,7 @@ fn it_may_open_as_many_files_as_the_system_lets_it() {
 fn a_settings_file_that_is_not_there_ends_it_with_78() {
     let (code, said) = Process::start(&[("DESKBELL_CONFIG", "nowhere.toml")]).end();
     assert_eq!(code, 78);
-    assert!(said.contains("DESKBELL_CONFIG (nowhere.toml): the settings file cannot be read"), "{said}");
+    assert!(said.contains("DESKBELL_CONFIG (nowhere.toml): couldn't read the settings file"), "{said}");
 }
 
 #[test]
@@ -165,12 +165,12 @@ fn an_unreachable_database_is_tried_again_and_then_ends_it_with_69() {
         ("DATABASE_URL", "postgres://user:hunter22@localhost/x"),
         ("DESKBELL__PROCESS__STARTUP_TIMEOUT_MS", "400"),
     ]);
-    let tried = process.wait_for("the database cannot be reached yet, trying again");
+    let tried = process.wait_for("failed to connect to the database; retrying");
     assert!(tried.contains("connection refused"), "{tried}");
     let (code, rest) = process.end();
     assert_eq!(code, 69);
     assert!(
-        rest.ends_with("smallest: the database could not be reached within 0.4 s: connection refused"),
+        rest.ends_with("smallest: couldn't connect to the database within 0.4 s: connection refused"),
         "{rest}"
     );
     assert!(!rest.contains("hunter22") && !tried.contains("hunter22"));
@@ -179,7 +179,7 @@ fn an_unreachable_database_is_tried_again_and_then_ends_it_with_69() {
 #[test]
 fn a_stop_while_waiting_for_the_database_is_obeyed() {
     let mut process = Process::start(&[("DATABASE_URL", "postgres://localhost/x")]);
-    process.wait_for("trying again");
+    process.wait_for("retrying");
     process.signal("TERM");
     let (code, rest) = process.end();
     assert_eq!(code, 0, "{rest}");

@@ -28,7 +28,7 @@ async fn what_will_never_work_is_not_tried_again() {
         .await;
     let error = anyhow::Error::from(reached.unwrap_err());
     assert_eq!(attempts.get(), 1);
-    assert_eq!(exit::chain(error.as_ref()), "the database cannot be used: the password is wrong");
+    assert_eq!(exit::chain(error.as_ref()), "couldn't use the database: the password is wrong");
     assert_eq!(exit::code_of(&error), exit::SOFTWARE);
 }
 
@@ -44,7 +44,7 @@ async fn an_attempt_that_hangs_is_cut_off_and_the_exit_code_survives_context() {
     let error = Err::<(), _>(reached.unwrap_err()).context("starting").unwrap_err();
     assert_eq!(
         exit::chain(error.as_ref()),
-        "starting: the broker could not be reached within 0.02 s: no answer"
+        "starting: couldn't connect to the broker within 0.02 s: timed out"
     );
     assert_eq!(exit::code_of(&error), exit::UNAVAILABLE);
 }

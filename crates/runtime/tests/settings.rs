@@ -149,17 +149,16 @@ fn variables_of_other_programs_are_passed_over() {
 fn unknown_keys_are_named_with_where_they_stand_and_what_was_meant() {
     assert_eq!(
         refusal(load(&[("DESKBELL__NOTIFIER__IN_FLIHGT", "3")])),
-        "a setting needs mending:\n  DESKBELL__NOTIFIER__IN_FLIHGT (environment): there is no such setting; did you \
+        "1 configuration error:\n  DESKBELL__NOTIFIER__IN_FLIHGT (environment): unknown setting; did you \
          mean DESKBELL__NOTIFIER__IN_FLIGHT?"
     );
     assert_eq!(
         refusal(load_with_file("[database]\nurll = \"sqlite://x\"\n", &[])),
-        "a setting needs mending:\n  database.urll (deskbell.toml): there is no such setting; did you mean \
+        "1 configuration error:\n  database.urll (deskbell.toml): unknown setting; did you mean \
          database.url?"
     );
     assert!(
-        refusal(load(&[("DESKBELL__ZZZ", "1")]))
-            .contains("DESKBELL__ZZZ (environment): there is no such setting")
+        refusal(load(&[("DESKBELL__ZZZ", "1")])).contains("DESKBELL__ZZZ (environment): unknown setting")
     );
     assert!(
         refusal(load_with_file("[twilio.deeper]\nx = 1\n", &[])).contains("twilio.deeper (deskbell.toml)")
@@ -187,7 +186,7 @@ fn broken_values_are_named_with_what_is_expected_all_at_once() {
         "outbox.lease_ms (deskbell.toml): ",
         "DESKBELL__NOTIFIER__IN_FLIGHT (environment): ",
         "CHAT_API_BIND (environment): expected an address and a port such as 0.0.0.0:8080, not \"8080\"",
-        "PUBLIC_ADMIN_URL (environment): expected an address such as https://example.com",
+        "PUBLIC_ADMIN_URL (environment): expected a URL such as https://example.com",
         "ENABLE_SMS_NOTIFICATIONS (environment): expected a boolean, not string \"perhaps\"",
         "DESKBELL__TELEMETRY__FORMAT (environment): expected text or json, not \"xml\"",
         "DESKBELL__HTTP__TRUSTED_PROXIES (environment): expected addresses",
@@ -197,7 +196,7 @@ fn broken_values_are_named_with_what_is_expected_all_at_once() {
          \"redis\"",
         "SMS_NOTIFICATION_TYPES (environment): expected one of new_chat",
         "ALLOWED_ORIGINS (environment): expected websites such as https://www.example.com",
-        "11 settings need mending:",
+        "11 configuration errors:",
     ] {
         assert!(text.contains(expected), "{expected:?} is missing in:\n{text}");
     }
@@ -244,7 +243,7 @@ fn numbers_of_no_numbering_plan_are_named_before_they_are_used() {
     let text = recipients(&[("OWNER_PHONE_NUMBER", "+1234567890")]).unwrap_err().to_string();
     assert!(text.contains("OWNER_PHONE_NUMBER") && !text.contains("1234567890"), "{text}");
     let text = recipients(&[("MANAGER_PHONE_NUMBERS", "+442071838750,+1234567890")]).unwrap_err().to_string();
-    assert!(text.contains("MANAGER_PHONE_NUMBERS") && text.contains("number 2 of the list"), "{text}");
+    assert!(text.contains("MANAGER_PHONE_NUMBERS") && text.contains("item 2 in the list"), "{text}");
 }
 
 #[test]
@@ -318,7 +317,7 @@ fn a_sender_is_taken_as_people_write_it() {
     let account = [("TWILIO_ACCOUNT_SID", ACCOUNT), ("TWILIO_AUTH_TOKEN", "x")];
     let at = ("PUBLIC_ADMIN_URL", "http://desk.example.com");
     let named = [&account[..], &[at, ("TWILIO_PHONE_NUMBER", "MillerPlumb")]].concat();
-    assert!(warned(&load(&named).unwrap()).contains("nobody can answer them"));
+    assert!(warned(&load(&named).unwrap()).contains("no one can reply"));
 }
 
 #[test]
@@ -374,8 +373,7 @@ fn a_name_that_is_nearly_a_setting_is_named() {
         ("DESKBELL_NOTIFIER_IN_FLIGHT", "DESKBELL__NOTIFIER__IN_FLIGHT"),
     ] {
         let settings = load_with_dotenv(&format!("{written}=3#$"), &[]).unwrap();
-        let expected =
-            format!("{written} (.env) is passed over: there is no such setting. Did you mean {meant}?\n");
+        let expected = format!("ignoring unknown setting {written} (.env). Did you mean {meant}?\n");
         assert_eq!(warned(&settings), expected);
     }
     let others = [
@@ -390,7 +388,7 @@ fn a_name_that_is_nearly_a_setting_is_named() {
     assert_eq!(warned(&load(&others).unwrap()), "");
     let text = refusal(load(&[("TWILIO_ACCOUNT_SID", ACCOUNT), ("TWILIO_AUTH_TOKN", "x")]));
     assert!(text.contains("TWILIO_AUTH_TOKEN (not set): "), "{text}");
-    assert!(text.contains("Was TWILIO_AUTH_TOKN (environment) meant to be it?"), "{text}");
+    assert!(text.contains("Is TWILIO_AUTH_TOKN (environment) a typo?"), "{text}");
 }
 
 #[test]
@@ -401,10 +399,10 @@ fn links_that_phones_cannot_open_are_named_when_texts_are_sent() {
         ("TWILIO_PHONE_NUMBER", "+14155550100"),
     ];
     let warned = |further: &[(&str, &str)]| warned(&load(&[&account[..], further].concat()).unwrap());
-    assert!(warned(&[]).starts_with("the links in SMS open on this computer only"), "{}", warned(&[]));
+    assert!(warned(&[]).starts_with("links in texts only open on this computer"), "{}", warned(&[]));
     let at_home = warned(&[("PUBLIC_ADMIN_URL", "http://192.168.1.20:8081")]);
     assert!(
-        at_home.contains("inside your own network only") && at_home.contains("PUBLIC_ADMIN_URL"),
+        at_home.contains("only open on your local network") && at_home.contains("PUBLIC_ADMIN_URL"),
         "{at_home}"
     );
     assert_eq!(warned(&[("PUBLIC_ADMIN_URL", "http://desk.example.com")]), "");
@@ -421,7 +419,8 @@ fn https_without_a_trusted_proxy_is_named() {
     let https = ("PUBLIC_CHAT_URL", "https://chat.example.com");
     let said = warned(&load(&[https]).unwrap());
     assert!(
-        said.contains("all visitors count as one") && said.contains("DESKBELL__HTTP__TRUSTED_PROXIES"),
+        said.contains("all customers share one rate limit")
+            && said.contains("DESKBELL__HTTP__TRUSTED_PROXIES"),
         "{said}"
     );
     assert_eq!(warned(&load(&[https, ("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")]).unwrap()), "");

@@ -46,7 +46,7 @@ impl Section for AdminSettings {
         if let Some(email) = &self.email {
             let holds =
                 email.split_once('@').is_some_and(|(name, host)| !name.is_empty() && !host.is_empty());
-            check.expect("email", holds, format!("expected a mail address, not {email:?}"));
+            check.expect("email", holds, format!("expected an email address, not {email:?}"));
         }
         if let Some(password) = &self.password {
             let holds = password.expose_secret().chars().count() >= PASSWORD_LENGTH_MIN;

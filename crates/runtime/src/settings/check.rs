@@ -46,7 +46,7 @@ impl<'a> Check<'a> {
             Some((scheme, _)) if scheme.chars().all(|c| c.is_ascii_alphanumeric() || "+-.".contains(c)) => {
                 format!("not the scheme {scheme:?}")
             }
-            _ => "not a text without a scheme".to_owned(),
+            _ => "but the value has no scheme".to_owned(),
         };
         self.expect(
             key,
@@ -61,6 +61,6 @@ impl<'a> Check<'a> {
             && url.has_host()
             && url.query().is_none()
             && url.fragment().is_none();
-        self.expect(key, holds, format!("expected an address such as https://chat.example.com, not {url}"));
+        self.expect(key, holds, format!("expected a URL such as https://chat.example.com, not {url}"));
     }
 }

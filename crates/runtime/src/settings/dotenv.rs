@@ -23,14 +23,12 @@ pub(super) fn read(file: &SettingsFile) -> Result<Vec<Variable>, Vec<SettingProb
     if ambiguous.is_empty() {
         return Ok(plain.into_iter().map(|entry| Variable::new(file, entry)).collect());
     }
-    let problem = |entry: Entry| {
-        SettingProblem {
-        detail: "the value holds $ or #, which Docker Compose and shells read as something else: put it between single \
-                 quotes, as in NAME='pa$$word'"
+    let problem = |entry: Entry| SettingProblem {
+        detail: "the value contains $ or #, which are special characters in Docker Compose and shells; \
+             wrap it in single quotes, as in NAME='pa$$word'"
             .to_owned(),
         origin: format!("{}, line {}", file.name, entry.line),
         name: entry.key,
-    }
     };
     Err(ambiguous.into_iter().map(problem).collect())
 }

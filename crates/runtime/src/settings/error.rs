@@ -49,8 +49,8 @@ impl std::error::Error for SettingsError {}
 impl fmt::Display for SettingsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.problems.len() {
-            1 => write!(f, "a setting needs mending:")?,
-            count => write!(f, "{count} settings need mending:")?,
+            1 => write!(f, "1 configuration error:")?,
+            count => write!(f, "{count} configuration errors:")?,
         }
         for SettingProblem { name, origin, detail } in &self.problems {
             write!(f, "\n  {name} ({origin}): {detail}")?;

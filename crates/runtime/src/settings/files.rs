@@ -101,13 +101,13 @@ impl Section for FilesSettings {
             None => check.expect(
                 "s3_endpoint",
                 !has_bucket,
-                "expected the bucket's server, such as https://s3.eu-west-1.amazonaws.com",
+                "expected an S3 endpoint, such as https://s3.eu-west-1.amazonaws.com",
             ),
         }
         for (key, is_set) in
             [("s3_access_key", self.s3_access_key.is_some()), ("s3_secret_key", self.s3_secret_key.is_some())]
         {
-            check.expect(key, is_set || !has_bucket, "expected the key that opens the bucket");
+            check.expect(key, is_set || !has_bucket, "required when files are stored in S3");
         }
     }
 }

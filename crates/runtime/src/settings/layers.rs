@@ -174,10 +174,10 @@ impl Layers {
             .max_by(|(a, _), (b, _)| a.total_cmp(b))
             .filter(|(similarity, _)| *similarity >= SUGGESTION_SIMILARITY_MIN);
         match (nearest, origin) {
-            (None, _) => "there is no such setting".to_owned(),
-            (Some((_, known)), Origin::File(_)) => format!("there is no such setting; did you mean {known}?"),
+            (None, _) => "unknown setting".to_owned(),
+            (Some((_, known)), Origin::File(_)) => format!("unknown setting; did you mean {known}?"),
             (Some((_, known)), _) => {
-                format!("there is no such setting; did you mean {}?", names::environment_name(known))
+                format!("unknown setting; did you mean {}?", names::environment_name(known))
             }
         }
     }
@@ -219,7 +219,7 @@ impl Layers {
         let mut detail = detail.into();
         let meant = self.strangers.iter().find(|(meant, _)| meant == key && *origin == Origin::Default);
         if let Some((_, Misspelt { name, place, .. })) = meant {
-            detail += &format!(". Was {name} ({place}) meant to be it?");
+            detail += &format!(". Is {name} ({place}) a typo?");
         }
         self.problems.push(SettingProblem { name: origin.name_of(key), origin: origin.to_string(), detail });
     }
@@ -236,7 +236,7 @@ fn explain(section: &str, error: &ConfigError) -> (String, String) {
             (key.as_deref(), format!("expected {expected}, not {unexpected}"))
         }
         ConfigError::At { error, key, .. } => (key.as_deref(), error.to_string()),
-        ConfigError::NotFound(key) => (Some(key.as_str()), "a value is needed".to_owned()),
+        ConfigError::NotFound(key) => (Some(key.as_str()), "a value is required".to_owned()),
         other => (None, other.to_string()),
     };
     (key.map_or_else(|| section.to_owned(), |key| format!("{section}.{key}")), detail)

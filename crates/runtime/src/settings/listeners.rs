@@ -115,7 +115,7 @@ fn lead_to(url: &mut Url, bind: SocketAddr) {
     let is_localhost = ip.is_loopback() || ip.is_unspecified();
     let host = if is_localhost { Ok(()) } else { url.set_ip_host(ip) };
     host.and_then(|()| url.set_port(Some(bind.port())))
-        .expect("the default is an http address, which has both");
+        .expect("the default HTTP URL accepts a host and port");
 }
 
 impl Section for PublicSettings {
@@ -126,7 +126,10 @@ impl Section for PublicSettings {
         check.expect(
             "admin_url",
             path == "/" || self.admin_url.cannot_be_a_base(),
-            format!("the panel cannot stand below {path}: give it a name of its own, such as https://desk.example.com"),
+            format!(
+                "the admin panel can't be served from a subpath ({path}); use a dedicated hostname, \
+                 such as https://desk.example.com"
+            ),
         );
         if let Some(url) = &self.notifier_url {
             check.base_url("notifier_url", url);
@@ -227,7 +230,8 @@ impl Section for ChatApiSettings {
         check.positive("customer_link_ttl_s", self.customer_link_ttl_s);
         for origin in self.allowed_origins.iter().filter(|origin| *origin != "*") {
             let detail = format!(
-                "expected websites such as https://www.example.com or https://*.example.com, or *, not {origin:?}"
+                "expected websites such as https://www.example.com or https://*.example.com, or *, \
+                 not {origin:?}"
             );
             check.expect(
                 "allowed_origins",

@@ -25,7 +25,7 @@ impl MailSettings {
 
 impl Section for MailSettings {
     fn check(&self, check: &mut Check<'_>) {
-        const EXPECTED: &str = "expected an address such as office@example.com, since MAIL_URL is set";
+        const EXPECTED: &str = "expected an email address such as office@example.com when MAIL_URL is set";
         if self.url.is_some() {
             check.expect("from", self.account().is_some(), EXPECTED);
             check.expect(

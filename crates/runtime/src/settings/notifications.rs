@@ -14,8 +14,8 @@ use super::values;
 
 /// Digits of a telephone number, with or without its country code (ITU-T E.164).
 const DIGITS: RangeInclusive<usize> = 4..=15;
-const NUMBER_EXPECTED: &str = "expected a telephone number such as +1 415 555 2671";
-const NUMBERS_EXPECTED: &str = "expected telephone numbers such as +1 415 555 2671, separated by commas";
+const NUMBER_EXPECTED: &str = "expected a phone number such as +1 415 555 2671";
+const NUMBERS_EXPECTED: &str = "expected phone numbers such as +1 415 555 2671, separated by commas";
 
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -118,5 +118,5 @@ fn looks_like_a_number(text: &str) -> bool {
 
 /// Identifies a number by position, to keep it out of the log.
 fn nth_number(index: usize, detail: &str) -> String {
-    format!("number {} of the list: {detail}", index + 1)
+    format!("item {} in the list: {detail}", index + 1)
 }

@@ -27,7 +27,7 @@ fn hosts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Host>, D::Err
         Some(url.host()?.to_owned()).filter(|_| !is_network && !text.contains('*'))
     };
     let refuse = |text: &str| {
-        D::Error::custom(format!("expected single hosts such as n8n.lan or 10.0.0.7, not {text:?}"))
+        D::Error::custom(format!("expected individual hosts such as n8n.lan or 10.0.0.7, not {text:?}"))
     };
     let listed = values::list(deserializer)?;
     listed

@@ -34,7 +34,7 @@ fn is_public(url: &Url) -> bool {
 impl Section for PushSettings {
     fn check(&self, check: &mut Check<'_>) {
         let is_usable = self.contact.is_none() || self.mailto().is_some();
-        check.expect("contact", is_usable, "expected a public mail address, such as office@example.com");
+        check.expect("contact", is_usable, "expected a public email address, such as office@example.com");
         for service in &self.services {
             check.base_url("services", service);
         }
@@ -50,7 +50,10 @@ impl Settings {
         let panel = &self.public.admin_url;
         let contact =
             self.push.mailto().or_else(|| is_public(panel).then(|| panel.origin().ascii_serialization()));
-        contact.ok_or("Give the panel a public https address in PUBLIC_ADMIN_URL, or set DESKBELL__PUSH__CONTACT to your mail address.")
+        contact.ok_or(
+            "Set PUBLIC_ADMIN_URL to a public HTTPS URL, or set DESKBELL__PUSH__CONTACT to your \
+             email address.",
+        )
     }
 }
 

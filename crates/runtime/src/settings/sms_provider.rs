@@ -15,8 +15,8 @@ use super::layers::Layers;
 const SHORT_CODE_LENGTH: RangeInclusive<usize> = 3..=8;
 /// A sender ID with more digits is taken for a mistyped number.
 const SENDER_ID_DIGITS_MAX: usize = 6;
-const SENDER_EXPECTED: &str = "expected your Twilio number with + and country code such as +1 415 555 2671, a short code, or a \
-                               name of at most 11 letters and digits";
+const SENDER_EXPECTED: &str = "expected a Twilio number with + and country code (such as +1 415 555 \
+     2671), a short code, or a sender ID of up to 11 letters and digits";
 /// In characters.
 const SENDER_ID_MAX: usize = 11;
 
@@ -136,7 +136,8 @@ pub(super) fn check(settings: &Settings, layers: &mut Layers) {
     }
     if settings.twilio.request_timeout_ms >= settings.notifier.lease_ms {
         let detail = format!(
-            "expected less than notifier.lease_ms ({}): a request must end before another process may take over",
+            "must be less than notifier.lease_ms ({}) so requests finish before another process \
+             can take over",
             settings.notifier.lease_ms
         );
         layers.report("twilio.request_timeout_ms", detail);
@@ -153,22 +154,23 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
         (Some(_), None) => {
             return missing(
                 "twilio.auth_token",
-                "TWILIO_ACCOUNT_SID is set but this is not; Twilio signs its callbacks with it, also when an API key sends",
+                "required when TWILIO_ACCOUNT_SID is set; Twilio signs callbacks with it even if you \
+                 use an API key",
             );
         }
-        (None, Some(_)) => return missing("twilio.account_sid", "TWILIO_AUTH_TOKEN is set but this is not"),
+        (None, Some(_)) => return missing("twilio.account_sid", "required when TWILIO_AUTH_TOKEN is set"),
         (None, None) if twilio.api_key_sid.is_some() => {
-            return missing("twilio.account_sid", "TWILIO_API_KEY_SID is set but this is not");
+            return missing("twilio.account_sid", "required when TWILIO_API_KEY_SID is set");
         }
         (None, None) => return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::NoAccount }),
     };
     let api_key = match (&twilio.api_key_sid, &twilio.api_key_secret) {
         (Some(sid), Some(secret)) => Some(TwilioApiKey { sid: sid.clone(), secret: secret.clone() }),
         (Some(_), None) => {
-            return missing("twilio.api_key_secret", "TWILIO_API_KEY_SID is set but this is not");
+            return missing("twilio.api_key_secret", "required when TWILIO_API_KEY_SID is set");
         }
         (None, Some(_)) => {
-            return missing("twilio.api_key_sid", "TWILIO_API_KEY_SECRET is set but this is not");
+            return missing("twilio.api_key_sid", "required when TWILIO_API_KEY_SECRET is set");
         }
         (None, None) => None,
     };
@@ -181,7 +183,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
         (None, None) => {
             return missing(
                 "twilio.phone_number",
-                "the account is set but no sender: set this to your Twilio number, or set TWILIO_MESSAGING_SERVICE_SID",
+                "a sender is required; set this to your Twilio number, or set TWILIO_MESSAGING_SERVICE_SID",
             );
         }
     };
@@ -204,7 +206,8 @@ fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, 
         let SmsSender::PhoneNumber(main) = sender else {
             return missing(
                 KEY,
-                "these need a number in TWILIO_PHONE_NUMBER, and no TWILIO_MESSAGING_SERVICE_SID",
+                "requires a number in TWILIO_PHONE_NUMBER and can't be used with \
+                 TWILIO_MESSAGING_SERVICE_SID",
             );
         };
         match SmsSender::read(written, settings.notifications.chosen_country()) {

@@ -61,8 +61,8 @@ fn sid(check: &mut Check<'_>, key: &str, prefix: &str, value: Option<&str>) {
         key,
         holds && !digits.is_empty(),
         format!(
-            "expected {prefix} and 32 hexadecimal digits, as Twilio's console shows it; \
-             leave it empty to try Deskbell without an account"
+            "expected {prefix} followed by 32 hexadecimal digits, as shown in the Twilio Console; leave \
+             it empty to try Deskbell without an account"
         ),
     );
 }

@@ -16,7 +16,7 @@ pub(super) fn list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Str
         type Value = Vec<String>;
 
         fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-            f.write_str("a list, or texts separated by commas")
+            f.write_str("a list or comma-separated values")
         }
 
         fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
@@ -70,9 +70,8 @@ pub(super) fn optional_socket<'de, D: Deserializer<'de>>(
 
 pub(super) fn url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Url, D::Error> {
     let text = String::deserialize(deserializer)?;
-    text.parse().map_err(|_| {
-        D::Error::custom(format!("expected an address such as https://example.com, not {text:?}"))
-    })
+    text.parse()
+        .map_err(|_| D::Error::custom(format!("expected a URL such as https://example.com, not {text:?}")))
 }
 
 pub(super) fn optional_url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Url>, D::Error> {

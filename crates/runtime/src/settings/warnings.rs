@@ -61,13 +61,13 @@ impl Settings {
         let url = &self.public.admin_url;
         let place = match Reach::of(url) {
             Reach::ThisMachine => "on this computer",
-            Reach::ThisNetwork => "inside your own network",
+            Reach::ThisNetwork => "on your local network",
             Reach::Everywhere => return None,
         };
         Some(SettingsWarning {
             topic: WarningTopic::Links,
-            finding: format!("the links in SMS open {place} only: they begin with {url}"),
-            remedy: "Set PUBLIC_ADMIN_URL to where phones reach the panel, such as https://desk.example.com."
+            finding: format!("links in texts only open {place} because they point to {url}"),
+            remedy: "Set PUBLIC_ADMIN_URL to the admin panel's public URL, such as https://desk.example.com."
                 .to_owned(),
         })
     }
@@ -78,11 +78,11 @@ impl Settings {
             [&self.public.chat_url, &self.public.admin_url].iter().any(|url| url.scheme() == "https");
         (is_proxied && self.http.trusted_proxies.is_empty()).then(|| SettingsWarning {
             topic: WarningTopic::Proxies,
-            finding: "https comes through a proxy and none is trusted, so all visitors count as one and are limited \
-                      together"
+            finding: "HTTPS traffic comes through a proxy that isn't trusted, so all customers share \
+                 one rate limit"
                 .to_owned(),
-            remedy: "Set DESKBELL__HTTP__TRUSTED_PROXIES to the address that your proxy connects from, which is \
-                     127.0.0.1 if it runs on this machine, and let it write X-Forwarded-For."
+            remedy: "Set DESKBELL__HTTP__TRUSTED_PROXIES to your proxy's IP address (127.0.0.1 if it runs \
+                 on this server), and configure the proxy to send X-Forwarded-For."
                 .to_owned(),
         })
     }
@@ -93,9 +93,9 @@ fn sender(account: &TwilioAccount) -> Option<SettingsWarning> {
     Some(SettingsWarning {
         topic: WarningTopic::Sender,
         finding: format!(
-            "texts come from the name {name:?}: nobody can answer them, and phones in the United States get none"
+            "texts are sent from the sender ID {name:?}, so no one can reply and US phones won't receive them"
         ),
-        remedy: "Set TWILIO_PHONE_NUMBER to a number of your Twilio account if that matters to you."
+        remedy: "To get replies or text US phones, set TWILIO_PHONE_NUMBER to one of your Twilio numbers."
             .to_owned(),
     })
 }
@@ -103,7 +103,7 @@ fn sender(account: &TwilioAccount) -> Option<SettingsWarning> {
 fn misspelt(Misspelt { name, place, meant }: &Misspelt) -> SettingsWarning {
     SettingsWarning {
         topic: WarningTopic::Names,
-        finding: format!("{name} ({place}) is passed over: there is no such setting"),
+        finding: format!("ignoring unknown setting {name} ({place})"),
         remedy: format!("Did you mean {meant}?"),
     }
 }

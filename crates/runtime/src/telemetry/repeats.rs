@@ -1,4 +1,4 @@
-//! Loops say "…, trying again" after each failure. While a server is away, the same line is logged once a minute.
+//! Loops say "…; retrying" after each failure. While a server is away, the same line is logged once a minute.
 
 use std::collections::HashMap;
 use std::fmt::{Debug, Write as _};
@@ -18,7 +18,7 @@ pub(super) struct Repeats(Mutex<HashMap<String, Instant>>);
 
 impl Repeats {
     fn lets_pass(&self, line: String, now: Instant) -> bool {
-        if !line.contains("trying again") {
+        if !line.contains("retrying") {
             return true;
         }
         let mut logged = self.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -53,9 +53,9 @@ mod tests {
         let (repeats, start) = (Repeats::default(), Instant::now());
         let passes =
             |line: &str, second| repeats.lets_pass(line.to_owned(), start + Duration::from_secs(second));
-        let passed: Vec<u64> = (0..130).filter(|second| passes("refused, trying again", *second)).collect();
+        let passed: Vec<u64> = (0..130).filter(|second| passes("refused; retrying", *second)).collect();
         assert_eq!(passed, [0, 60, 120]);
-        assert!(passes("disk full, trying again", 130));
+        assert!(passes("disk full; retrying", 130));
         assert!(passes("a chat is lost", 130) && passes("a chat is lost", 130));
     }
 }
