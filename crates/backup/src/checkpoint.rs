@@ -46,14 +46,18 @@ impl SqliteFile {
         let path = self.path.display();
         ensure!(
             self.log_bytes() == 0,
-            "{path} is an older copy, and the -wal file beside it would damage it. Stop Deskbell, delete {path}-wal and \
-             {path}-shm, and start it again. `deskbell restore FILE` does all that"
+            "{path} is an older copy, and the existing -wal file would corrupt it. Stop Deskbell, delete \
+             {path}-wal and {path}-shm, then restart. `deskbell restore FILE` handles these files for you"
         );
         self.mark_as_restored(expected).with_context(|| {
-            format!("{path} was replaced by a file without Deskbell's data. Run `deskbell restore FILE`, or delete it to begin anew")
+            format!(
+                "{path} was replaced by a file with no Deskbell data. Run `deskbell restore FILE`, or \
+                 delete the file to start over"
+            )
         })?;
         tracing::warn!(
-            "{path} was replaced by an older copy: what was written after that copy is gone, including opt-outs and API token revocations"
+            "{path} was replaced by an older copy; all later changes are lost, including opt-outs and API \
+             token revocations"
         );
         Ok(())
     }

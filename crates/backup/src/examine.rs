@@ -11,7 +11,7 @@ use diesel::{RunQueryDsl as _, SqliteConnection};
 
 use crate::SqliteFile;
 
-const RESTORE: &str = "stop Deskbell, and run `deskbell restore FILE` with the newest backup";
+const RESTORE: &str = "stop Deskbell and run `deskbell restore FILE` with the latest backup";
 
 impl SqliteFile {
     /// Fails if this process cannot use the file, and finishes a restore that was done by hand.
@@ -23,11 +23,13 @@ impl SqliteFile {
         }
         let path = self.path.display();
         match OpenOptions::new().write(true).open(&self.path) {
-            Ok(_) => ensure!(self.is_sqlite()?, "{path} is damaged, or no database: {RESTORE}"),
+            Ok(_) => ensure!(self.is_sqlite()?, "{path} is corrupted or isn't a database; {RESTORE}"),
             Err(error) if error.kind() == ErrorKind::PermissionDenied => {
-                bail!("this user may not write {path}: run commands with sudo, and {}", self.chown())
+                bail!("no permission to write to {path}. Run commands with sudo, and {}", self.chown())
             }
-            Err(error) => return Err(error).with_context(|| format!("DATABASE_URL: cannot write {path}")),
+            Err(error) => {
+                return Err(error).with_context(|| format!("DATABASE_URL: couldn't write to {path}"));
+            }
         }
         self.notice_older_copy()
     }
@@ -40,7 +42,7 @@ impl SqliteFile {
                 let is_roots = fs::metadata(&path).is_ok_and(|file| file.uid() == 0);
                 ensure!(
                     !is_roots,
-                    "{} belongs to root: unless Deskbell runs as root, {}",
+                    "{} is owned by root. Unless Deskbell runs as root, {}",
                     path.display(),
                     self.chown()
                 );
@@ -50,7 +52,7 @@ impl SqliteFile {
     }
 
     fn chown(&self) -> String {
-        format!("give the files to Deskbell's user: sudo chown -R deskbell {}", self.folder().display())
+        format!("make the deskbell user the owner: sudo chown -R deskbell {}", self.folder().display())
     }
 }
 
@@ -63,7 +65,7 @@ pub(crate) fn quick_check(database: &mut SqliteConnection) -> anyhow::Result<()>
 /// For an error of the database that is in use.
 pub(crate) fn with_remedy(error: anyhow::Error) -> anyhow::Error {
     if format!("{error:#}").contains("malformed") {
-        return anyhow::anyhow!("the SQLite file is damaged: {RESTORE}");
+        return anyhow::anyhow!("the SQLite file is corrupted; {RESTORE}");
     }
     error
 }

@@ -84,7 +84,7 @@ pub(crate) fn gather(
         let _not_on_every_disk = folder.sync_all();
         Ok(gathered)
     };
-    gather().with_context(|| format!("cannot put the photos and files into {}", to.display()))
+    gather().with_context(|| format!("couldn't copy attachments to {}", to.display()))
 }
 
 /// False if no folder has it: it may have been deleted a moment ago.

@@ -64,14 +64,15 @@ impl SqliteFile {
     }
 
     fn uri(&self, options: &str) -> anyhow::Result<String> {
-        let url = Url::from_file_path(&self.path).map_err(|()| anyhow!("the current folder is gone"))?;
+        let url =
+            Url::from_file_path(&self.path).map_err(|()| anyhow!("the current folder no longer exists"))?;
         Ok(format!("{url}?{options}"))
     }
 
     /// Never creates the file. `options` are those of SQLite's URIs.
     fn connect(&self, options: &str) -> anyhow::Result<SqliteConnection> {
         let mut connection = SqliteConnection::establish(&self.uri(options)?)
-            .with_context(|| format!("cannot open {}", self.path.display()))?;
+            .with_context(|| format!("couldn't open {}", self.path.display()))?;
         connection.batch_execute("PRAGMA busy_timeout = 5000; PRAGMA trusted_schema = OFF")?;
         Ok(connection)
     }

@@ -24,13 +24,17 @@ impl SqliteFile {
     pub fn lock(&self) -> anyhow::Result<Lock> {
         let path = self.lock_path();
         let file = self.open_lock().with_context(|| {
-            format!("cannot write {}: the folder and its files have to belong to this user", path.display())
+            format!(
+                "couldn't write to {} (the current user must own the folder and its files)",
+                path.display()
+            )
         })?;
         match file.try_lock() {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => return Err(InUse(self.path.clone()).into()),
             Err(TryLockError::Error(error)) => {
-                tracing::warn!(error = %error, "the disk has no locks: see that no other Deskbell runs on the same database");
+                tracing::warn!(error = %error, "file locking is unavailable; make sure no other Deskbell \
+                     process uses this database");
             }
         }
         if !self.exists() {
@@ -63,7 +67,7 @@ impl Lock {
 
 impl fmt::Display for InUse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "another Deskbell runs on {}: stop it first", self.0.display())
+        write!(f, "another Deskbell process is using {}; stop it first", self.0.display())
     }
 }
 

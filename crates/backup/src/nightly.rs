@@ -71,7 +71,7 @@ impl NightlyBackups {
             .recursive(true)
             .mode(0o700)
             .create(&self.folder)
-            .with_context(|| format!("cannot make {folder}"))?;
+            .with_context(|| format!("couldn't create {folder}"))?;
         // Dates that a wrong clock has put into the future go first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
         let bytes = fs::metadata(&self.database.path)?.len() + self.database.log_bytes();
@@ -80,7 +80,7 @@ impl NightlyBackups {
         let free = disk.f_bavail.saturating_mul(disk.f_frsize);
         ensure!(
             free / 2 >= bytes,
-            "the disk of {folder} is too full: it needs twice the database's size free"
+            "not enough disk space in {folder}; free space must be at least twice the database size"
         );
         let path = self.folder.join(self.name_for(today));
         // On another disk, what the last backup has need not be copied again.
@@ -89,7 +89,7 @@ impl NightlyBackups {
         let (_, gathered) = self
             .database
             .back_up(&path, &sources)
-            .with_context(|| format!("see that {folder} has room, and belongs to Deskbell's user"))?;
+            .with_context(|| format!("couldn't back up to {folder} (check its free space and ownership)"))?;
         for old in older.iter().skip(fitting(&sizes, bytes, free).min(self.days - 1)) {
             fs::remove_file(&old.path)?;
         }

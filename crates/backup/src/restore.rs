@@ -36,17 +36,18 @@ impl Lock {
     ) -> anyhow::Result<Restored> {
         let (database, backup) = (&self.database, SqliteFile::at(backup));
         let shown = backup.path.display();
-        ensure!(backup.path != database.path, "{shown} is the database itself: name a backup");
+        ensure!(backup.path != database.path, "{shown} is the live database; specify a backup file");
         ensure!(
             backup.is_sqlite()?,
-            "{shown} is no backup: name a file that `deskbell backup` wrote, and unpack it if it is packed"
+            "{shown} isn't a backup. Use a file created by `deskbell backup`, and decompress it \
+             first if needed"
         );
         // An immutable file is read without writing beside it, but without its log too.
         let mut source = backup.connect(if backup.log_bytes() > 0 { "mode=ro" } else { "immutable=1" })?;
         let snapshot = Snapshot::take(&mut source, database)
-            .with_context(|| format!("{shown} was not restored, and nothing has changed"))?;
+            .with_context(|| format!("couldn't restore {shown} (nothing was changed)"))?;
         snapshot.copy.mark_as_restored(database.last_checkpoint()).with_context(|| {
-            format!("{shown} holds none of Deskbell's data, and nothing has changed: try another backup")
+            format!("{shown} contains no Deskbell data, so nothing was changed. Try another backup")
         })?;
         let carried_over = snapshot.copy.carry_over(database, migrate);
         database.give_to_owner(&snapshot.file);
@@ -54,7 +55,7 @@ impl Lock {
         if let Some(files) = files {
             let present = names_in(files);
             gather(&(&present | &names), &[&backup.files()], files, |file| database.give_to_owner(file))
-                .with_context(|| format!("{shown} was not restored, and the database is as it was"))?;
+                .with_context(|| format!("couldn't restore {shown} (the database wasn't changed)"))?;
             gather(&present, &[files], &kept.files(), |_| {})?;
         }
         let existed = database.set_aside(&kept)?;
@@ -77,7 +78,7 @@ impl SqliteFile {
     fn place_aside(&self, now: Timestamp) -> Self {
         let stamp = now.strftime("%Y-%m-%d-%H%M%S");
         let mut names = (1..).map(|number| self.with_suffix(&format!(".replaced-{stamp}-{number}")));
-        Self { path: names.find(|name| !name.exists()).expect("there is no last number") }
+        Self { path: names.find(|name| !name.exists()).expect("the range is unbounded") }
     }
 
     /// Renames it with its log, and returns whether it was there. It may be damaged, so it is not opened.

@@ -31,10 +31,13 @@ impl SqliteFile {
         ensure!(
             !["", "-wal", "-shm", ".lock"].iter().any(|suffix| to.path == self.with_suffix(suffix))
                 && !to.lock_path().exists(),
-            "{shown} belongs to a database that Deskbell uses: name another file"
+            "{shown} is part of a live database; choose a different file"
         );
-        ensure!(!to.path.is_dir(), "{shown} is a folder: name a file, such as {shown}/backup.sqlite");
-        ensure!(!to.exists() || to.is_backup()?, "{shown} exists and is no backup: name another file");
+        ensure!(!to.path.is_dir(), "{shown} is a folder; specify a file, such as {shown}/backup.sqlite");
+        ensure!(
+            !to.exists() || to.is_backup()?,
+            "{shown} already exists and isn't a backup; choose a different file"
+        );
         let snapshot = self
             .connect("mode=rw")
             .and_then(|mut source| Snapshot::take(&mut source, &to))
@@ -50,7 +53,7 @@ impl SqliteFile {
 
     pub(crate) fn is_sqlite(&self) -> anyhow::Result<bool> {
         let mut file =
-            File::open(&self.path).with_context(|| format!("cannot read {}", self.path.display()))?;
+            File::open(&self.path).with_context(|| format!("couldn't read {}", self.path.display()))?;
         let mut magic = [0; SQLITE_MAGIC.len()];
         Ok(file.read_exact(&mut magic).is_ok() && magic == *SQLITE_MAGIC)
     }
@@ -67,7 +70,7 @@ impl Snapshot {
         let copy = SqliteFile { path: beside.with_suffix(&format!(".{}{UNFINISHED}", std::process::id())) };
         remove_abandoned(beside.folder());
         let file = create_private(&copy.path)
-            .with_context(|| format!("cannot write into the folder {}", copy.folder().display()))?;
+            .with_context(|| format!("couldn't write to the folder {}", copy.folder().display()))?;
         let snapshot = Self { copy, file };
         let path = snapshot.copy.path.to_str().context("choose a path that is valid UTF-8")?;
         sql_query("VACUUM INTO ?").bind::<Text, _>(path).execute(source)?;
@@ -81,7 +84,7 @@ impl Snapshot {
     pub(crate) fn put_at(self, place: &SqliteFile) -> anyhow::Result<()> {
         self.file.sync_all()?;
         fs::rename(&self.copy.path, &place.path)
-            .with_context(|| format!("cannot write {}", place.path.display()))?;
+            .with_context(|| format!("couldn't write to {}", place.path.display()))?;
         let _not_on_every_disk = File::open(place.folder()).and_then(|folder| folder.sync_all());
         Ok(())
     }

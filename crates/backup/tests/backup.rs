@@ -82,13 +82,13 @@ fn a_backup_is_private_and_replaces_only_a_backup() {
     std::os::unix::fs::symlink(site.database.path(), site.file("link")).unwrap();
     open(&site.file("shop.db")).batch_execute("CREATE TABLE orders (id)").unwrap();
     for (name, said) in [
-        (".env", "is no backup"),
-        ("shop.db", "is no backup"),
-        ("deskbell.sqlite", "belongs to a database"),
-        ("deskbell.sqlite-wal", "belongs to a database"),
-        ("link", "belongs to a database"),
+        (".env", "isn't a backup"),
+        ("shop.db", "isn't a backup"),
+        ("deskbell.sqlite", "is part of a live database"),
+        ("deskbell.sqlite-wal", "is part of a live database"),
+        ("link", "is part of a live database"),
         ("", "is a folder"),
-        ("missing/backup", "cannot write into the folder"),
+        ("missing/backup", "couldn't write to the folder"),
     ] {
         let error = site.database.back_up(&site.file(name), &[]).unwrap_err().to_string();
         assert!(error.contains(said), "{name}: {error}");
@@ -128,11 +128,11 @@ fn a_bad_backup_changes_nothing() {
     let lock = site.database.lock().unwrap();
     let before = names_in(site.folder.path());
     for (name, said) in [
-        ("before-a-checkpoint", "holds none of Deskbell's data"),
-        ("cut", "nothing has changed"),
-        ("packed", "unpack it"),
-        ("missing", "cannot read"),
-        ("deskbell.sqlite", "the database itself"),
+        ("before-a-checkpoint", "contains no Deskbell data"),
+        ("cut", "nothing was changed"),
+        ("packed", "decompress it"),
+        ("missing", "couldn't read"),
+        ("deskbell.sqlite", "is the live database"),
     ] {
         let error = lock.restore(&site.file(name), None, NOW, &|_| Ok(())).unwrap_err().to_string();
         assert!(error.contains(said), "{name}: {error}");

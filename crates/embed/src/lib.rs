@@ -42,7 +42,7 @@ pub fn embed(part: &str, needed: &[&str]) {
     copy_folder(&root, &copy);
     let _only_after_npm = fs::remove_dir_all(workshop);
     fs::write(out.join("web_files.rs"), table::of(&copy, source != Source::Placeholder))
-        .expect("the output folder can be written");
+        .expect("the output folder should be writable");
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,12 +63,12 @@ fn source_of(dist: &Path, needed: &[&str], is_release: bool) -> Source {
 /// Replaces `to`. What npm has installed is left out.
 fn copy_folder(from: &Path, to: &Path) {
     let _not_there_at_first = fs::remove_dir_all(to);
-    fs::create_dir_all(to).expect("the output folder can be written");
-    for entry in fs::read_dir(from).expect("the folder can be read") {
-        let entry = entry.expect("the folder can be read");
+    fs::create_dir_all(to).expect("the output folder should be writable");
+    for entry in fs::read_dir(from).expect("the folder should be readable") {
+        let entry = entry.expect("the folder should be readable");
         let (path, copy) = (entry.path(), to.join(entry.file_name()));
         if !path.is_dir() {
-            fs::copy(&path, &copy).expect("a file that was found can be read");
+            fs::copy(&path, &copy).expect("the file should be readable");
         } else if entry.file_name() != "node_modules" {
             copy_folder(&path, &copy);
         }
@@ -76,7 +76,7 @@ fn copy_folder(from: &Path, to: &Path) {
 }
 
 fn variable(name: &str) -> PathBuf {
-    env::var_os(name).expect("cargo tells build scripts").into()
+    env::var_os(name).expect("Cargo should set this variable for build scripts").into()
 }
 
 #[cfg(test)]

@@ -14,12 +14,13 @@ pub(crate) fn build(web: &Path, part: &str, workshop: &Path) -> Result<PathBuf, 
         match Command::new("npm").args(arguments).current_dir(workshop).stdout(io::stderr()).status() {
             Ok(status) if status.success() => Ok(()),
             Ok(_) => Err(format!(
-                "`npm {}` failed for web/{part}. It needs the network, and Node.js 20.19 or newer; `make web` shows more",
+                "`npm {}` failed for web/{part}. It requires network access and Node.js 20.19 or newer. \
+                 Run `make web` for details",
                 arguments[0]
             )),
-            Err(error) => Err(format!(
-                "the chat window and the panel are built with npm, which cannot be run ({error}). {NEEDED}"
-            )),
+            Err(error) => {
+                Err(format!("couldn't run npm to build the chat widget and admin panel ({error}). {NEEDED}"))
+            }
         }
     };
     npm(&["ci", "--include=dev", "--engine-strict", "--no-audit", "--no-fund"])?;

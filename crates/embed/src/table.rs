@@ -10,7 +10,7 @@ pub(crate) fn of(root: &Path, is_built: bool) -> String {
     files.sort();
     let mut table = format!("WebFiles {{ is_built: {is_built}, files: &[\n");
     for file in files.iter().filter(|file| !is_compressed(file)) {
-        let path = file.strip_prefix(root).expect("it was found there").display();
+        let path = file.strip_prefix(root).expect("the file should be under the root").display();
         writeln!(
             table,
             "    WebFile {{ path: \"/{path}\", media_type: {:?}, tag: \"{:016x}\", plain: include_bytes!({file:?}), \
@@ -20,14 +20,14 @@ pub(crate) fn of(root: &Path, is_built: bool) -> String {
             compressed(file, "br"),
             compressed(file, "gz"),
         )
-        .expect("a string takes everything");
+        .expect("writing to a String can't fail");
     }
     table + "] }\n"
 }
 
 fn collect(folder: &Path, files: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).expect("the folder can be read") {
-        let path = entry.expect("the folder can be read").path();
+    for entry in fs::read_dir(folder).expect("the folder should be readable") {
+        let path = entry.expect("the folder should be readable").path();
         if path.is_dir() {
             collect(&path, files);
         } else {
@@ -37,7 +37,7 @@ fn collect(folder: &Path, files: &mut Vec<PathBuf>) {
 }
 
 fn tag(file: &Path) -> u64 {
-    let bytes = fs::read(file).expect("a file that was found can be read");
+    let bytes = fs::read(file).expect("the file should be readable");
     let mut hasher = DefaultHasher::new();
     bytes.hash(&mut hasher);
     hasher.finish()
@@ -65,10 +65,11 @@ fn media_type(file: &Path) -> &'static str {
         Some("webmanifest") => "application/manifest+json",
         Some("svg") => "image/svg+xml",
         Some("tgz") => "application/gzip",
+        Some("txt") => "text/plain; charset=utf-8",
         Some("png") => "image/png",
         Some("webp") => "image/webp",
         Some("woff2") => "font/woff2",
-        _ => panic!("{} is of a kind that nobody serves: add it to crates/embed", file.display()),
+        _ => panic!("{} has an unsupported file type; add it to crates/embed", file.display()),
     }
 }
 
@@ -94,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "notes.odt is of a kind that nobody serves")]
+    #[should_panic(expected = "notes.odt has an unsupported file type")]
     fn a_file_of_an_unknown_kind_is_not_served_as_anything() {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join("notes.odt"), "?").unwrap();

@@ -18,9 +18,10 @@ use deskbell_runtime::Settings;
 use deskbell_sms_notifier::faults::Faults;
 use tokio_util::sync::CancellationToken;
 
-/// Deskbell: a customer's chat rings the owner's phone.
+/// Deskbell: website chat that texts your team.
 ///
-/// Settings come from .env and deskbell.toml in this folder, or the file that DESKBELL_CONFIG names, and from the environment.
+/// Reads settings from environment variables, and from .env and deskbell.toml in the current folder.
+/// Set DESKBELL_CONFIG to use a different file.
 #[derive(Debug, Parser)]
 #[command(name = "deskbell", version = env!("DESKBELL_BUILD"))]
 pub(crate) struct Arguments {
@@ -30,39 +31,39 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run chat-api, admin-api and sms-notifier in this one process (the default).
+    /// Run chat-api, admin-api, and sms-notifier in a single process (default).
     Run,
-    /// Run only chat-api, which visitors' browsers talk to; needs PostgreSQL and RabbitMQ.
+    /// Run only the chat widget service (requires PostgreSQL and RabbitMQ).
     ChatApi,
-    /// Run only admin-api, the panel; needs PostgreSQL and RabbitMQ.
+    /// Run only the admin panel service (requires PostgreSQL and RabbitMQ).
     AdminApi,
-    /// Run only sms-notifier, which texts; needs PostgreSQL and RabbitMQ.
+    /// Run only the notification service (requires PostgreSQL and RabbitMQ).
     SmsNotifier,
-    /// Ask the services that run here whether they are alive: for containers.
+    /// Check that local services are responding (for container health checks).
     Healthcheck,
-    /// Bring the database's schema up to date.
+    /// Apply pending database migrations.
     Migrate,
-    /// Copy the SQLite database to a file; Deskbell may go on running.
+    /// Back up the SQLite database to a file (safe while Deskbell is running).
     Backup { file: PathBuf },
-    /// Put a backup in the place of the SQLite database; stop Deskbell first.
+    /// Restore the SQLite database from a backup (stop Deskbell first).
     Restore { file: PathBuf },
-    /// Copy everything from SQLite to PostgreSQL; can be repeated until Deskbell has run there.
+    /// Copy all data from SQLite to PostgreSQL (safe to rerun until you start Deskbell on PostgreSQL).
     Move {
-        /// An empty database: postgres://user:password@host/database
+        /// URL of an empty database: postgres://user:password@host/database
         #[arg(long, value_name = "URL")]
         to: String,
     },
-    /// Read chats from a file of "Everything", as the panel exports it; can be repeated.
+    /// Import chats from a full admin panel export (safe to rerun).
     Import(import::Import),
-    /// Users of the panel.
+    /// Manage admin panel users.
     #[command(subcommand)]
     Admin(admin::AdminCommand),
-    /// Messages that could not be handled.
+    /// List and replay failed events.
     #[command(subcommand)]
     DeadLetters(dead_letters::DeadLettersCommand),
-    /// Check everything an installation needs, and say how to mend what is missing.
+    /// Check this installation for problems and suggest fixes.
     Doctor,
-    /// Run with a company that has had a busy day, on an empty database and with nobody texted.
+    /// Run a demo with sample data and no real texts (requires an empty database).
     Demo,
 }
 

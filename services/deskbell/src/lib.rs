@@ -56,7 +56,7 @@ pub async fn run_services(
         chat_port = chat.port(),
         admin_port = admin.port(),
         notifier_port = notifier.port(),
-        "Deskbell is running: chat API {}, panel {}",
+        "Deskbell is running: chat API {}, admin panel {}",
         settings.public.chat_url,
         settings.public.admin_url,
     );

@@ -48,7 +48,7 @@ pub async fn open_own_store(
         });
     };
     let lock = file.lock().map_err(|error| match error.downcast::<InUse>() {
-        Ok(in_use) => anyhow!("{in_use}, or give this one a DATABASE_URL of its own"),
+        Ok(in_use) => anyhow!("{in_use}, or use a different DATABASE_URL"),
         Err(other) => other.context("DATABASE_URL"),
     })?;
     file.check_before_opening()?;
@@ -58,18 +58,15 @@ pub async fn open_own_store(
     let migrations = store.migrate().await?.len();
     store.check_schema().await?;
     if was_empty {
-        tracing::info!("this database is new: nothing is stored in it yet");
+        tracing::info!("created a new, empty database");
     } else if migrations > 0 {
-        tracing::info!(
-            migrations,
-            "the database was brought up to date; the release before still works on it"
-        );
+        tracing::info!(migrations, "applied database migrations; the previous release is still compatible");
     }
     if let Some(backups) = &backups {
         if was_empty {
             backups
                 .keep_as_earlier()
-                .with_context(|| format!("cannot write into {}", backups.folder().display()))?;
+                .with_context(|| format!("couldn't write to {}", backups.folder().display()))?;
         }
         if let Some(earlier) = deskbell_doctor::earlier_backups(backups) {
             tracing::warn!("{}. {}", earlier.title, earlier.remedy.unwrap_or_default());

@@ -33,10 +33,7 @@ pub(crate) async fn checkpoint(store: &OwnStore, scrubbed: i64) -> i64 {
         // If the database can't be read, the checkpoint reports it.
         let latest = lock.scrub(scrubbed).unwrap_or(scrubbed);
         if let Err(error) = lock.checkpoint() {
-            tracing::warn!(
-                error = format!("{error:#}"),
-                "the database's log was not moved into its file, trying again"
-            );
+            tracing::warn!(error = format!("{error:#}"), "failed to checkpoint the database; retrying");
         }
         latest
     };
@@ -46,7 +43,7 @@ pub(crate) async fn checkpoint(store: &OwnStore, scrubbed: i64) -> i64 {
 async fn backups(store: &OwnStore) {
     while let Some(backups) = store.backups.clone() {
         if let Err(error) = back_up_if_due(store, backups).await {
-            tracing::error!(error = format!("{error:#}"), "the nightly backup failed, trying again later");
+            tracing::error!(error = format!("{error:#}"), "nightly backup failed; retrying later");
             sleep(AFTER_FAILED_BACKUP).await;
         }
         sleep(INTERVAL).await;
@@ -64,11 +61,11 @@ async fn back_up_if_due(store: &OwnStore, backups: NightlyBackups) -> anyhow::Re
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?.to_zoned_datetime(zone);
     let files = store.files.clone();
     if let Some((path, files)) = spawn_blocking(move || backups.make_if_due(&now, files.as_deref())).await?? {
-        tracing::info!("the database was backed up to {}", path.display());
+        tracing::info!("backed up the database to {}", path.display());
         if files.missing > 0 {
             tracing::warn!(
                 missing = files.missing,
-                "photos and files are gone, and not in this backup: the older ones may have them"
+                "some attachments are missing and weren't backed up; older backups may have them"
             );
         }
     }

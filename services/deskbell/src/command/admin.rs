@@ -8,17 +8,17 @@ use tokio_util::sync::CancellationToken;
 
 use super::{database, say};
 
-/// What can be done about users.
+/// Manage admin panel users.
 #[derive(Debug, Subcommand)]
 pub(super) enum AdminCommand {
-    /// Add an admin. The password is ADMIN_PASSWORD, or one that is made up and shown once.
+    /// Create an admin. Uses ADMIN_PASSWORD if set; otherwise generates a password and shows it once.
     Create {
-        /// The mail address to log in with.
+        /// The new admin's email address.
         email: String,
     },
-    /// Show a link with which a user who is locked out chooses a new password.
+    /// Print a password reset link for a locked-out user.
     Reset {
-        /// The mail address they log in with.
+        /// The user's email address.
         email: String,
     },
 }
@@ -34,8 +34,8 @@ pub(super) async fn execute(
         AdminCommand::Reset { email } => {
             let link = reset_link(settings, &store, &SystemClock, &email).await?;
             say(format_args!(
-                "{link}\n\nThis link works once, within a day. It sets a new password for {email}, and removes their \
-                 authenticator app and passkeys."
+                "{link}\n\nThis link works once and expires in 24 hours. Using it resets the password for \
+                 {email} and removes their authenticator app and passkeys."
             ))
         }
     }
@@ -48,5 +48,5 @@ async fn create(settings: &Settings, store: &Store, email: &str) -> anyhow::Resu
     if given.is_some() {
         return say(format_args!("Added {email} with the password in ADMIN_PASSWORD."));
     }
-    say(format_args!("Added {email}. Password, shown this once: {}", password.expose_secret()))
+    say(format_args!("Added {email}. Password (shown only once): {}", password.expose_secret()))
 }

@@ -9,45 +9,51 @@ use super::{database, say};
 
 pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
     let file = database::existing_file(settings)?.context(
-        "PostgreSQL has its own program for this: pg_dump --format=custom --no-privileges --file=deskbell.dump \"$DATABASE_URL\"",
+        "to back up PostgreSQL, run: pg_dump --format=custom --no-privileges --file=deskbell.dump \
+         \"$DATABASE_URL\"",
     )?;
-    ensure!(to != Path::new("-"), "a backup cannot go to standard output: name a file");
+    ensure!(to != Path::new("-"), "can't write a backup to standard output; specify a file");
     let folder = settings.file_folder();
-    let (bytes, gathered) = file.back_up(to, folder.as_deref().as_slice()).context("no backup was made")?;
+    let (bytes, gathered) = file.back_up(to, folder.as_deref().as_slice()).context("backup failed")?;
     say(format_args!(
-        "Wrote {} ({} kB). It holds your customers' chats: keep it private.",
+        "Wrote {} ({} kB). It contains customer chats, so store it securely.",
         to.display(),
         bytes.div_ceil(1_000)
     ))?;
     let Some(folder) = folder else {
-        return say(format_args!("Photos and files stay in their bucket, and are not in it."));
+        return say(format_args!("Attachments are stored in your bucket and aren't included in the backup."));
     };
     let Gathered { found, missing } = gathered?;
     if found > 0 {
         let files = SqliteFile::at(to).files();
         say(format_args!(
-            "Their photos and files ({found}) are in {}. Keep the two together.",
+            "Saved attachments ({found}) to {}. Keep this folder with the backup file.",
             files.display()
         ))?;
     }
     if missing > 0 {
         let folder = folder.display();
         say(format_args!(
-            "Of the photos and files, {missing} are not in {folder}, so the backup lacks them. Run `deskbell doctor`."
+            "Attachments missing from {folder} and not backed up: {missing}. Run `deskbell doctor`."
         ))?;
     }
     Ok(())
 }
 
 pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
-    let file = settings.database.file().map(SqliteFile::at).context(
-        "PostgreSQL has its own program for this, pg_restore: follow \"Restoring\" in deploy/postgres/README.md",
-    )?;
+    let file =
+        settings.database.file().map(SqliteFile::at).context(
+            "to restore PostgreSQL, use pg_restore. See \"Restoring\" in deploy/postgres/README.md",
+        )?;
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?;
     let migrate = |path: &Path| Ok(deskbell_store::migrate_sqlite_file(path).map(drop)?);
     let Restored { replaced, files: gathered, carried_over } =
         file.lock()?.restore(from, settings.file_folder().as_deref(), now, &migrate)?;
-    say(format_args!("Restored {} from {}. Start Deskbell.", file.path().display(), from.display()))?;
+    say(format_args!(
+        "Restored {} from {}. You can start Deskbell now.",
+        file.path().display(),
+        from.display()
+    ))?;
     match carried_over {
         Ok(()) => say("Opt-outs, blocked numbers, and API token revocations since the backup still apply.")?,
         Err(error) => say(format_args!(
@@ -55,19 +61,20 @@ pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
              If there were any since the backup, block those numbers and revoke those tokens again."
         ))?,
     }
-    say(
-        "Teammates, recipients, and webhooks are as they were in the backup. Remove any that should no longer have access.",
-    )?;
+    say("Teammates, recipients, and webhooks are as they were in the backup. Remove any that should no \
+         longer have access.")?;
     if gathered.missing > 0 {
         say(format_args!(
-            "Of its photos and files, {} are missing. If you have the folder {}, put it there and restore again.",
+            "Missing attachments: {}. If you have the backup's attachments folder, move it to {} and \
+             restore again.",
             gathered.missing,
             SqliteFile::at(from).files().display()
         ))?;
     }
     match replaced {
         Some(kept) => say(format_args!(
-            "The database before is kept as {}. When all is well, delete it and what else begins with that name.",
+            "The previous database was saved as {}. Once you've verified the restore, delete it and any \
+             files or folders that start with that name.",
             kept.display()
         )),
         None => Ok(()),

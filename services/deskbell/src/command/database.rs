@@ -16,7 +16,8 @@ pub(super) fn existing_file(settings: &Settings) -> anyhow::Result<Option<Sqlite
     let Some(file) = settings.database.file().map(SqliteFile::at) else { return Ok(None) };
     ensure!(
         file.exists(),
-        "there is no database at {}: run this in Deskbell's folder and with its settings, or start Deskbell once",
+        "no database found at {}. Run this command from the Deskbell folder with the same settings, or \
+         start Deskbell once to create the database",
         file.path().display()
     );
     file.check_before_opening()?;

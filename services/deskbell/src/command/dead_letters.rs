@@ -13,14 +13,14 @@ use super::{database, say};
 /// Most dead letters that are shown or replayed at once.
 const PAGE: i64 = 1_000;
 
-/// What can be done about dead letters.
+/// List and replay failed events.
 #[derive(Debug, Subcommand)]
 pub(super) enum DeadLettersCommand {
-    /// Show them, the newest first.
+    /// List failed events, newest first.
     List,
-    /// Send one through once more, or all of them.
+    /// Replay one or all failed events.
     Replay {
-        /// Its id, as `list` shows it; without one, all of them.
+        /// The ID shown by `list`. Omit to replay all.
         id: Option<DeadLetterId>,
     },
 }
@@ -33,18 +33,18 @@ pub(super) async fn execute(
     let store = database::open(settings, shutdown).await?;
     let letters = store.dead_letters(PAGE).await?;
     match command {
-        DeadLettersCommand::List if letters.is_empty() => say("There are no dead letters."),
+        DeadLettersCommand::List if letters.is_empty() => say("No failed events."),
         DeadLettersCommand::List => letters.iter().try_for_each(show),
         DeadLettersCommand::Replay { id: Some(id) } => match letters.iter().find(|letter| letter.id == id) {
             Some(letter) => replay(&store, letter).await.map(|_| ()),
-            None => bail!("there is no dead letter {id} that waits to be replayed"),
+            None => bail!("failed event {id} wasn't found or was already replayed"),
         },
         DeadLettersCommand::Replay { id: None } => {
             let mut replayed = 0;
             for letter in &letters {
                 replayed += usize::from(replay(&store, letter).await?);
             }
-            say(format_args!("{replayed} of {} dead letters were replayed.", letters.len()))
+            say(format_args!("Replayed {replayed} of {} failed events.", letters.len()))
         }
     }
 }
@@ -58,7 +58,7 @@ fn show(letter: &DeadLetter) -> anyhow::Result<()> {
 async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
     // The name is the routing key; an unknown one would reach no queue.
     if let Err(error) = letter.name.parse::<EventName>() {
-        say(format_args!("{} stays: no event is called {:?}: {error}", letter.id, letter.name))?;
+        say(format_args!("{} skipped: unknown event type {:?}: {error}", letter.id, letter.name))?;
         return Ok(false);
     }
     let event = OutboxEvent {
@@ -70,7 +70,7 @@ async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
     let entry =
         AuditEntry { target, ..AuditEntry::new(&SystemClock, "the command line", "dead_letter.replay") };
     let replayed = store.replay(letter, &event, &entry).await?;
-    let word = if replayed { "replayed" } else { "was replayed before" };
+    let word = if replayed { "replayed" } else { "already replayed" };
     say(format_args!("{} {word}", letter.id))?;
     Ok(replayed)
 }

@@ -26,7 +26,7 @@ use desk::DemoClient;
 pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) -> anyhow::Result<()> {
     ensure!(
         nobody_is_texted(settings)?,
-        "the demo is told with a stand-in for Twilio only: set TWILIO_API_BASE_URL to it"
+        "the demo can't use a real Twilio account; set TWILIO_API_BASE_URL to the simulator's URL"
     );
     let clock = Arc::new(StoryClock::beginning_before(story::BEGINS_BEFORE, SystemClock));
     let store = open_own_store(settings, &*clock, &shutdown).await?;
@@ -47,10 +47,10 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
 
 async fn tell(settings: &Settings, clock: &StoryClock) -> anyhow::Result<()> {
     let mut desk = DemoClient::open(settings).await?;
-    story::tell(&mut desk, clock).await.context("the demo's story could not be told")?;
+    story::tell(&mut desk, clock).await.context("couldn't load the demo data")?;
     tracing::info!(
         mail = desk.email(),
-        "the demo is ready: panel {}, phones {}",
+        "the demo is ready: admin panel {}, simulated phones {}",
         settings.public.admin_url,
         settings.twilio.api_base_url,
     );

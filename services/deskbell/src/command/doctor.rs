@@ -61,7 +61,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
     }
     match checks.iter().filter(|check| check.status == Status::Failed).count() {
         0 => Ok(()),
-        bad => bail!("{bad} of these must be mended before Deskbell can do its job"),
+        bad => bail!("{bad} of these checks failed. Fix the items marked FAIL, then run this command again"),
     }
 }
 
@@ -70,7 +70,7 @@ async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store
     let file = settings.database.file().map(SqliteFile::at);
     if let Some(file) = &file {
         if !file.exists() {
-            return Err(database_not_yet(format!("there is none at {} yet", file.path().display())));
+            return Err(database_not_yet(format!("no database at {} yet", file.path().display())));
         }
         file.check_before_opening()
             .and_then(|()| file.examine())
@@ -82,7 +82,7 @@ async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store
         .await
         .map_err(|error| no_database(format_args!("{error:#}")))?;
     if file.is_some() && store.migrations().await.is_ok_and(|migrations| !migrations.pending.is_empty()) {
-        return Err(database_not_yet("it is not up to date yet"));
+        return Err(database_not_yet("migrations are pending"));
     }
     store.check_schema().await.map_err(unusable_database)?;
     Ok(store)

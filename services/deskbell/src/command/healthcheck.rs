@@ -23,12 +23,12 @@ pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
             answer => {
                 answer
                     .and_then(reqwest::Response::error_for_status)
-                    .with_context(|| format!("{service} listens on {bind} and is not well"))?;
+                    .with_context(|| format!("{service} on {bind} is unhealthy"))?;
                 alive += 1;
             }
         }
     }
-    ensure!(alive > 0, "no service of Deskbell listens here");
+    ensure!(alive > 0, "no Deskbell services are listening on this host");
     Ok(())
 }
 

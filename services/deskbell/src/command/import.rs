@@ -13,10 +13,10 @@ use super::{database, say};
 #[derive(Debug, Args)]
 pub(super) struct Import {
     file: PathBuf,
-    /// Check the file and say what is new, without changing anything.
+    /// Validate the file and preview the import without making changes.
     #[arg(long)]
     dry_run: bool,
-    /// Also replace the settings, and add who is texted.
+    /// Also replace settings and add notification recipients.
     #[arg(long)]
     settings: bool,
 }
@@ -33,35 +33,32 @@ pub(super) async fn execute(
     let Imported { chats, passed_over, users, recipients, sections, opt_outs, oldest } = result.context(
         "the import was stopped. Run the same command again to finish it; nothing is duplicated",
     )??;
-    say(if command.dry_run { "The file is whole. Nothing was changed." } else { "Imported." })?;
-    say(format_args!("New chats: {chats}. Here already: {passed_over}. New users: {users}."))?;
+    say(if command.dry_run { "The file is valid. Nothing was changed." } else { "Imported." })?;
+    say(format_args!("New chats: {chats}. Existing chats skipped: {passed_over}. New users: {users}."))?;
     say(format_args!("Opt-outs and blocked numbers in the file: {opt_outs}."))?;
     if opt_outs == 0 {
-        say(
-            "Exports from older releases don't include those. If any customer has opted out, upgrade the old server and export again.",
-        )?;
+        say("Exports from older releases don't include those. If any customer has opted out, upgrade the \
+             old server and export again.")?;
     }
     if command.settings {
-        say(format_args!("New recipients: {recipients}. Changed parts of the settings: {sections}."))?;
+        say(format_args!("New recipients: {recipients}. Settings sections changed: {sections}."))?;
         if passed_over > 0 {
-            say(
-                "Users and chats that were here already are left as they are. See who is switched off, under Team.",
-            )?;
+            say("Existing users and chats are unchanged. Check for deactivated users in Settings > Team.")?;
         }
     } else {
-        say("Settings, recipients, and time off are left as they are, and new users are switched off.")?;
+        say("Settings, recipients, and time off are unchanged, and new users are deactivated.")?;
         if command.dry_run {
-            say("To bring those too, use --settings at the first import.")?;
+            say("To include them, use --settings the first time you import.")?;
         }
     }
     if command.settings && users > 0 {
-        say("New users have no password yet: send them a link from the panel, under Team.")?;
+        say("New users don't have passwords yet. Send them a reset link from Settings > Team.")?;
     }
     let days = settings.retention.conversations_days;
     if days > 0 && oldest.is_some_and(|at| SystemClock.now().since(at) > Duration::from_secs(86_400) * days) {
         say(format_args!(
-            "Some chats are older than {days} days, so Deskbell deletes them within the hour. To keep them, raise \
-             DESKBELL__RETENTION__CONVERSATIONS_DAYS, restart, and import again."
+            "Some chats are older than {days} days, so Deskbell will delete them within an hour. \
+             To keep them, raise DESKBELL__RETENTION__CONVERSATIONS_DAYS, restart, and import again."
         ))?;
     }
     say("\nAn import doesn't include:")?;

@@ -7,13 +7,13 @@ use tokio_util::sync::CancellationToken;
 use super::{database, say};
 
 const STILL_RUNNING: &str =
-    "That was a trial: Deskbell still runs on SQLite, and PostgreSQL lacks what is written from now on.
-Stop Deskbell, and run this command again.";
-const NEXT: &str = "Everything is in PostgreSQL. Next:
-1. Set DATABASE_URL to the address that you gave here, and start Deskbell. One process needs nothing else.
-2. Back it up with pg_dump: the nightly backups are for SQLite only.
-3. After each upgrade, run `deskbell migrate` before the start.
-The SQLite file is unchanged. Delete it and its backups when all is well.";
+    "This was a trial run. Deskbell is still running on SQLite, so new data won't be in PostgreSQL.
+To finish the move, stop Deskbell and run this command again.";
+const NEXT: &str = "All data was copied to PostgreSQL. Next steps:
+1. Set DATABASE_URL to the --to URL and start Deskbell. A single-process setup needs no other changes.
+2. Set up backups with pg_dump. The built-in nightly backups only cover SQLite.
+3. After each upgrade, run `deskbell migrate` before starting Deskbell.
+The SQLite file is unchanged. Delete it and its backups once you've verified the move.";
 
 pub(super) async fn execute(
     settings: &Settings,
@@ -22,10 +22,10 @@ pub(super) async fn execute(
 ) -> anyhow::Result<()> {
     ensure!(
         ["postgres://", "postgresql://"].iter().any(|scheme| url.starts_with(scheme)),
-        "--to takes postgres://user:password@host/database"
+        "--to must be a URL such as postgres://user:password@host/database"
     );
     let file = database::existing_file(settings)?
-        .context("DATABASE_URL names PostgreSQL already: it has to name the SQLite file that is moved")?;
+        .context("DATABASE_URL already points to PostgreSQL; set it to the SQLite file you want to move")?;
     let lock = match file.lock() {
         Err(error) if error.is::<InUse>() => None,
         lock => Some(lock?),
@@ -34,10 +34,13 @@ pub(super) async fn execute(
     let target = open_target(url).await.context("--to")?;
     for store in [&source, &target] {
         let is_known = store.migrations().await?.unknown.is_empty();
-        ensure!(is_known, "a newer release has worked on one of the two databases: move with that release");
+        ensure!(
+            is_known,
+            "a newer release has upgraded one of these databases; use that release to run this command"
+        );
     }
     let copied = shutdown.run_until_cancelled(target.replace_with(file.path())).await;
-    let copied = copied.context("stopped, and nothing was moved")?.context("nothing was moved")?;
+    let copied = copied.context("interrupted; nothing was moved")?.context("nothing was moved")?;
     say(format_args!("{:<20} {:>10} {:>10}", "Rows", "SQLite", "PostgreSQL"))?;
     for CopiedTable { name, in_sqlite, in_postgres } in copied.iter().filter(|table| table.in_sqlite > 0) {
         say(format_args!("{name:<20} {in_sqlite:>10} {in_postgres:>10}"))?;
@@ -48,7 +51,7 @@ pub(super) async fn execute(
     say(format_args!("\n{NEXT}"))?;
     settings.file_folder().map_or(Ok(()), |folder| {
         say(format_args!(
-            "Photos and files stay in their folder. Keep it, back it up, and set DESKBELL__FILES__STORE={}",
+            "Attachments weren't moved. Keep their folder, back it up, and set DESKBELL__FILES__STORE={}",
             folder.display()
         ))
     })
@@ -62,7 +65,8 @@ async fn open_target(url: String) -> anyhow::Result<Store> {
     })?;
     target.ping().await?;
     target.migrate().await.context(
-        "it has to be an empty database that its user owns (createdb --encoding=UTF8 --template=template0 --owner=USER NAME)",
+        "the target must be an empty database owned by the connecting user (createdb --encoding=UTF8 \
+         --template=template0 --owner=USER NAME)",
     )?;
     Ok(target)
 }

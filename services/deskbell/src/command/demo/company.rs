@@ -13,14 +13,14 @@ pub(super) struct Phone {
 pub(super) const PHONES: [Phone; 4] = [
     Phone { name: "Sofia Reyes", number: "+14155552672", verified: true, types: None, sms_outcome: None },
     Phone {
-        name: "Workshop",
+        name: "Shop",
         number: "+14155552673",
         verified: true,
         types: Some(&["new_chat", "urgent_chat"]),
         sms_outcome: Some((&["sent", "undelivered"], 30_006)),
     },
     Phone {
-        name: "Night service",
+        name: "After-hours line",
         number: "+14155552674",
         verified: true,
         types: Some(&["urgent_chat", "offline_hours"]),
@@ -34,5 +34,7 @@ pub(super) const AGENT: (&str, &str) = ("Sofia Reyes", "sofia@brighthomes.exampl
 pub(super) const WEBSITE: &str = "https://www.brighthomes.example";
 
 /// Added to the default quick replies.
-pub(super) const QUICK_REPLY: (&str, &str) =
-    ("Prices", "A visit is $95 and includes the first half hour. You get a price before we begin.");
+pub(super) const QUICK_REPLY: (&str, &str) = (
+    "Prices",
+    "A service call is $95 and covers the first half hour. We'll give you a quote before we start.",
+);

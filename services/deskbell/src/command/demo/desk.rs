@@ -48,7 +48,7 @@ impl DemoClient {
             agent: String::new(),
         };
         for service in [desk.chat_api.clone(), desk.admin_api.clone()] {
-            desk.until("the services answer", async |desk| {
+            desk.until("services to start", async |desk| {
                 let ready = desk.http.get(format!("{service}/readyz")).send().await;
                 Ok(ready.is_ok_and(|answer| answer.status().is_success()))
             })
@@ -124,14 +124,15 @@ impl DemoClient {
         let told = self.http.put(rules).json(&rule).send().await;
         // Without the stand-in, texts are only logged and none fails.
         if let Err(error) = told.and_then(reqwest::Response::error_for_status) {
-            tracing::info!(error = %error, "there is no stand-in for Twilio: all texts have the same end");
+            tracing::info!(error = %error, "failed to reach the Twilio simulator; skipping simulated \
+                 delivery failures");
         }
         Ok(())
     }
 
     /// Waits until all texts are sent and all receipts are in.
     pub(super) async fn settled(&self) -> anyhow::Result<()> {
-        self.until("every text has its end", async |desk| {
+        self.until("texts to finish sending", async |desk| {
             let health = desk.panel(StaffMember::Owner, Method::GET, "/health", None).await?;
             if health["unsettled"] != 0 || health["unpublished"] != 0 {
                 return Ok(false);
@@ -157,17 +158,18 @@ impl DemoClient {
         };
         tokio::time::timeout(PATIENCE, waiting)
             .await
-            .with_context(|| format!("waited in vain until {what}"))?
+            .with_context(|| format!("timed out waiting for {what}"))?
     }
 
     async fn logged_in(&self, email: &str, password: &str) -> anyhow::Result<String> {
         let session = json!({ "email": email, "password": password });
         let answer =
             self.http.post(format!("{}/api/v1/session", self.admin_api)).json(&session).send().await?;
-        ensure!(answer.status().is_success(), "{email} cannot log in: {}", answer.status());
+        ensure!(answer.status().is_success(), "couldn't log in as {email}: {}", answer.status());
         let cookie = answer.headers().get(SET_COOKIE).and_then(|cookie| cookie.to_str().ok());
-        let cookie =
-            cookie.and_then(|cookie| cookie.split(';').next()).context("the session has no cookie")?;
+        let cookie = cookie
+            .and_then(|cookie| cookie.split(';').next())
+            .context("the login response has no session cookie")?;
         Ok(cookie.to_owned())
     }
 }

@@ -105,7 +105,7 @@ async fn prepare(desk: &mut DemoClient) -> anyhow::Result<()> {
     desk.panel(StaffMember::Owner, Method::PUT, "/quick-replies", Some(replies)).await?;
     let mut site = desk.panel(StaffMember::Owner, Method::GET, "/site", None).await?;
     site["allowed_origins"] = json!([WEBSITE]);
-    site["widget"]["greeting"] = "Hello! What can we mend for you?".into();
+    site["widget"]["greeting"] = "Hi there! What can we fix for you?".into();
     desk.panel(StaffMember::Owner, Method::PUT, "/site", Some(site)).await?;
     let mut settings = desk.panel(StaffMember::Owner, Method::GET, "/notifications/settings", None).await?;
     settings["customer_texts"]["terms_url"] = format!("{WEBSITE}/terms").into();
@@ -133,7 +133,7 @@ async fn begin(desk: &DemoClient, first: &Line) -> anyhow::Result<OngoingChat> {
     let begun = desk.visitor(None, "/conversations", request).await?;
     let field = |name: &str| {
         let value = begun[name].as_str().map(str::to_owned);
-        value.with_context(|| format!("a new chat was answered without its {name}"))
+        value.with_context(|| format!("the new chat response is missing {name}"))
     };
     Ok(OngoingChat { id: field("conversation_id")?, visitor_token: field("visitor_token")? })
 }
@@ -153,7 +153,7 @@ async fn happen(desk: &DemoClient, chat: &OngoingChat, Line { who, text, .. }: &
         "Closed" => {
             desk.panel(StaffMember::Owner, Method::POST, &path("close"), Some(json!({}))).await.map(drop)
         }
-        other => anyhow::bail!("chats.txt: {other} is none of Customer, Owner, Agent, Note and Closed"),
+        other => anyhow::bail!("chats.txt: expected Customer, Owner, Agent, Note, or Closed, not {other}"),
     }
 }
 
