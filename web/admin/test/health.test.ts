@@ -15,7 +15,7 @@ test("everything is as good as its worst part", () => {
   expect(summaryOf([word("ok"), word("warning")]).standing).toBe("warning");
   expect(summaryOf([word("warning"), word("alarm"), word("ok")])).toEqual({
     standing: "bad",
-    text: "Something is broken.",
+    text: "Something isn't working.",
   });
 });
 
@@ -25,9 +25,9 @@ test("what is not known to be good is looked at", () => {
 });
 
 test("parts and sizes have names for people", () => {
-  expect(partName("dead_letters")).toBe("Messages set aside");
-  expect(partName("public_addresses")).toBe("Links and addresses");
-  expect(partName("Broker")).toBe("Passing messages on");
+  expect(partName("dead_letters")).toBe("Failed events");
+  expect(partName("public_addresses")).toBe("Public URLs");
+  expect(partName("Broker")).toBe("Message queue");
   expect([size(412), size(1_250)]).toEqual(["412 bytes", "1.3 kB"]);
 });
 
@@ -37,7 +37,7 @@ test("what only the server's keeper understands is kept apart, and something to 
     findingOf("broker", { status: "alarm", title, remedy: "Set AMQP_URL. Then restart." }),
   ).toMatchObject({
     title: "Nobody is texted.",
-    remedy: "Tell whoever runs the server.",
+    remedy: "Contact your server administrator.",
     technical: "The broker cannot be reached. Set AMQP_URL. Then restart.",
   });
   const plain = { status: "warning", title: "texts are off", remedy: "They send START." };

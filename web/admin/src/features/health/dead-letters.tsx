@@ -20,7 +20,7 @@ import { size } from "./words.ts";
 
 type Letter = Schemas["DeadLetter"];
 
-const titleOf = (name: string) => kindNamed(name as NoticeKind)?.title ?? "A message";
+const titleOf = (name: string) => kindNamed(name as NoticeKind)?.title ?? "Event";
 
 /** `expected` is how many the health page counts; when that changes, the list is read again. */
 export function DeadLetters({ expected }: { expected: number }) {
@@ -31,9 +31,9 @@ export function DeadLetters({ expected }: { expected: number }) {
   if (letters.length === 0 && !error) return null;
   return (
     <Section
-      title="Messages set aside"
+      title="Failed events"
       anchor="set-aside"
-      text="Perhaps nobody was texted about these. Send them again once the cause is mended, or dismiss them."
+      text="Your team may not have been notified about these events. Fix the cause and retry, or dismiss them."
     >
       {error && <Notice kind="bad">{error.message}</Notice>}
       <ul className="lines">
@@ -74,7 +74,7 @@ const readAgain = () =>
 function Dismiss({ letter: { id, name } }: { letter: Letter }) {
   const dismiss = useMutation({
     mutationFn: () => api.DELETE("/api/v1/dead-letters/{id}", { params: { path: { id } } }),
-    onError: (error) => toastError("It was not dismissed", error),
+    onError: (error) => toastError("Couldn't dismiss the event", error),
     onSettled: readAgain,
   });
   return (
@@ -87,16 +87,16 @@ function Dismiss({ letter: { id, name } }: { letter: Letter }) {
 function Replay({ letter: { id, name } }: { letter: Letter }) {
   const replay = useMutation({
     mutationFn: () => api.POST("/api/v1/dead-letters/{id}/replay", { params: { path: { id } } }),
-    onSuccess: () => toast({ title: "On its way again", text: "If it fails once more, it comes back here." }),
+    onSuccess: () => toast({ title: "Retrying event", text: "If it fails again, it'll reappear here." }),
     onError: (error) =>
       Problem.is(error, "already_replayed")
-        ? toast({ title: "Somebody has sent it through already" })
-        : toastError("It was not sent", error),
+        ? toast({ title: "Someone already retried this event" })
+        : toastError("Couldn't retry the event", error),
     onSettled: readAgain,
   });
   return (
     <Button busy={replay.isPending} onClick={() => replay.mutate()}>
-      Send again <span className="unseen">{titleOf(name)}</span>
+      Retry <span className="unseen">{titleOf(name)}</span>
     </Button>
   );
 }

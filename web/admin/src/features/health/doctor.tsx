@@ -15,25 +15,25 @@ export function Doctor() {
   const good = all.filter(({ standing }) => standing === "good");
   return (
     <Section
-      title="Check-up"
+      title="Diagnostics"
       anchor="check-up"
-      text="A closer look, also at your account for texts. It changes nothing and sends nothing."
+      text="Check your setup, including your Twilio account. This won't change settings or send messages."
     >
       <div>
         <Button busy={run.isPending} onClick={() => run.mutate()}>
-          {run.isPending ? "Checking…" : run.data ? "Check again" : "Run the check-up"}
+          {run.isPending ? "Checking…" : run.data ? "Run again" : "Run diagnostics"}
         </Button>
       </div>
       <p role="status">
         {run.data &&
           (troubles.length === 0
-            ? `All ${all.length} checks are good.`
-            : `${troubles.length} of ${all.length} need a look.`)}
+            ? `All ${all.length} checks passed.`
+            : `Found issues in ${troubles.length} of ${all.length} checks.`)}
       </p>
       {run.error && <Notice kind="bad">{run.error.message}</Notice>}
       {troubles.length > 0 && <Findings findings={troubles} />}
       {good.length > 0 && (
-        <Fold title="What is good">
+        <Fold title="Passed checks">
           <Findings findings={good} />
         </Fold>
       )}

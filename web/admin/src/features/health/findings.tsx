@@ -33,8 +33,7 @@ function Trouble({ name, standing, title, remedy, technical, page }: Finding) {
   return (
     <div className={`${styles.words} ${styles.trouble}`}>
       <small>
-        {standing === "bad" ? <Badge tone="bad">Broken</Badge> : <Badge tone="notice">Needs a look</Badge>} ·{" "}
-        {name}
+        {standing === "bad" ? <Badge tone="bad">Error</Badge> : <Badge tone="notice">Warning</Badge>} · {name}
       </small>
       <p className={styles.title}>{title}</p>
       {remedy && <p>{remedy}</p>}

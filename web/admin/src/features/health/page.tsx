@@ -26,11 +26,11 @@ export function HealthPage() {
         title="Health"
         text={
           <>
-            Checked <Ago at={new Date(dataUpdatedAt).toISOString()} />. This page keeps checking by itself.
+            Checked <Ago at={new Date(dataUpdatedAt).toISOString()} />. This page updates automatically.
           </>
         }
       />
-      {error && <Notice kind="bad">{error.message} What you see below may be old.</Notice>}
+      {error && <Notice kind="bad">{error.message} The status below may be out of date.</Notice>}
       <p className={styles.verdict} data-standing={standing} role="status">
         {standing === "good" && <span className="dot" />}
         {text}
@@ -38,13 +38,13 @@ export function HealthPage() {
       <div className="columns">
         <div>
           {troubles.length > 0 && (
-            <Section title="What to do" anchor="what-to-do">
+            <Section title="Issues" anchor="what-to-do">
               <Findings findings={troubles} />
             </Section>
           )}
           {isAdmin && <DeadLetters expected={health.dead_letters} />}
           {good.length > 0 && (
-            <Section title="What works" anchor="what-works">
+            <Section title="Status" anchor="what-works">
               <Findings findings={good} />
             </Section>
           )}

@@ -17,23 +17,29 @@ export function standingOf(status: string): Standing {
 }
 
 const PARTS: Readonly<Record<string, string>> = {
-  database: "Saving chats",
-  broker: "Passing messages on",
+  database: "Database",
+  broker: "Message queue",
   sms: "Texts",
-  alerts: "Alerts in the app",
-  chat_numbers: "Numbers that customers text",
-  notices: "Texts on their way",
-  files: "Photos and files",
-  dead_letters: "Messages set aside",
-  settings: "Links and addresses",
-  public_addresses: "Links and addresses",
-  proxies: "The way to the server",
-  services: "Deskbell itself",
-  recipients: "Who gets a text",
+  alerts: "Push notifications",
+  alerts_in_the_app: "Push notifications",
+  chat_numbers: "Per-chat phone numbers",
+  notices: "Notification queue",
+  files: "Attachments",
+  dead_letters: "Failed events",
+  settings: "Server settings",
+  public_addresses: "Public URLs",
+  proxies: "Proxies",
+  services: "Services",
+  recipients: "Recipients",
   users: "Team",
-  connections: "Connections",
-  twilio_callbacks: "Word back from Twilio",
-  twilio_sender: "The number that texts come from",
+  connections: "Integrations",
+  twilio_callbacks: "Twilio callbacks",
+  twilio_sender: "Sending number",
+  mail: "Email",
+  mails: "Email",
+  mail_server: "Email server",
+  times_in_texts: "Time zone",
+  customers_who_have_left: "Offline replies",
 };
 
 /** For a part of Health, and for a check of the doctor. */
@@ -43,9 +49,9 @@ export function partName(part: string): string {
 }
 
 const SUMMARIES: Readonly<Record<Standing, string>> = {
-  good: "Everything works.",
-  warning: "It works, but something needs a look.",
-  bad: "Something is broken.",
+  good: "Everything is working.",
+  warning: "Deskbell is running, but something needs attention.",
+  bad: "Something isn't working.",
 };
 
 /** All of it in one sentence: as good as the worst part. */
@@ -95,8 +101,8 @@ export function findingOf(part: string, said: Said): Finding {
   return {
     name: partName(part),
     standing,
-    title: title || (standing === "good" ? "It works." : "Something is not right on the server."),
-    remedy: remedy || (steps && "Tell whoever runs the server."),
+    title: title || (standing === "good" ? "Working normally." : "There's a problem on the server."),
+    remedy: remedy || (steps && "Contact your server administrator."),
     technical: `${cause} ${steps}`.trim(),
     ...(part.toLowerCase() === "connections" && { page: "/connections" as const }),
   };
