@@ -55,32 +55,32 @@ impl Transcript<'_> {
     pub fn for_customer(&self, business_name: &str, locale: &str, chars_max: usize) -> (String, String) {
         let [subject, you, why] = match &*language(locale) {
             "es" => [
-                "tu chat",
+                "Transcripción de tu chat",
                 "Tú",
-                "Alguien pidió en nuestro chat enviarlo a esta dirección. Si no fuiste tú, ignóralo.",
+                "Aquí tienes la transcripción de tu chat. Si no la solicitaste, puedes ignorar este correo.",
             ],
             "fr" => [
-                "votre discussion",
+                "Copie de votre conversation",
                 "Vous",
-                "Cet envoi a été demandé dans notre chat. Si ce n’est pas vous, ignorez-le.",
+                "Voici une copie de votre conversation. Si vous ne l’avez pas demandée, ignorez cet e-mail.",
             ],
             "de" => [
-                "Ihr Chat",
+                "Ihr Chatverlauf",
                 "Sie",
-                "Dieser Verlauf wurde in unserem Chat angefordert. Nicht von Ihnen? Dann ignorieren Sie ihn.",
+                "Hier ist Ihr Chatverlauf. Falls Sie ihn nicht angefordert haben, ignorieren Sie die E-Mail.",
             ],
             "pt" => [
-                "sua conversa",
+                "Histórico da sua conversa",
                 "Você",
-                "Alguém pediu no nosso chat o envio para este endereço. Se não foi você, ignore.",
+                "Segue o histórico da sua conversa. Se você não o solicitou, ignore este e-mail.",
             ],
             "ar" => {
-                ["محادثتك", "أنت", "طُلب في محادثتنا إرسالها إلى هذا العنوان. إن لم تطلب ذلك فتجاهل الرسالة."]
+                ["نسخة من محادثتك", "أنت", "إليك نسخة من محادثتك. إذا لم تطلبها، يمكنك تجاهل هذه الرسالة."]
             }
             _ => [
-                "your chat",
+                "Your chat transcript",
                 "You",
-                "Somebody asked in our chat to have it sent to this address. If that was not you, ignore it.",
+                "Here's your chat transcript. If you didn't request it, you can ignore this email.",
             ],
         };
         (format!("{business_name}: {subject}"), format!("{why}\n\n{}", self.written(you, &unlink, chars_max)))
@@ -126,7 +126,7 @@ mod tests {
         );
         assert_eq!(transcript.lines("Ada", 20), "2026-12-22 14:01 Ada\n[…]");
         let (subject, body) = transcript.for_customer("Acme", "de-AT", 1_000);
-        assert_eq!(subject, "Acme: Ihr Chat");
+        assert_eq!(subject, "Acme: Ihr Chatverlauf");
         assert!(
             body.contains("Sie: See") && body.contains("acme.example") && !body.contains("evil.example"),
             "{body}"

@@ -6,7 +6,7 @@ use crate::phone::PhoneNumber;
 
 /// Goes before the message, so that staff see it even in a shortened notification.
 pub const OPTED_OUT_MARK: &str = "(Opted out of texts)";
-const NOT_SHOWN: &str = "(Sent an attachment that cannot be shown here)";
+const NOT_SHOWN: &str = "(Sent an attachment that can't be displayed)";
 /// More than a provider passes on, and less than the limit for a message.
 const CHARS_MAX: usize = 3_000;
 const NAMED_DIGITS: usize = 4;

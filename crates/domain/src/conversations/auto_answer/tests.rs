@@ -3,7 +3,7 @@ use serde_json::json;
 use super::AutoKind::{Closed, Late, Urgent};
 use super::*;
 
-const CALL: &str = "If it cannot wait, call 020 7946 0000.";
+const CALL: &str = "If it can't wait, call 020 7946 0000.";
 
 /// Open from 8 to 18, Monday to Friday, but not on Thursday the 5th.
 fn rules() -> AutoRules {
@@ -91,7 +91,7 @@ fn what_is_switched_off_is_not_said() {
 #[test]
 fn a_sentence_that_is_untrue_or_has_an_unknown_blank_is_left_out() {
     let mut rules = rules();
-    let texted = "We are being texted now, day or night.";
+    let texted = "We're notifying our team now.";
     assert_eq!(texts(&rules, first("03:00:00", true, true)), [format!("{texted} {CALL}")]);
     assert_eq!(texts(&rules, first("03:00:00", true, false)), [CALL]);
     rules.site.emergency_phone = None;
@@ -109,9 +109,9 @@ fn the_opening_is_named_in_the_customers_language() {
     let mut rules = rules();
     rules.site.widget.locale = Some("de".to_owned());
     for (now, locale, expected) in [
-        ("03T06:00", "en-GB", "again today at 08:00."),
-        ("03T21:00", "en", "again tomorrow at 08:00."),
-        ("04T21:00", "en", "again on Friday at 08:00."),
+        ("03T06:00", "en-GB", "reopen today at 08:00."),
+        ("03T21:00", "en", "reopen tomorrow at 08:00."),
+        ("04T21:00", "en", "reopen on Friday at 08:00."),
         ("06T21:00", "es-MX", "el lunes a las 08:00."),
         ("03T21:00", "fr", "demain à 8 h 00."),
         ("03T21:00", "pt-BR", "amanhã às 08:00."),

@@ -111,3 +111,24 @@ fn quotes_our_text(words: &str, company: &str) -> bool {
             || (companies.iter().any(|company| quoted.starts_with(company)) && quoted.contains(telling))
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::notices::wording::receipt;
+
+    #[test]
+    fn reactions_to_current_and_earlier_wording_are_recognized() {
+        let settings = NotificationSettings { business_name: "Acme".to_owned(), ..Default::default() };
+        for sent in [
+            "Acme: We have it and answer here. STOP ends texts.",
+            "Acme: At ten.\nAnswer this text, or here: https://chat.example/c/x STOP ends texts.",
+            "Acme: At ten.\nReply by text or at https://chat.example/c/x Reply STOP to opt out.",
+            &receipt("Acme", "en", None),
+        ] {
+            for reaction in [format!("Liked “{sent}”"), format!("Le gusta “{sent}”")] {
+                assert!(is_automatic(&reaction, &settings, Duration::from_secs(60)), "{reaction}");
+            }
+        }
+    }
+}

@@ -27,21 +27,14 @@ impl Words {
     /// Wording in Latin script stays within GSM-7.
     fn of(locale: &str) -> Self {
         let [answer_here, answer_this, all_of_it, stop] = match &*language(locale) {
-            "es" => {
-                ["Responde en:", "Responde a este SMS o en:", "Texto completo:", "STOP para darte de baja."]
+            "es" => ["Responde en:", "Responde por SMS o en:", "Texto completo:", "STOP para darte de baja."],
+            "fr" => {
+                ["Répondez ici :", "Répondez par SMS ou sur", "Lire la suite :", "STOP pour vous désabonner."]
             }
-            "fr" => [
-                "Répondez ici :",
-                "Répondez à ce SMS ou ici :",
-                "La suite :",
-                "STOP pour ne plus en recevoir.",
-            ],
-            "de" => {
-                ["Hier antworten:", "Antwort per SMS oder hier:", "Ganzer Text:", "STOP beendet die SMS."]
-            }
-            "pt" => ["Responda aqui:", "Responda a este SMS ou aqui:", "Texto completo:", "STOP para sair."],
-            "ar" => ["للرد:", "رد برسالة أو هنا:", "النص كاملا:", "للإيقاف أرسل STOP"],
-            _ => ["Answer here:", "Answer this text, or here:", "All of it:", "STOP ends texts."],
+            "de" => ["Hier antworten:", "Per SMS oder hier antworten:", "Weiterlesen:", "Abmelden mit STOP."],
+            "pt" => ["Responda aqui:", "Responda por SMS ou em", "Texto completo:", "Envie STOP para sair."],
+            "ar" => ["للرد:", "رد برسالة أو هنا:", "النص الكامل:", "للإيقاف أرسل STOP"],
+            _ => ["Reply at", "Reply by text or at", "Read more:", "Reply STOP to opt out."],
         };
         Self { answer_here, answer_this, all_of_it, stop }
     }
@@ -94,12 +87,12 @@ pub fn safety_text(business_name: &str, locale: &str, advice: &str) -> String {
 /// Acknowledges a customer's first text.
 pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
     let [received, call] = match &*language(locale) {
-        "es" => ["Recibido, te respondemos por SMS.", "¿Es urgente? Llama al"],
-        "fr" => ["Message bien arrivé, nous répondons ici.", "Une urgence ? Appelez le"],
-        "de" => ["Ist angekommen, wir antworten hier.", "Notfall? Rufen Sie an:"],
-        "pt" => ["Recebemos e vamos responder aqui.", "É urgente? Ligue para"],
-        "ar" => ["وصلت رسالتك وسنرد هنا.", "للطوارئ اتصل على"],
-        _ => ["We have it and answer here.", "Emergency? Call"],
+        "es" => ["¡Gracias! Responderemos por SMS.", "¿Es urgente? Llama al"],
+        "fr" => ["Merci ! Nous vous répondrons par SMS.", "Une urgence ? Appelez le"],
+        "de" => ["Danke! Wir melden uns per SMS.", "Notfall? Rufen Sie an:"],
+        "pt" => ["Obrigado! Responderemos por SMS.", "É urgente? Ligue para"],
+        "ar" => ["شكرًا! سنرد برسالة نصية.", "للطوارئ اتصل على"],
+        _ => ["Thanks! We'll text you back.", "Emergency? Call"],
     };
     // In Arabic text the number's digit groups would otherwise be shown in reverse order.
     let mark = if gsm7::is_gsm7(call) { String::new() } else { crate::sms::LEFT_TO_RIGHT.to_string() };
@@ -128,12 +121,12 @@ mod tests {
     fn it_offers_only_the_ways_back_that_work() {
         let tail =
             |text: CustomerText<'_>| text.compose().body().lines().last().unwrap().replace(LINK, "LINK");
-        assert_eq!(tail(FIRST), "Answer this text, or here: LINK STOP ends texts.");
-        assert_eq!(tail(CustomerText { can_be_answered: false, ..FIRST }), "Answer here: LINK");
+        assert_eq!(tail(FIRST), "Reply by text or at LINK Reply STOP to opt out.");
+        assert_eq!(tail(CustomerText { can_be_answered: false, ..FIRST }), "Reply at LINK");
         assert_eq!(tail(CustomerText { is_confirmed: true, ..FIRST }), "LINK");
         assert_eq!(
             tail(CustomerText { answers: &"word ".repeat(99), ..FIRST }),
-            "All of it: LINK STOP ends texts."
+            "Read more: LINK Reply STOP to opt out."
         );
         assert_eq!(FIRST.compose().segments(), 1);
     }

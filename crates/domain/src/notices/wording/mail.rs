@@ -36,32 +36,34 @@ impl MailText {
     pub fn answer(&CustomerText { business_name, answers, locale, link, .. }: &CustomerText<'_>) -> Self {
         let [subject, answer_here, no_more] = match &*language(locale) {
             "es" => [
-                "respuesta a tu pregunta",
+                "Respondimos a tu mensaje",
                 "Responde en el chat:",
-                "¿No es para ti o no quieres más correos? Indícalo en el mismo enlace.",
+                "Si recibiste este correo por error o quieres darte de baja, usa el enlace de arriba.",
             ],
             "fr" => [
-                "réponse à votre question",
+                "Réponse à votre message",
                 "Répondez dans le chat :",
-                "Pas pour vous ? Le même lien permet de ne plus recevoir d’e-mails.",
+                "Pour vous désabonner ou signaler une erreur de destinataire, utilisez le lien ci-dessus.",
             ],
             "de" => [
-                "Antwort auf Ihre Frage",
+                "Antwort auf Ihre Nachricht",
                 "Im Chat antworten:",
-                "Nicht für Sie, oder keine E-Mails mehr? Das geht über denselben Link.",
+                "Über den Link oben können Sie diese E-Mails abbestellen oder eine falsche Adresse melden.",
             ],
             "pt" => [
-                "resposta à sua pergunta",
+                "Respondemos à sua mensagem",
                 "Responda no chat:",
-                "Não é para você, ou não quer mais e-mails? Avise pelo mesmo link.",
+                "Se você recebeu este e-mail por engano ou quer se descadastrar, use o link acima.",
             ],
-            "ar" => {
-                ["رد على سؤالك", "للرد في المحادثة:", "ليست لك أو لا تريد رسائل أخرى؟ أخبرنا عبر الرابط نفسه."]
-            }
+            "ar" => [
+                "رد على رسالتك",
+                "للرد في المحادثة:",
+                "إذا وصلتك هذه الرسالة بالخطأ أو أردت إلغاء الاشتراك، فاستخدم الرابط أعلاه.",
+            ],
             _ => [
-                "answer to your question",
-                "Answer in the chat:",
-                "Not for you, or no more emails? Say so at the same link.",
+                "We replied to your message",
+                "Reply in the chat:",
+                "If you got this email by mistake or want to unsubscribe, use the link above.",
             ],
         };
         Self {
