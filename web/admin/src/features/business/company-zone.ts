@@ -25,8 +25,8 @@ export default function CompanyZone(): null {
     if (time_zone === "UTC") return;
     const told = () =>
       toast({
-        title: `Texts now show the time of ${zoneName(time_zone)}`,
-        text: "Until now it was UTC. You can change the time zone under Opening hours.",
+        title: `Texts now use ${zoneName(time_zone)} time`,
+        text: "They previously used UTC. You can change the time zone in Settings > Business.",
       });
     mutate({ change: { time_zone }, base: settings }, { onSuccess: told });
   }, [isAdmin, settings, isIdle, mutate]);

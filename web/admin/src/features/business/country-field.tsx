@@ -15,12 +15,12 @@ export function CountryField({ country, error, onChange }: Props) {
   return (
     <SelectField
       label="Country"
-      hint="Phone numbers without a + are numbers of this country."
+      hint="Used for phone numbers entered without a country code."
       error={error}
       value={country ?? ""}
       onChange={({ target }) => onChange(target.value || null)}
     >
-      {country === null && <option value="">As the server was set up</option>}
+      {country === null && <option value="">Server default</option>}
       {all.map(({ id, name }) => (
         <option key={id} value={id}>
           {name}

@@ -77,12 +77,12 @@ function DayMenu({ day, slots, onChange }: Props) {
   return (
     <MenuButton
       className={`${buttonClass("icon")} ${pageStyles.shy} ${styles.more}`}
-      label={`More for ${dayName(day)}`}
+      label={`More actions for ${dayName(day)}`}
       entries={[
         [
           {
             icon: "plus",
-            label: kept.length === 0 ? "Set times" : "Add another time",
+            label: kept.length === 0 ? "Set hours" : "Add hours",
             disabled: slots.length >= SLOTS_PER_DAY_MAX,
             run: () => onChange([...kept, nextSlot(kept)]),
           },

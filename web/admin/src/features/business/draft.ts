@@ -44,7 +44,7 @@ export function useDraft(settings: Settings): Edited {
       Object.keys(settled).map((field) => [field, base[field as Field] ?? null]),
     );
     toastSaved(() => {
-      undoing.mutateAsync({ change, base: now }).catch((error) => toastError("It was not undone", error));
+      undoing.mutateAsync({ change, base: now }).catch((error) => toastError("Couldn't undo", error));
     });
   });
   const discard = () => {
@@ -62,7 +62,7 @@ function changedLabels(base: Settings, now: Draft): string[] {
   const others = {
     "Always open": before.always !== now.always,
     Holidays: !now.always && !same(was.holidays, is.holidays),
-    Name: before.name !== now.name,
+    "Business name": before.name !== now.name,
     Country: before.country !== now.country,
   };
   const labels = [

@@ -36,7 +36,7 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
   return (
     <form className={styles.fields} onSubmit={submit} noValidate>
       <TextField
-        label="First day"
+        label="Start date"
         type="date"
         min={today}
         value={first}
@@ -44,8 +44,8 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
         onChange={({ target }) => set({ first: target.value, last })}
       />
       <TextField
-        label="Last day"
-        hint="Leave it empty for one day."
+        label="End date"
+        hint="Leave blank for a single day."
         type="date"
         min={first || today}
         value={last}

@@ -28,8 +28,8 @@ export function HolidaysSection({ hours, canWrite, onChange }: Props) {
     <Section
       title="Holidays"
       anchor="holidays"
-      text={coming.length === 0 && "None to come. On a holiday you are closed all day."}
-      actions={canWrite && <IconButton icon="plus" label="Add a holiday" onClick={() => setAdding(true)} />}
+      text={coming.length === 0 && "No upcoming holidays. Add dates when you're closed all day."}
+      actions={canWrite && <IconButton icon="plus" label="Add holiday" onClick={() => setAdding(true)} />}
     >
       {hours.holidays.length > 0 && (
         <ul className="lines">
@@ -51,19 +51,17 @@ export function HolidaysSection({ hours, canWrite, onChange }: Props) {
           ))}
           {past > 0 && (
             <li className="flush">
-              <small className={styles.words}>
-                {past === 1 ? "One day has passed." : `${past} days have passed.`}
-              </small>
+              <small className={styles.words}>{past === 1 ? "1 past date" : `${past} past dates`}</small>
               {canWrite && (
                 <Button look="grey" onClick={() => drop((one) => one < today)}>
-                  Remove <span className="unseen">what has passed</span>
+                  Remove <span className="unseen">past dates</span>
                 </Button>
               )}
             </li>
           )}
         </ul>
       )}
-      <Dialog open={adding} onOpenChange={setAdding} title="Add a holiday">
+      <Dialog open={adding} onOpenChange={setAdding} title="Add holiday">
         <HolidayForm
           dates={hours.holidays}
           today={today}

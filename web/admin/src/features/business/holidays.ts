@@ -39,14 +39,16 @@ export type Added = { dates: string[] } | { wrong: Partial<Stretch> };
 export function withStretch(dates: readonly string[], stretch: Stretch, today: string): Added {
   const { first, last } = stretch;
   if (Number.isNaN(noon(first).getTime())) return { wrong: { first: "Choose a date." } };
-  if (last < first) return { wrong: { last: "Choose a day after the first one, or leave this empty." } };
-  if (last < today) return { wrong: { first: "This day has passed. Check the year." } };
-  const tooMany = { wrong: { last: `There is room for ${HOLIDAYS_MAX} days in all. Choose fewer.` } };
+  if (last < first) return { wrong: { last: "Choose a date after the start date, or leave this blank." } };
+  if (last < today) return { wrong: { first: "This date is in the past. Check the year." } };
+  const tooMany = {
+    wrong: { last: `You can add up to ${HOLIDAYS_MAX} days in total. Choose a shorter range.` },
+  };
   if (!(length(stretch) <= HOLIDAYS_MAX)) return tooMany;
   const days = Array.from({ length: length(stretch) }, (_, index) => dateAfter(first, index));
   const all = [...new Set([...dates, ...days])].sort();
   if (all.length === dates.length)
-    return { wrong: { first: "This is in the list already. Choose another day." } };
+    return { wrong: { first: "You've already added this date. Choose another." } };
   return all.length > HOLIDAYS_MAX ? tooMany : { dates: all };
 }
 

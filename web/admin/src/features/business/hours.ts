@@ -91,13 +91,13 @@ export function mistakes({ week }: Hours, saved?: Week): ReadonlyMap<string, str
       const hours = isSaved ? null : unlikelyHours(slot);
       const doubt =
         hours &&
-        `That is ${hours} hours, until the next day. Check AM and PM. If you mean it, end at midnight and add the rest to the next day.`;
+        `That's ${hours} hours, ending the next day. Check AM and PM. If it's correct, end at midnight and add the rest to the next day.`;
       const wrong = mistakeOf(slot) ?? (doubt || clash(week[day], index));
       if (wrong) found.set(`${day}.${index}`, wrong);
     });
   }
   if (DAYS.every((day) => week[day].length === 0))
-    found.set("week", "You would never be open. Switch on a day, or “Always open”.");
+    found.set("week", "Turn on “Always open” or at least one day.");
   return found;
 }
 
@@ -108,9 +108,9 @@ export function unlikelyHours(slot: Slot): number | null {
 }
 
 function mistakeOf({ from, to }: Slot): string | null {
-  if (!from || !to) return "Fill in both times.";
+  if (!from || !to) return "Enter an opening and a closing time.";
   if (from === to && from !== "00:00")
-    return "It opens and closes at the same time. Change one, or choose “All day” in the day's menu.";
+    return "Opening and closing times are the same. Change one, or choose “All day” from the day's menu.";
   return null;
 }
 
@@ -121,7 +121,7 @@ function clash(slots: readonly Slot[], index: number): string | null {
     const theirs = span(other);
     return mine.begin < theirs.end && theirs.begin < mine.end;
   });
-  return isClashing ? "This overlaps with a time above. Change one of them." : null;
+  return isClashing ? "These hours overlap a time range above. Adjust one of them." : null;
 }
 
 /** In minutes since the day began; what runs into the next day ends after 1,440. */

@@ -67,12 +67,12 @@ export function local(at: Date, timeZone: string): { date: string; weekday: numb
   return { date, weekday: weekdayOf(date), minute: Number(part("hour")) * 60 + Number(part("minute")) };
 }
 
-/** "Open now, until 18:00", "Closed now. Opens tomorrow at 08:00". */
+/** "Open until 18:00", "Closed now. Opens tomorrow at 08:00". */
 export function inWords({ open, next }: OpenNow, clock: (time: string) => string = fieldClock): string {
-  if (!next) return open ? "Open now, round the clock" : "Closed now, for the next two weeks";
+  if (!next) return open ? "Open 24/7" : "Closed for the next two weeks";
   const time = clock(next.time);
   return open
-    ? `Open now, until ${dayWord(next, "")}${time}`
+    ? `Open until ${dayWord(next, "")}${time}`
     : `Closed now. Opens ${dayWord(next, "today at ")}${time}`;
 }
 

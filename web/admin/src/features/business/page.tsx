@@ -26,7 +26,7 @@ export function BusinessPage() {
   const { draft, set, changed, discard, save, saving } = useDraft(settings);
   const saved = settings.opening_hours ? fromWire(settings.opening_hours) : null;
   const wrong = draft.always ? new Map<string, string>() : mistakes(draft.hours, saved?.week);
-  const noName = draft.name.trim() === "" ? "Write the name of your business." : undefined;
+  const noName = draft.name.trim() === "" ? "Enter your business name." : undefined;
   const fault = firstOf(wrong) ?? noName;
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
@@ -39,12 +39,12 @@ export function BusinessPage() {
     // An agent has no field here, and keys scroll only what can take the focus.
     <main className="page" tabIndex={canWrite ? undefined : 0}>
       <PageHeader
-        title="Opening hours"
+        title="Business"
         text={<OpenNowLine hours={saved} />}
-        actions={!canWrite && <small>Administrators can change this.</small>}
+        actions={!canWrite && <small>Only administrators can edit these settings.</small>}
       />
       <form className={styles.form} onSubmit={submit} noValidate>
-        <fieldset className={`columns ${styles.all}`} disabled={!canWrite} aria-label="Opening hours">
+        <fieldset className={`columns ${styles.all}`} disabled={!canWrite} aria-label="Business">
           <WeekEditor draft={draft} wrong={wrong} canWrite={canWrite} onChange={set} />
           <div>
             {!draft.always && (
@@ -83,11 +83,11 @@ interface BusinessProps {
 
 function Business({ draft, errors, onChange }: BusinessProps) {
   return (
-    <Section title="Your business" anchor="business">
+    <Section title="Business details" anchor="business">
       <div className={styles.fields}>
         <TextField
-          label="Name"
-          hint="Texts begin with it, and visitors see it above the chat."
+          label="Business name"
+          hint="Appears at the start of texts and at the top of the chat widget."
           autoComplete="organization"
           maxLength={60}
           value={draft.name}
@@ -119,6 +119,6 @@ function firstOf(wrong: ReadonlyMap<string, string>): string | undefined {
 /** The bar says what the server has refused, too: its field may be out of sight. */
 function troubleOf({ trouble, problems }: Saving): string | undefined {
   const [field, words] = Object.entries(problems)[0] ?? [];
-  const label = field && { business_name: "Name", country: "Country" }[field];
+  const label = field && { business_name: "Business name", country: "Country" }[field];
   return trouble ?? (label ? `${label}: ${words}` : words);
 }

@@ -16,7 +16,7 @@ interface Props {
 
 export function SlotEditor({ day, slot, error, onChange, onRemove }: Props) {
   const id = useId();
-  const words = error ?? (isOvernight(slot) ? "Until the next morning" : undefined);
+  const words = error ?? (isOvernight(slot) ? "Ends the next day" : undefined);
   const time = (end: keyof Slot) => (
     <input
       type="time"

@@ -25,7 +25,7 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
   const usual = DAYS.map((day) => week[day]).find((slots) => slots.length > 0) ?? [nextSlot([])];
   return (
     <Section
-      title="When you are open"
+      title="Business hours"
       anchor="week"
       actions={
         canWrite && (
@@ -35,7 +35,7 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
             disabled={always}
             onClick={() => set(week.monday, WORKDAYS)}
           >
-            Like Monday on all weekdays
+            Copy Monday to weekdays
           </Button>
         )
       }
@@ -56,9 +56,7 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
           <Switch
             label="Always open"
             hint={
-              always
-                ? "Switch this off to set hours and holidays."
-                : "Day and night: visitors are never told that you are closed."
+              always ? "Turn this off to set hours and holidays." : "Customers will see you as open 24/7."
             }
             checked={always}
             disabled={!canWrite}

@@ -7,9 +7,9 @@ export type AutoAnswers = Required<Schemas["AutoAnswers"]>;
 export type Kind = "closed" | "urgent" | "late" | "safety";
 
 export const TITLES: Readonly<Record<Kind, string>> = {
-  closed: "While you are closed",
-  urgent: "In an emergency",
-  late: "When nobody has answered",
+  closed: "After hours",
+  urgent: "Urgent chat",
+  late: "No reply yet",
   safety: "Safety advice",
 };
 

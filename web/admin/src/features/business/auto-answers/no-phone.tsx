@@ -11,9 +11,9 @@ export function NoPhone({ inNewTab = false }: { inNewTab?: boolean }) {
   return (
     <Notice>
       <p>
-        There is no phone number for emergencies, so a sentence with {"{phone}"} is left out.{" "}
+        You haven't set an emergency phone number, so sentences with {"{phone}"} are skipped.{" "}
         <Link to="/website" hash="beginning" target={inNewTab ? "_blank" : "_self"}>
-          Set it under Chat window{inNewTab && " (new tab)"}
+          Add a number{inNewTab && " (new tab)"}
         </Link>
       </p>
     </Notice>

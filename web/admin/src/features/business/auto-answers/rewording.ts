@@ -8,7 +8,9 @@ export type Texts = Readonly<Record<string, string>>;
 
 export class Reworded extends Error {
   constructor(readonly theirs: Texts) {
-    super("Somebody else has reworded this meanwhile. Their words stand under yours. Nothing is saved yet.");
+    super(
+      "Changes weren't saved because someone else edited this auto-reply. Their version appears below yours.",
+    );
     this.name = "Reworded";
   }
 }

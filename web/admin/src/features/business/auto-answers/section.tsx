@@ -25,13 +25,17 @@ export function AutoAnswersSection({ settings, canWrite }: Props) {
     if (settings.version > 0) void refetch({ cancelRefetch: false });
   }, [settings.version, refetch]);
   const hints: Record<Kind, string> = {
-    closed: "When a customer begins to wait.",
-    urgent: "As soon as a phone is alerted.",
-    late: `After ${answers?.late_after_min} minutes while you are open, 5 in an emergency.`,
-    safety: "When a customer reports gas, carbon monoxide, or fire.",
+    closed: "Sent when a customer messages you outside business hours.",
+    urgent: "Sent as soon as your team is notified.",
+    late: `Sent after ${answers?.late_after_min} min during business hours, or 5 min for urgent chats.`,
+    safety: "Sent when a customer reports gas, carbon monoxide, or fire.",
   };
   return (
-    <Section title="Automatic answers" anchor="automatic" text="The customer still waits for yours.">
+    <Section
+      title="Auto-replies"
+      anchor="automatic"
+      text="Chats that get an auto-reply still need a reply from your team."
+    >
       {error && !answers && <Notice kind="bad">{error.message}</Notice>}
       <div className={styles.answers}>
         <NoPhone />
@@ -67,13 +71,13 @@ function Answer({ kind, hint, answers, canWrite, isNeverSaid }: AnswerProps) {
   const unchanged = Object.entries(LANGUAGES).flatMap(([tag, name]) => (texts[tag] ? [] : [name]));
   const turn = (next: boolean) =>
     change.mutate((known) => ({ ...known, [kind]: { ...known[kind], on: next } }), {
-      onError: (error) => toastError("That was not saved", error),
+      onError: (error) => toastError("Couldn't save", error),
     });
   return (
     <div className={styles.answer}>
       <Switch label={TITLES[kind]} hint={hint} checked={on} disabled={!canWrite} onChange={turn} />
       {isNeverSaid ? (
-        <p className={styles.note}>This is never said, since there are no opening hours.</p>
+        <p className={styles.note}>This won't be sent until you set business hours.</p>
       ) : (
         <p className={styles.reads} dir="auto">
           {reads_now?.[language]}
@@ -82,12 +86,12 @@ function Answer({ kind, hint, answers, canWrite, isNeverSaid }: AnswerProps) {
       {!isNeverSaid && texts[language] && unchanged.length > 0 && (
         <p className={styles.note}>
           Customers who write in {new Intl.ListFormat("en", { type: "disjunction" }).format(unchanged)} still
-          read the standard text.
+          get the default message.
         </p>
       )}
       {canWrite && (
-        <Button small aria-label={`Change… ${TITLES[kind]}`} onClick={() => setOpen(true)}>
-          Change…
+        <Button small aria-label={`Edit ${TITLES[kind]}`} onClick={() => setOpen(true)}>
+          Edit
         </Button>
       )}
       <Dialog open={isOpen} onOpenChange={setOpen} title={TITLES[kind]}>

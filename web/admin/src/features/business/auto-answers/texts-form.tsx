@@ -11,12 +11,12 @@ import { NoPhone } from "./no-phone.tsx";
 import { Reworded, reworded, type Texts, textsOf } from "./rewording.ts";
 import styles from "./section.module.css";
 
-const PHONE = "{phone} becomes your number for emergencies.";
+const PHONE = "{phone} inserts your emergency phone number.";
 const HELP: Readonly<Record<Kind, string>> = {
-  closed: `{opens} becomes “tomorrow at 08:00”. ${PHONE}`,
-  urgent: `The first sentence is left out if nobody could be alerted, so put advice after it. ${PHONE}`,
+  closed: `{opens} inserts your next opening time, such as “tomorrow at 8:00 AM.” ${PHONE}`,
+  urgent: `The first sentence is skipped if no one could be notified, so put any advice after it. ${PHONE}`,
   late: PHONE,
-  safety: `{emergency} becomes your country's emergency number, such as 911. ${PHONE}`,
+  safety: `{emergency} inserts your country's emergency number, such as 911. ${PHONE}`,
 };
 
 interface Props {
@@ -66,7 +66,7 @@ export function TextsForm({ kind, answers, onClose }: Props) {
       <NoPhone inNewTab />
       {kind === "late" && (
         <TextField
-          label="After how many minutes"
+          label="Send after (minutes)"
           inputMode="numeric"
           value={minutes}
           error={refused.late_after_min}
@@ -84,14 +84,14 @@ export function TextsForm({ kind, answers, onClose }: Props) {
           error={
             refused[`${kind}/texts/${tag}`] ??
             (theirs[tag] &&
-              `Somebody else saved “\u2068${theirs[tag]}\u2069”. Save again to replace it, or cancel to keep it.`)
+              `Someone else saved “\u2068${theirs[tag]}\u2069”. Save again to replace it, or cancel to keep it.`)
           }
           onChange={({ target }) => setTyped({ ...typed, [tag]: target.value })}
         />
       ))}
       <DialogActions>
         <Button look="quiet" onClick={() => setTyped({ ...began[kind].standard })}>
-          Standard text
+          Reset to default
         </Button>
         <Button onClick={onClose}>Cancel</Button>
         <Button look="primary" type="submit" busy={change.isPending}>
