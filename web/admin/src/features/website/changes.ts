@@ -6,18 +6,18 @@ const LABEL_CHARS_MAX = 40;
 
 /** By the server's name for each field: its label, and its value. */
 const FIELDS: Readonly<Record<string, [string, (site: Site) => unknown]>> = {
-  "widget/colour": ["Colour", ({ widget }) => widget.colour],
-  "widget/position": ["Corner", ({ widget }) => widget.position],
-  "widget/label": ["A few words beside the button", ({ widget }) => widget.label],
+  "widget/colour": ["Color", ({ widget }) => widget.colour],
+  "widget/position": ["Position", ({ widget }) => widget.position],
+  "widget/label": ["Button label", ({ widget }) => widget.label],
   "widget/greeting": ["Greeting", ({ widget }) => widget.greeting],
-  emergency_phone: ["Phone number for emergencies", (site) => site.emergency_phone],
+  emergency_phone: ["Emergency phone number", (site) => site.emergency_phone],
   "widget/contact_first": ["Ask for name and number first", ({ widget }) => widget.contact_first ?? false],
   "widget/files_allowed": [
-    "Customers may send photos, files and voice messages",
+    "Let customers send photos, files, and voice messages",
     ({ widget }) => widget.files_allowed ?? true,
   ],
-  "widget/hidden_on": ["Not on these pages", pagesOf],
-  allowed_origins: ["Websites that may use it", (site) => site.allowed_origins],
+  "widget/hidden_on": ["Hidden pages", pagesOf],
+  allowed_origins: ["Allowed websites", (site) => site.allowed_origins],
 };
 
 function pagesOf({ widget }: Site): string[] {
@@ -40,8 +40,8 @@ export function tidied(site: Site): Site {
 export function faults({ widget: { colour, label } }: Site): Record<string, string> {
   const isLong = [...(label ?? "").trim()].length > LABEL_CHARS_MAX;
   return {
-    ...(!isColour(colour) && { "widget/colour": "Write it like #0f6b66." }),
-    ...(isLong && { "widget/label": `Shorten it to ${LABEL_CHARS_MAX} characters.` }),
+    ...(!isColour(colour) && { "widget/colour": "Enter a hex code, such as #0f6b66." }),
+    ...(isLong && { "widget/label": `Use ${LABEL_CHARS_MAX} characters or fewer.` }),
   };
 }
 

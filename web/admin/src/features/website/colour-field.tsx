@@ -15,7 +15,7 @@ export function ColourField({ value, error, onChange }: Props) {
   return (
     <div className={styles.colour}>
       <fieldset className={styles.swatches}>
-        <legend className={styles.legend}>Colour</legend>
+        <legend className={styles.legend}>Color</legend>
         {PRESETS.map(({ colour, name }) => (
           <label key={colour} className={styles.swatch} style={{ backgroundColor: colour }} title={name}>
             <input
@@ -30,7 +30,7 @@ export function ColourField({ value, error, onChange }: Props) {
       </fieldset>
       <div className={styles.own}>
         <TextField
-          label="Code"
+          label="Hex code"
           autoComplete="off"
           spellCheck={false}
           maxLength={7}
@@ -40,7 +40,7 @@ export function ColourField({ value, error, onChange }: Props) {
         />
         <input
           type="color"
-          aria-label="Pick another colour"
+          aria-label="Choose a custom color"
           className={styles.picker}
           value={longForm(value)}
           onChange={(event) => onChange(event.target.value)}

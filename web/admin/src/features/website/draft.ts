@@ -49,9 +49,7 @@ export function useDraft(site: Site): Edited {
           // What was edited while it was being saved stays.
           set((latest) => (latest === sent ? saved : { ...latest, version: saved.version }));
           toastSaved(() => {
-            store({ ...over, version: saved.version }).catch((error) =>
-              toastError("It was not undone", error),
-            );
+            store({ ...over, version: saved.version }).catch((error) => toastError("Couldn't undo", error));
           });
         },
       },
@@ -73,9 +71,9 @@ export function useDraft(site: Site): Edited {
         allowed_origins: withOrigin(latest, origin),
       }));
       queries.setQueryData(siteQuery.queryKey, saved);
-      toast({ title: "Allowed", text: "Open the website again: the chat works there now." });
+      toast({ title: "Website allowed", text: "Reload the website to see the widget." });
     },
-    onError: (error) => toast({ title: "Not allowed yet", text: error.message }),
+    onError: (error) => toast({ title: "Couldn't allow website", text: error.message }),
   });
   const changed = changedLabels(base, draft);
   if (changed.length === 0 && !saving.isPending && site.version !== base.version) start(site);

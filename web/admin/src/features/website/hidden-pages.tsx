@@ -29,12 +29,12 @@ export function HiddenPages({ pages, errors, onChange }: Props) {
   };
   return (
     <Section
-      title="Not on these pages"
+      title="Hidden pages"
       anchor="hidden-pages"
-      text={pages.length === 0 && "None: the chat shows on every page."}
+      text={pages.length === 0 && "The widget appears on every page."}
       actions={
         <Button ref={adder} look="quiet" disabled={isFull} onClick={add}>
-          Add a page
+          Add page
         </Button>
       }
     >
@@ -57,16 +57,16 @@ export function HiddenPages({ pages, errors, onChange }: Props) {
                 />
                 <IconButton
                   icon="close"
-                  label={`Remove ${page || "the empty line"}`}
+                  label={`Remove ${page || "empty row"}`}
                   onClick={() => remove(index)}
                 />
               </li>
             ))}
           </ul>
           <small>
-            Paste a page's address, or write its end: /shop means that page and all below it, / only the home
-            page. A * stands for anything, as in /*/cart.
-            {isFull && ` There is room for ${PAGES_MAX}. Remove one to add another.`}
+            Enter a URL or path. /shop matches that page and its subpages, while / matches only the home page.
+            Use * as a wildcard, as in /*/cart.
+            {isFull && ` You've reached the limit of ${PAGES_MAX} pages. Remove one to add another.`}
           </small>
         </>
       )}

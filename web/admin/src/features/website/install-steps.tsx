@@ -11,7 +11,7 @@ import { snippetQuery } from "./queries.ts";
 
 const NAMES = BUILDERS.map(({ name }) => name).toSpliced(-1, 0, "React or Next.js");
 
-const LAST_STEP = "Open your website once, come back here and press Allow, if it asks you to.";
+const LAST_STEP = "Visit your website, then come back here and click Allow if prompted.";
 
 export function InstallSteps() {
   const [chosen, choose] = useState(BUILDERS[0].name);
@@ -22,11 +22,7 @@ export function InstallSteps() {
     <div className={styles.fields}>
       {data.local_only && <SnippetIsLocal />}
       <div className={styles.narrow}>
-        <SelectField
-          label="Show the steps for"
-          value={chosen}
-          onChange={({ target }) => choose(target.value)}
-        >
+        <SelectField label="Website platform" value={chosen} onChange={({ target }) => choose(target.value)}>
           {NAMES.map((name) => (
             <option key={name}>{name}</option>
           ))}
@@ -36,11 +32,11 @@ export function InstallSteps() {
         <Pasting line={data.html} builder={builder} />
       ) : (
         <>
-          <p>Run this in your project, and commit the file that it downloads.</p>
+          <p>Run this in your project and commit the downloaded file.</p>
           <CopyBox text={data.react_install} what="the commands" />
           <p>
-            Then put this into the layout that every page has, such as app/layout.tsx. If people log in on
-            your website, pass their name, and loggedOut when they have left.
+            Then add this to your root layout, such as app/layout.tsx. If customers log in to your website,
+            pass their name. Pass loggedOut after they log out.
           </p>
           <CopyBox text={data.react} what="the component" />
           <p>{LAST_STEP}</p>
@@ -53,7 +49,7 @@ export function InstallSteps() {
 function Pasting({ line, builder: { name, steps, mind } }: { line: string; builder: Builder }) {
   return (
     <>
-      <CopyBox text={line} what="the line" />
+      <CopyBox text={line} what="the snippet" />
       <ol className={styles.steps} aria-label={`Steps for ${name}`}>
         {steps.map((step) => (
           <li key={step}>{step}</li>

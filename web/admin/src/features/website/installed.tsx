@@ -13,7 +13,7 @@ const QUIET_AFTER_MS = 7 * 24 * 3_600_000;
 const HOW = {
   works: "Installed, last seen",
   quiet: "Last seen",
-  refused: "Has the line, but may not use the chat. If it is yours, allow it. Last seen",
+  refused: "Installed but not allowed. Allow this website if it's yours. Last seen",
 };
 
 function useSeen(site: Site) {
@@ -32,17 +32,17 @@ function useSeen(site: Site) {
 /** In one sentence, for the head of the page. */
 export function InstalledLine({ site }: { site: Site }) {
   const { seen } = useSeen(site);
-  if (!seen) return "The chat that visitors see on your website.";
+  if (!seen) return "Set up chat on your website.";
   const working = seen.find(({ state }) => state === "works");
   const refused = seen.find(({ state }) => state === "refused");
   return (
     <>
       <span className="dot" data-off={working ? undefined : ""} />
       {working
-        ? `Works on ${working.name}.`
-        : `Not seen on your website ${seen.length > 0 ? "lately" : "yet"}.`}{" "}
+        ? `Live on ${working.name}.`
+        : `Not detected on your website ${seen.length > 0 ? "recently" : "yet"}.`}{" "}
       {(refused || !working) && (
-        <a href="#install">{refused ? `Is ${refused.name} yours?` : "Put it there"}</a>
+        <a href="#install">{refused ? `Is ${refused.name} yours?` : "Install widget"}</a>
       )}
     </>
   );
@@ -56,12 +56,12 @@ export function Installed({ site, allow }: { site: Site; allow: (origin: string)
     return (
       <p>
         <span className="dot" data-off />
-        <strong>Not installed yet.</strong> Copy the line below and follow the steps. Then open your website
-        once: it shows up here by itself.
+        <strong>Not installed yet.</strong> Copy the snippet below and follow the steps. Your website will
+        appear here after you visit it.
       </p>
     );
   return (
-    <ul className="lines" aria-label="Where the chat is installed">
+    <ul className="lines" aria-label="Detected websites">
       {seen.map(({ origin, name, at, state }) => (
         <li key={origin} className="flush">
           <span className={styles.words}>

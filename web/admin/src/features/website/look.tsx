@@ -28,7 +28,7 @@ export const withWidget = (site: Site, change: Partial<Site["widget"]>): Site =>
 export function Look({ draft, errors, onChange }: Props) {
   const { widget } = draft;
   return (
-    <Section title="Look" anchor="look">
+    <Section title="Appearance" anchor="look">
       <div className={styles.fields}>
         <ColourField
           value={widget.colour}
@@ -36,16 +36,16 @@ export function Look({ draft, errors, onChange }: Props) {
           onChange={(colour) => onChange(withWidget(draft, { colour }))}
         />
         <Choice
-          label="Corner"
-          hint="Automatic is on the right, and on the left where people read from right to left."
+          label="Position"
+          hint="Automatic places the widget on the right, or on the left for right-to-left languages."
           options={POSITIONS}
           value={widget.position}
           error={errors["widget/position"]}
           onChange={(position) => onChange(withWidget(draft, { position }))}
         />
         <TextField
-          label="A few words beside the button"
-          hint="Up to 40 characters, such as “Ask us for a quote”. They do not show on phones, and go once the chat is opened. Leave it empty for the button alone."
+          label="Button label"
+          hint="Optional, up to 40 characters, such as “Ask us for a quote.” Hidden on phones and after the widget is opened."
           autoComplete="off"
           value={widget.label ?? ""}
           error={errors["widget/label"]}
@@ -53,7 +53,7 @@ export function Look({ draft, errors, onChange }: Props) {
         />
         <TextField
           label="Greeting"
-          hint="The first words in the chat. Leave it empty for ours, in the visitor's language."
+          hint="Leave blank to use the default greeting in the customer's language."
           value={widget.greeting ?? ""}
           error={errors["widget/greeting"]}
           onChange={({ target }) => onChange(withWidget(draft, { greeting: target.value || null }))}
@@ -65,22 +65,22 @@ export function Look({ draft, errors, onChange }: Props) {
 
 export function Beginning({ draft, errors, onChange, disabled }: Props & { disabled: boolean }) {
   return (
-    <Section title="How a chat begins" anchor="beginning">
+    <Section title="Pre-chat form" anchor="beginning">
       <div className={styles.fields}>
         <Switch
           label="Ask for name and number first"
           hint={
             draft.widget.contact_first
-              ? "Customers fill in a short form before they can write."
-              : "Customers write at once, and are asked for their number afterwards."
+              ? "Customers fill out a short form before they start a chat."
+              : "Customers can chat right away. We'll ask for their number afterward."
           }
           checked={draft.widget.contact_first ?? false}
           disabled={disabled}
           onChange={(contact_first) => onChange(withWidget(draft, { contact_first }))}
         />
         <TextField
-          label="Phone number for emergencies"
-          hint="Customers can call it until somebody answers them, when you are away, and when the chat is out of order."
+          label="Emergency phone number"
+          hint="Shown to customers while they wait for a reply, when you're away, or if chat is unavailable."
           type="tel"
           autoComplete="tel"
           value={draft.emergency_phone ?? ""}
@@ -95,13 +95,13 @@ export function Beginning({ draft, errors, onChange, disabled }: Props & { disab
 export function Files({ draft, onChange, disabled }: Omit<Props, "errors"> & { disabled: boolean }) {
   const hasNoPlace = useFileStorage() === null;
   return (
-    <Section title="Photos and files" anchor="files">
+    <Section title="Attachments" anchor="files">
       <Switch
-        label="Customers may send photos, files and voice messages"
+        label="Let customers send photos, files, and voice messages"
         hint={
           hasNoPlace
-            ? "There is no place for files yet. Whoever runs the server has to set DESKBELL__FILES__STORE."
-            : "When this is off, you can still send them."
+            ? "File storage isn't set up. Ask your server administrator to set DESKBELL__FILES__STORE."
+            : "Your team can still send attachments when this is off."
         }
         checked={draft.widget.files_allowed ?? true}
         disabled={disabled}

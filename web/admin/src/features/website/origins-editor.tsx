@@ -21,7 +21,7 @@ export function Origins({ origins, errors, onChange }: Props) {
   const add = () => {
     const read = readOrigin(typed);
     if ("wrong" in read) return setWrong(read.wrong);
-    if (origins.includes(read.origin)) return setWrong("This website is in the list already.");
+    if (origins.includes(read.origin)) return setWrong("You've already added this website.");
     onChange([...origins, read.origin]);
     setTyped("");
     setWrong(undefined);
@@ -34,9 +34,9 @@ export function Origins({ origins, errors, onChange }: Props) {
   };
   return (
     <Section
-      title="Websites that may use it"
+      title="Allowed websites"
       anchor="websites"
-      text="The chat works nowhere else. With and without www are two websites."
+      text="The widget only works on these websites. Add www and non-www versions separately."
     >
       {origins.length > 0 && (
         <ul className="lines">
@@ -48,7 +48,7 @@ export function Origins({ origins, errors, onChange }: Props) {
                   <span className={fieldStyles.error}>{errors[`allowed_origins/${index}`]}</span>
                 )}
               </span>
-              {isUnsafe(origin) && <Badge tone="notice">Not encrypted</Badge>}
+              {isUnsafe(origin) && <Badge tone="notice">Not secure</Badge>}
               <IconButton
                 icon="close"
                 label={`Remove ${origin}`}

@@ -5,8 +5,8 @@ export type Read = { origin: string } | { wrong: string };
 /** The origin of an address as it may be typed or pasted: "www.shop.example/contact" is `https://www.shop.example`. */
 export function readOrigin(typed: string): Read {
   const text = typed.trim();
-  if (text === "") return { wrong: "Write the website's address, such as https://www.shop.example." };
-  if (text === "*") return { wrong: "Every website is not possible here. Add the ones you have." };
+  if (text === "") return { wrong: "Enter a website URL, such as https://www.shop.example." };
+  if (text === "*") return { wrong: "You can't allow all websites. Add each one separately." };
   const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
   // `*.shop.example` stands for all names below; the rest is an address like any other.
   const [, scheme, parent] = /^(.*:\/\/)\*\.(.*)$/.exec(address) ?? [];
@@ -16,13 +16,13 @@ export function readOrigin(typed: string): Read {
   }
   const url = parse(address);
   if (!url || url.username || url.password)
-    return { wrong: "This is no address of a website. It looks like https://www.shop.example." };
+    return { wrong: "Enter a valid URL, such as https://www.shop.example." };
   if (url.protocol !== "https:" && url.protocol !== "http:")
-    return { wrong: "A website's address begins with https:// or http://." };
+    return { wrong: "The URL must start with https:// or http://." };
   if (!isLocal(url.hostname) && !url.hostname.includes("."))
-    return { wrong: "The name is not complete. It looks like https://www.shop.example." };
+    return { wrong: "Enter the full domain, such as https://www.shop.example." };
   if (/[*_\s]/.test(url.hostname))
-    return { wrong: "A star stands at the beginning only, as in https://*.shop.example." };
+    return { wrong: "Use a wildcard only at the start of the domain, as in https://*.shop.example." };
   return { origin: url.origin };
 }
 

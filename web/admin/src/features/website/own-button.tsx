@@ -17,28 +17,26 @@ export function OwnButton() {
   const { data } = useQuery(snippetQuery);
   if (!data) return null;
   return (
-    <Fold title="Open the chat from your own button">
+    <Fold title="Custom chat button">
       <p>
-        Give any button or link on your website the address <b>#chat</b>. Pressing it opens the chat.
+        Point any button or link on your website to <b>#chat</b> to open the widget.
       </p>
       <CopyBox text={'<a href="#chat">Chat with us</a>'} what="the link to #chat" />
-      <p>
-        This button also puts the first words into the field. The customer can change them before sending.
-      </p>
+      <p>This button also prefills a message, which the customer can edit before sending.</p>
       <CopyBox text={WITH_MESSAGE} what="the button with a message" />
       <p>
-        To hide our round button, paste this line in place of the usual one. Paste it into the website itself:
-        Google Tag Manager drops the part that hides the button.
+        To hide the default chat button, use this snippet instead. Add it directly to your website, because
+        Google Tag Manager strips the attribute that hides the button.
       </p>
       <CopyBox
         text={data.html.replace("></script>", ' data-button="none"></script>')}
-        what="the line without a button"
+        what="the snippet without a button"
       />
       <p>
-        To count chats, paste this too. It tells Google Tag Manager when the chat is opened, when a customer
-        has started one, and when you have answered.
+        To track chats, add this code too. It sends an event to Google Tag Manager when a customer opens the
+        widget, starts a chat, or gets a reply.
       </p>
-      <CopyBox text={EVENTS} what="the lines that count chats" />
+      <CopyBox text={EVENTS} what="the tracking code" />
     </Fold>
   );
 }

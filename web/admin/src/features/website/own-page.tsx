@@ -19,9 +19,9 @@ export function OwnPage() {
   const { page_url: url, local_only } = data;
   return (
     <Section
-      title="Link and QR code"
+      title="Chat link and QR code"
       anchor="link"
-      text="The chat also has a page of its own: for the van, for mails, and for site builders that allow no scripts."
+      text="Share your chat page on your truck, in emails, or on site builders that don't allow scripts."
     >
       {local_only && <PageIsLocal />}
       <CopyBox text={url} what="the link" />
@@ -37,7 +37,7 @@ export function OwnPage() {
             <p>
               Text us: <span dir="ltr">{readable(number)}</span>
             </p>
-            <QrCode text={`sms:${number}`} label="QR code that begins a text to you" />
+            <QrCode text={`sms:${number}`} label="QR code to text your business" />
             <Button
               aria-label="Download QR code for texts"
               onClick={() => saveQrCode(`sms:${number}`, "text-us-qr-code.png")}
@@ -61,9 +61,9 @@ function TextsUnanswered() {
   return (
     <Notice kind="warning">
       <p>
-        <strong>Whoever texts you gets no answer by text yet.</strong> Before you print “Text us”, set up{" "}
+        <strong>You can't text customers back yet.</strong> Before you print the “Text us” code, set up{" "}
         <Link to="/notifications" hash="customers">
-          Texts to customers
+          Offline replies
         </Link>
         .
       </p>

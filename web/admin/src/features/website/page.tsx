@@ -40,27 +40,27 @@ export function WebsitePage() {
   return (
     <main className="page">
       <PageHeader
-        title="Chat window"
+        title="Chat widget"
         text={<InstalledLine site={site} />}
-        actions={locked && <small>Administrators can change this.</small>}
+        actions={locked && <small>Only administrators can edit these settings.</small>}
       />
       <form ref={form} className={styles.form} onSubmit={submit} noValidate>
         <div className="columns">
-          <fieldset className={styles.all} disabled={locked} aria-label="What visitors see">
+          <fieldset className={styles.all} disabled={locked} aria-label="Widget design">
             <Look draft={draft} errors={errors} onChange={set} />
           </fieldset>
           <Preview site={draft} />
           <div>
-            <fieldset className={styles.all} disabled={locked} aria-label="What visitors are asked">
+            <fieldset className={styles.all} disabled={locked} aria-label="Widget behavior">
               <Beginning draft={draft} errors={errors} onChange={set} disabled={locked} />
               <Files draft={draft} onChange={set} disabled={locked} />
             </fieldset>
-            <Section title="Put it on your website" anchor="install">
+            <Section title="Installation" anchor="install">
               <Installed site={site} allow={allow} />
               <InstallSteps />
               <OwnButton />
             </Section>
-            <fieldset className={styles.all} disabled={locked} aria-label="Where the chat may be">
+            <fieldset className={styles.all} disabled={locked} aria-label="Widget visibility">
               <HiddenPages
                 pages={draft.widget.hidden_on ?? []}
                 errors={errors}

@@ -20,7 +20,7 @@ export function Preview({ site: { business_name, widget } }: { site: Site }) {
         data-at={widget.position}
         data-testid="preview"
         role="img"
-        aria-label={`The chat of ${business_name} in the colour ${widget.colour}`}
+        aria-label={`Chat widget for ${business_name} in the color ${widget.colour}`}
       >
         <div className={styles.window} aria-hidden="true">
           <div className={styles.head}>
@@ -42,8 +42,8 @@ export function Preview({ site: { business_name, widget } }: { site: Site }) {
         </div>
       </div>
       <small>
-        Your website follows within five minutes of saving. If the line there has data-colour or
-        data-position, remove them: they win.
+        Changes appear on your website within five minutes of saving. If your snippet includes data-colour or
+        data-position, remove them. They override these settings.
       </small>
     </Section>
   );

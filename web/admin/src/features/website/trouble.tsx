@@ -19,10 +19,10 @@ export function Trouble({ error, onTheirs, onMine }: Props) {
     void queries.fetchQuery({ ...siteQuery, staleTime: 0 }).then(then);
   return (
     <Notice kind="bad">
-      <p>Somebody else has changed this meanwhile.</p>
+      <p>Someone else changed these settings while you were editing.</p>
       <div className={styles.either}>
         <Button small onClick={read(onTheirs)}>
-          Take theirs
+          Use theirs
         </Button>
         <Button small onClick={read(onMine)}>
           Keep mine
