@@ -1,4 +1,4 @@
-/** The section "After a chat". It has the page's save bar, so the other sections stand within its form. */
+/** The section "Ratings and transcripts". It has the page's save bar, so the other sections stand within its form. */
 import { useMutation } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -17,10 +17,10 @@ import { FailedMails } from "./failed-mails.tsx";
 import styles from "./page.module.css";
 
 const LABELS = {
-  ask_rating: "Ask “Did we help you?”",
-  review_url: "Link for reviews",
-  customer_transcripts: "Customers may have their chat mailed",
-  copies_to: "Mail every closed chat to",
+  ask_rating: "Ask customers to rate chats",
+  review_url: "Review link",
+  customer_transcripts: "Let customers request a transcript",
+  copies_to: "Email closed chats to",
 };
 
 type Name = keyof typeof LABELS;
@@ -62,21 +62,21 @@ export function AfterChatForm({ stored, children }: { stored: AfterChat; childre
     () => changed.length > 0 && send(changes),
   );
   const isRace = Problem.is(save.error, "settings_changed");
-  const why = isRace ? "Somebody saved at the same moment. Save again." : trouble;
+  const why = isRace ? "Someone else saved at the same time. Try again." : trouble;
 
   return (
     <form className={styles.form} {...form}>
-      <Section title="After a chat" anchor="after-chat">
+      <Section title="Ratings and transcripts" anchor="after-chat">
         <div className={styles.stack}>
           <Switch
             label={LABELS.ask_rating}
-            hint="Once, when you close a chat that was answered. The customer gives a thumb, and may add words."
+            hint="When you close a chat you've replied to, we'll ask once for a thumbs up or down and an optional comment."
             checked={draft.ask_rating}
             onChange={(ask_rating) => change({ ...changes, ask_rating })}
           />
           <TextField
             label={LABELS.review_url}
-            hint="Your page at Google or the like. It follows either thumb, as Google demands."
+            hint="Your page on Google or another review site. Shown after both positive and negative ratings, as Google requires."
             inputMode="url"
             autoComplete="off"
             value={draft.review_url ?? ""}
@@ -86,14 +86,14 @@ export function AfterChatForm({ stored, children }: { stored: AfterChat; childre
           {!stored.has_mail && <NoMail />}
           <Switch
             label={LABELS.customer_transcripts}
-            hint="From the chat window, once you have answered."
+            hint="After you reply, customers can email themselves a copy from the widget."
             checked={draft.customer_transcripts}
             disabled={!stored.has_mail && !stored.customer_transcripts}
             onChange={(customer_transcripts) => change({ ...changes, customer_transcripts })}
           />
           <TextField
             label={LABELS.copies_to}
-            hint="For your office or your customer list. Notes and files are never in it."
+            hint="Send every transcript to your office or CRM. Notes and attachments aren't included."
             inputMode="email"
             autoComplete="off"
             disabled={!stored.has_mail && !stored.copies_to}
@@ -119,10 +119,10 @@ export function AfterChatForm({ stored, children }: { stored: AfterChat; childre
 function NoMail() {
   return (
     <div>
-      <Notice>Chats cannot be mailed yet. Ask whoever runs the server to set up mail.</Notice>
+      <Notice>To send transcripts, ask your server administrator to set up email.</Notice>
       <ForTheServer>
-        Set MAIL_URL and MAIL_FROM, with three services also for admin-api, and restart. docs/mail.md has the
-        steps.
+        Set MAIL_URL and MAIL_FROM, then restart. If you run three services, set them for admin-api too. See
+        docs/mail.md.
       </ForTheServer>
     </div>
   );

@@ -8,21 +8,21 @@ export function Downloads() {
   const files = [
     {
       name: "Chats",
-      hint: "One line for each chat. CSV opens in a spreadsheet.",
+      hint: "One row per chat. Choose CSV for spreadsheets.",
       links: { CSV: exportUrl("chats", { format: "csv" }), JSON: exportUrl("chats", { format: "json" }) },
     },
-    { name: "Messages", hint: "One line for each message.", links: { CSV: exportUrl("messages") } },
+    { name: "Messages", hint: "One row per message.", links: { CSV: exportUrl("messages") } },
     {
-      name: "Everything",
-      hint: "Settings, people, chats with their notes, and the delivery log.",
+      name: "All data",
+      hint: "Settings, people, chats, notes, and the delivery log.",
       links: { "JSON Lines": exportUrl("everything") },
     },
   ];
   return (
     <Section
-      title="Take everything with you"
+      title="Export data"
       anchor="export"
-      text="One download at a time. Passwords, keys and the photos themselves are in none."
+      text="Download one export at a time. Exports don't include passwords, keys, or attached files."
     >
       <ul className="lines">
         {files.map(({ name, hint, links }) => (

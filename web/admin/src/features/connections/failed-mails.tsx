@@ -13,8 +13,8 @@ export function FailedMails() {
   if (mails.length === 0) return null;
   return (
     <div>
-      <h3>Not mailed</h3>
-      <ul className="lines" aria-label="Not mailed">
+      <h3>Failed transcript emails</h3>
+      <ul className="lines" aria-label="Failed transcript emails">
         {mails.map(({ id, created_at, conversation_id, customer_name, address, last_error }) => (
           <li key={id} className="flush">
             <span className={styles.what}>
@@ -22,7 +22,7 @@ export function FailedMails() {
                 {due(created_at, now)}{" "}
                 {conversation_id && (
                   <Link to="/inbox/$id" params={{ id: conversation_id }}>
-                    Chat with <bdi>{customer_name ?? "a visitor"}</bdi>
+                    Chat with <bdi>{customer_name ?? "a customer"}</bdi>
                   </Link>
                 )}{" "}
                 to <bdi>{address}</bdi>

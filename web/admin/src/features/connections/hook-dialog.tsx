@@ -36,18 +36,18 @@ export function HookDialog({ hook, onSaved, onClose }: Props) {
     },
   });
   const faults = {
-    url: needed(url, "Enter the address that the other program gave you."),
-    events: events.length === 0 ? "Choose at least one." : undefined,
+    url: needed(url, "Enter the webhook URL from your app."),
+    events: events.length === 0 ? "Select at least one event." : undefined,
   };
   const { form, errorOf, trouble } = useForm(faults, save.error, () => save.mutate());
   const isGone = Problem.is(save.error, "hook_not_found");
   const isListed = Problem.is(save.error, "hook_exists");
   return (
-    <Dialog open onOpenChange={onClose} title={hook ? "Change the webhook" : "Add a webhook"}>
+    <Dialog open onOpenChange={onClose} title={hook ? "Edit webhook" : "Add webhook"}>
       <form className={styles.stack} {...form}>
         <TextField
-          label="Address"
-          hint="It begins with https://. Slack, Discord and Google Chat get one sentence, any other the whole chat."
+          label="Endpoint URL"
+          hint="Must start with https://. Slack, Discord, and Google Chat get a one-line summary. Other endpoints get the full chat."
           inputMode="url"
           required
           autoComplete="off"
@@ -56,7 +56,7 @@ export function HookDialog({ hook, onSaved, onClose }: Props) {
           error={errorOf("url") ?? (isListed ? trouble : undefined)}
           onChange={({ target }) => setUrl(target.value)}
         />
-        <Checkboxes label="What to tell of" error={errorOf("events")}>
+        <Checkboxes label="Events" error={errorOf("events")}>
           {EVENT_NAMES.map((event) => (
             <Checkbox
               key={event}
@@ -68,7 +68,7 @@ export function HookDialog({ hook, onSaved, onClose }: Props) {
           ))}
         </Checkboxes>
         {trouble && !isListed && (
-          <Notice kind="bad">{isGone ? "Somebody has removed it meanwhile. Add it anew." : trouble}</Notice>
+          <Notice kind="bad">{isGone ? "Someone else removed this webhook. Add it again." : trouble}</Notice>
         )}
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>

@@ -28,13 +28,13 @@ export function HookLog({ hook }: { hook: string }) {
   }, [ended]);
   return (
     <div>
-      <Checkbox label="Only those that failed" checked={onlyFailed} onChange={setOnlyFailed} />
+      <Checkbox label="Show failed only" checked={onlyFailed} onChange={setOnlyFailed} />
       {log.error && <Notice kind="bad">{log.error.message}</Notice>}
       {calls?.length === 0 && (
-        <small>{onlyFailed ? "None has failed" : "Nothing was sent"} in the last 30 days.</small>
+        <small>{onlyFailed ? "No failed deliveries" : "No deliveries"} in the last 30 days.</small>
       )}
       {calls && calls.length > 0 && (
-        <ul className="lines" aria-label="Calls, the latest first">
+        <ul className="lines" aria-label="Deliveries, newest first">
           {calls.map((call) => (
             <Call key={call.id} call={call} now={now} />
           ))}
@@ -42,7 +42,7 @@ export function HookLog({ hook }: { hook: string }) {
       )}
       {log.hasNextPage && (
         <Button small busy={log.isFetchingNextPage} onClick={() => void log.fetchNextPage()}>
-          Show earlier ones
+          Load more
         </Button>
       )}
     </div>
@@ -74,9 +74,9 @@ export function TestResult({ hook, test }: { hook: string; test: string | undefi
   const now = useNow();
   return (
     <div role="status" className={call ? undefined : "unseen"}>
-      {call?.state === "waiting" && <Notice>The test is on its way…</Notice>}
-      {call?.state === "done" && <Notice kind="good">The test arrived: {fateOf(call, now)}.</Notice>}
-      {call?.state === "failed" && <Notice kind="warning">The test failed. {call.last_error}</Notice>}
+      {call?.state === "waiting" && <Notice>Sending test…</Notice>}
+      {call?.state === "done" && <Notice kind="good">Test delivered: {fateOf(call, now)}.</Notice>}
+      {call?.state === "failed" && <Notice kind="warning">Test failed. {call.last_error}</Notice>}
     </div>
   );
 }

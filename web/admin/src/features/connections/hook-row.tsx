@@ -40,13 +40,13 @@ export function HookRow({ hook, isShown, onShow }: Props) {
   const change = (call: Promise<unknown>) => call.catch(unlessGone).then(readHooksAgain);
   const turn = useMutation({
     mutationFn: (on: boolean) => change(api.PATCH("/api/v1/hooks/{id}", { params, body: { on } })),
-    onError: (error, on) => toastError(`It was not switched ${on ? "on" : "off"}`, error),
+    onError: (error, on) => toastError(`Couldn't turn ${on ? "on" : "off"} webhook`, error),
   });
   const test = useMutation({
     mutationFn: () => the(api.POST("/api/v1/hooks/{id}/test", { params })),
     onSuccess: readLogsAgain,
     onError: (error) => {
-      toastError("No test was sent", error);
+      toastError("Couldn't send test", error);
       void readHooksAgain();
     },
   });
@@ -63,12 +63,12 @@ export function HookRow({ hook, isShown, onShow }: Props) {
           </span>
           <MenuButton
             className={buttonClass("icon")}
-            label={`Change ${host}`}
+            label={`More actions for ${host}`}
             align="end"
             entries={[
               [
-                { icon: "edit", label: "Change…", run: () => setAsked("change") },
-                !off_reason && { icon: "pause", label: "Switch off", run: () => turn.mutate(false) },
+                { icon: "edit", label: "Edit…", run: () => setAsked("change") },
+                !off_reason && { icon: "pause", label: "Turn off", run: () => turn.mutate(false) },
               ],
               [{ icon: "trash", label: "Remove…", danger: true, run: () => setAsked("remove") }],
             ]}
@@ -82,31 +82,31 @@ export function HookRow({ hook, isShown, onShow }: Props) {
         {!off_reason && failing_since && (
           <Notice kind="warning">
             <p>
-              It began to fail <Ago at={failing_since} />. Its log says why. After five days it is switched
-              off.
+              This webhook started failing <Ago at={failing_since} />. Check the log for details. We'll turn
+              it off after five days of failures.
             </p>
           </Notice>
         )}
         <div className={styles.buttons}>
           {off_reason && (
             <Button small busy={turn.isPending} onClick={() => turn.mutate(true)}>
-              Switch on
+              Turn on
             </Button>
           )}
           <Button small busy={test.isPending} onClick={() => test.mutate()}>
-            Send a test
+            Send test
           </Button>
           <Button small look="quiet" aria-expanded={isShown} onClick={() => onShow(!isShown)}>
-            {isShown ? "Hide" : "Show"} {sentence_only ? "the address" : "address and secret"}
+            {isShown ? "Hide" : "Show"} {sentence_only ? "URL" : "URL and secret"}
           </Button>
         </div>
         <TestResult hook={id} test={test.data?.id} />
-        {isShown && <CopyBox text={url} what="the address" />}
+        {isShown && <CopyBox text={url} what="the URL" />}
         {isShown && !sentence_only && (
           <Secret
             secret={secret}
             oldUntil={old_secret_until}
-            purpose="The other program checks each call with this secret, as Standard Webhooks describes."
+            purpose="Use this secret to verify request signatures, following the Standard Webhooks spec."
             renew={() => change(api.POST("/api/v1/hooks/{id}/secret", { params }))}
           />
         )}
@@ -122,7 +122,7 @@ export function HookRow({ hook, isShown, onShow }: Props) {
         action="Remove"
         run={() => change(api.DELETE("/api/v1/hooks/{id}", { params }))}
       >
-        It is told nothing any more. Its secret and its log go with it.
+        This endpoint will stop receiving events. Its secret and log will be deleted.
       </Confirm>
     </li>
   );

@@ -12,12 +12,12 @@ export function Hooks({ hooks }: { hooks: readonly Hook[] }) {
   const [shown, setShown] = useState<string | null>(null);
   return (
     <Section
-      title="Other programs"
+      title="Webhooks"
       anchor="webhooks"
-      text="Tell Slack, Zapier or your own program of chats, by a webhook."
+      text="Send chat events to Slack, Zapier, or your own app."
       actions={
         <Button look="quiet" onClick={() => setAdding(true)}>
-          Add a webhook
+          Add webhook
         </Button>
       }
     >

@@ -27,7 +27,7 @@ async function change(call: Promise<{ data?: Identity }>): Promise<void> {
   } catch (error) {
     if (!Problem.is(error, "settings_changed")) throw error;
     await queries.invalidateQueries({ queryKey: identityQuery.queryKey });
-    throw new Error("Somebody changed the secret at the same moment. Look at it before you try again.");
+    throw new Error("Someone else just changed the secret. Review it before you try again.");
   }
 }
 
@@ -40,22 +40,22 @@ export function KnownCustomers({ identity: { secret, old_secret_until } }: { ide
   const make = useMutation({
     mutationFn: renew,
     onSuccess: () => setShown(true),
-    onError: (error) => toastError("No secret was made", error),
+    onError: (error) => toastError("Couldn't create secret", error),
   });
-  const next = isShown ? "Hide the secret" : "Show the secret";
+  const next = isShown ? "Hide secret" : "Show secret";
   return (
     <Section
-      title="Customers who are logged in"
+      title="Identity verification"
       anchor="known-customers"
-      text="If customers log in on your website, it can vouch for them. Their chat then says so."
+      text="Verify customers who log in to your website, so you know who you're chatting with."
     >
       <div className={styles.buttons}>
         <Button small busy={make.isPending} onClick={() => (secret ? setShown(!isShown) : make.mutate())}>
-          {secret ? next : "Make a secret"}
+          {secret ? next : "Create secret"}
         </Button>
         {secret && (
           <Button small look="grey" onClick={() => setAsked(true)}>
-            Remove the secret
+            Remove secret
           </Button>
         )}
       </div>
@@ -63,22 +63,22 @@ export function KnownCustomers({ identity: { secret, old_secret_until } }: { ide
         <Secret
           secret={secret}
           oldUntil={old_secret_until}
-          purpose="Keep it on your server, never in a web page."
+          purpose="Store this secret on your server. Never include it in a web page."
           renew={renew}
         />
       )}
-      <Fold title="An example">
-        <p>Sign a JWT with HS256. It needs “sub”, your id for the customer, and an “exp” within 24 hours.</p>
+      <Fold title="Example">
+        <p>Sign a JWT with HS256. Include “sub” (your ID for the customer) and “exp” (within 24 hours).</p>
         <CopyBox text={EXAMPLE} what="the example" />
       </Fold>
       <Confirm
         open={isAsked}
         onClose={() => setAsked(false)}
-        title="Remove the secret?"
+        title="Remove secret?"
         action="Remove"
         run={remove}
       >
-        From now on no new chat says “Logged in on your website”. Customers can chat as before.
+        Customers can still chat, but their identity won't be verified in new chats.
       </Confirm>
     </Section>
   );

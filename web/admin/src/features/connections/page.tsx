@@ -21,15 +21,15 @@ export function ConnectionsPage() {
   if (useMe().role !== "admin")
     return (
       <main className="centred">
-        <Empty title="This needs an administrator" level={1}>
-          <p>Ask one of them to change the connections.</p>
-          <Link to="/team">See who they are</Link>
+        <Empty title="Administrator access required" level={1}>
+          <p>Ask an administrator to change these settings.</p>
+          <Link to="/team">View team</Link>
         </Empty>
       </main>
     );
   return (
     <main className="page">
-      <PageHeader title="Connections" text="Ratings, mailed chats, downloads and other programs." />
+      <PageHeader title="Integrations" text="Connect Deskbell to other apps and export your data." />
       <Sections />
     </main>
   );
@@ -52,7 +52,7 @@ function Sections() {
       </AfterChatForm>
     );
   const error = all.find((one) => one.error)?.error;
-  if (!error) return <Spinner label="The connections are being read" />;
+  if (!error) return <Spinner label="Loading integrations…" />;
   return (
     <div className={styles.stack}>
       <Notice kind="bad">{error.message}</Notice>

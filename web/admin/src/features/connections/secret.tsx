@@ -22,23 +22,23 @@ export function Secret({ secret, oldUntil, purpose, renew }: Props) {
       <CopyBox text={secret} what="the secret" />
       <div className={styles.buttons}>
         <Button small onClick={() => setAsked(true)}>
-          New secret
+          Rotate secret
         </Button>
         {oldUntil && (
           <small>
-            The one before ends <Until at={oldUntil} />.
+            The previous secret expires <Until at={oldUntil} />.
           </small>
         )}
       </div>
       <Confirm
         open={isAsked}
         onClose={() => setAsked(false)}
-        title="Make a new secret?"
-        action="Make a new one"
+        title="Rotate secret?"
+        action="Rotate"
         run={renew}
       >
-        This one holds for 24 more hours. Put the new one in its place before then. If it has leaked, make a
-        new one twice.
+        The current secret stays valid for 24 hours, so update your app before then. If it was exposed, rotate
+        twice to revoke it immediately.
       </Confirm>
     </>
   );

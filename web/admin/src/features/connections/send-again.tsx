@@ -9,13 +9,13 @@ export function SendAgain({ id, what }: { id: string; what: string }) {
   const again = useMutation({
     // The answer has no body.
     mutationFn: () => api.POST("/api/v1/outgoing/{id}/again", { params: { path: { id } }, parseAs: "text" }),
-    onSuccess: () => toast({ title: "It is on its way" }),
-    onError: (error) => toastError("It was not sent again", error),
+    onSuccess: () => toast({ title: "Resending…" }),
+    onError: (error) => toastError("Couldn't resend", error),
     onSettled: readLogsAgain,
   });
   return (
     <Button look="quiet" busy={again.isPending} onClick={() => again.mutate()}>
-      Send again <span className="unseen">{what}</span>
+      Resend <span className="unseen">{what}</span>
     </Button>
   );
 }

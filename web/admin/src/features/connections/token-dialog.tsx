@@ -13,11 +13,11 @@ import styles from "./page.module.css";
 import { readTokensAgain, type Token } from "./queries.ts";
 
 const ROLES = [
-  { id: "agent", label: "Agent", hint: "Reads and answers chats, in your name." },
+  { id: "agent", label: "Agent", hint: "Can read and reply to chats on your behalf." },
   {
     id: "admin",
     label: "Administrator",
-    hint: "Also changes settings and who is texted, and downloads everything. Not logins, tokens or webhooks.",
+    hint: "Can also edit settings and recipients and export all data. Can't manage logins, tokens, or webhooks.",
   },
 ] as const;
 
@@ -36,7 +36,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
     onSuccess: () => void readTokensAgain(),
     gcTime: 0,
   });
-  const faults = { name: needed(name, "Say which program it is for.") };
+  const faults = { name: needed(name, "Enter a token name.") };
   const { form, errorOf, trouble } = useForm(faults, make.error, () => make.mutate());
   const token = make.data?.token;
   return (
@@ -44,7 +44,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
       open
       sticky={token !== undefined || make.isPending}
       onOpenChange={onClose}
-      title={token ? "The token" : "Make a token"}
+      title={token ? "Your API token" : "Create token"}
     >
       {token ? (
         <Made token={token} onDone={onClose} />
@@ -52,7 +52,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
         <form className={styles.stack} {...form}>
           <TextField
             label="Name"
-            hint="Which program it is for, such as “Our website”."
+            hint="Where you'll use this token, such as “Our website.”"
             required
             maxLength={60}
             autoComplete="off"
@@ -61,12 +61,12 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
             onChange={({ target }) => setName(target.value)}
           />
           <Choice label="Role" look="cards" options={ROLES} value={role} onChange={(id) => setRole(id)} />
-          <Choice label="Ends after" options={DAYS} value={days} onChange={(id) => setDays(id)} />
+          <Choice label="Expires after" options={DAYS} value={days} onChange={(id) => setDays(id)} />
           {trouble && <Notice kind="bad">{trouble}</Notice>}
           <DialogActions>
             <Button onClick={onClose}>Cancel</Button>
             <Button look="primary" type="submit" busy={make.isPending}>
-              Make the token
+              Create
             </Button>
           </DialogActions>
         </form>
@@ -80,10 +80,10 @@ function Made({ token, onDone }: { token: string; onDone: () => void }) {
   return (
     <>
       <p>
-        <b>It is shown only now.</b> Keep it on your server, never in a web page.
+        <b>You won't see this token again.</b> Store it on your server. Never include it in a web page.
       </p>
       <CopyBox text={token} what="the token" />
-      <p>To try it, list the chats that wait:</p>
+      <p>To test it, list the chats that need a reply:</p>
       <CopyBox text={`curl -H "Authorization: Bearer ${token}" "${address}"`} what="the command" />
       <DialogActions>
         <Button look="primary" onClick={onDone}>

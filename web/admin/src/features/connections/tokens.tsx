@@ -21,12 +21,12 @@ export function Tokens({ tokens }: { tokens: readonly Token[] }) {
   const chatPage = useQuery(snippetQuery).data?.page_url;
   return (
     <Section
-      title="Your own programs"
+      title="API tokens"
       anchor="tokens"
-      text="With a token, a program can do what you do here, such as show chats in your own admin pages."
+      text="Give your apps access to Deskbell, for example to show chats in your own dashboard."
       actions={
         <Button look="quiet" onClick={() => setAdding(true)}>
-          Make a token
+          Create token
         </Button>
       }
     >
@@ -38,15 +38,15 @@ export function Tokens({ tokens }: { tokens: readonly Token[] }) {
         </ul>
       )}
       <p>
-        Every call is described in{" "}
+        See the documentation for{" "}
         <a href="/docs" target="_blank" rel="noreferrer">
-          the panel’s API
+          the Admin API
         </a>
         {chatPage && (
           <>
             {" and "}
             <a href={new URL("docs", chatPage).href} target="_blank" rel="noreferrer">
-              the chat’s API
+              the Chat API
             </a>
           </>
         )}
@@ -62,8 +62,8 @@ function Row({ token: { id, name, role, made_by, works, expires_at, last_used_at
   const now = useNow();
   const hasEnded = Date.parse(expires_at) <= now;
   const endsSoon = Date.parse(expires_at) - now < SOON_MS;
-  const used = last_used_at ? `used ${ago(last_used_at, now)}` : "not used yet";
-  const end = `${hasEnded ? "ended" : "ends"} ${day(expires_at)}`;
+  const used = last_used_at ? `last used ${ago(last_used_at, now)}` : "never used";
+  const end = `${hasEnded ? "expired" : "expires"} ${day(expires_at)}`;
   const remove = () => api.DELETE("/api/v1/tokens/{id}", { params: { path: { id } } }).then(readTokensAgain);
   return (
     <li className="flush">
@@ -71,29 +71,32 @@ function Row({ token: { id, name, role, made_by, works, expires_at, last_used_at
         <span className={styles.name}>
           <bdi>{name}</bdi>
           <Badge tone={works && !endsSoon ? "good" : "notice"}>
-            {works ? (endsSoon ? "Ends soon" : "Works") : "Does not work"}
+            {works ? (endsSoon ? "Expires soon" : "Active") : "Inactive"}
           </Badge>
         </span>
         <small>
-          {ROLES[role].name} · made by <bdi>{made_by.name}</bdi> · {used} · {end}
+          {ROLES[role].name} · created by <bdi>{made_by.name}</bdi> · {used} · {end}
         </small>
         {!works && (
           <small>
-            {hasEnded ? "It has ended." : "Its maker is disabled."} Make a new one if it is still needed.
+            {hasEnded
+              ? "This token has expired."
+              : "This token was created by an account that's no longer active."}{" "}
+            Create a new token if you still need one.
           </small>
         )}
       </span>
       <Button look="grey" onClick={() => setAsked(true)}>
-        Remove <span className="unseen">token {name}</span>
+        Revoke <span className="unseen">token {name}</span>
       </Button>
       <Confirm
         open={isAsked}
         onClose={() => setAsked(false)}
-        title={`Remove “${name}”?`}
-        action="Remove"
+        title={`Revoke “${name}”?`}
+        action="Revoke"
         run={remove}
       >
-        The program that has this token is locked out at once.
+        Any app using this token will lose access immediately.
       </Confirm>
     </li>
   );

@@ -5,18 +5,19 @@ import { isOnItsWay, type Outgoing } from "./outgoing.ts";
 import type { Hook, HookEvent } from "./queries.ts";
 
 export const EVENTS: Readonly<Record<HookEvent, { name: string; hint: string }>> = {
-  "chat.started": { name: "New chat", hint: "A customer begins a chat." },
-  "chat.waiting": { name: "Nobody answered", hint: "With each reminder." },
-  "chat.closed": { name: "Chat closed", hint: "Somebody closes it." },
-  "chat.rated": { name: "Chat rated", hint: "The customer answers “Did we help you?”" },
+  "chat.started": { name: "New chat", hint: "A customer starts a chat." },
+  "chat.waiting": { name: "Unanswered chat", hint: "Sent with each reminder." },
+  "chat.closed": { name: "Chat closed", hint: "Someone closes a chat." },
+  "chat.rated": { name: "Chat rated", hint: "The customer answers “Was this chat helpful?”" },
 };
 
 export const EVENT_NAMES = Object.keys(EVENTS) as readonly HookEvent[];
 
 export const WHY_OFF: Readonly<Record<NonNullable<Hook["off_reason"]>, string>> = {
-  by_hand: "Somebody switched it off. It misses what happens meanwhile.",
-  gone: "It answered that it is gone (410). Change its address and switch it on, or remove it.",
-  failing: "It failed for five days. Its log says why. Mend that and switch it on, or remove it.",
+  by_hand: "This webhook was turned off manually. Events that occur while it's off won't be sent.",
+  gone: "The endpoint returned 410 Gone. Update the URL and turn the webhook back on, or remove it.",
+  failing:
+    "Turned off after five days of failures. Fix the error shown in the log and turn the webhook back on, or remove it.",
 };
 
 /** The rest of an address can be a secret, as Slack's is. */
@@ -28,13 +29,13 @@ export function eventName(event: string): string {
   return EVENT_NAMES.includes(event as HookEvent) ? EVENTS[event as HookEvent].name : event;
 }
 
-/** "200 in 0.3 s", "500, again at 14:10". */
+/** "200 in 0.3 s", "500, retrying at 14:10". */
 export function fateOf(call: Outgoing, now: number): string {
-  if (isOnItsWay(call)) return "on its way";
+  if (isOnItsWay(call)) return "sending";
   const { state, last_status, last_ms, next_at } = call;
-  const answer = last_status ?? "no answer";
+  const answer = last_status ?? "no response";
   if (state === "failed") return last_status ? `${last_status}, failed` : "failed";
-  if (next_at) return `${answer}, again ${coming(next_at, now)}`;
+  if (next_at) return `${answer}, retrying ${coming(next_at, now)}`;
   const seconds = Math.max(0.1, (last_ms ?? 0) / 1_000);
   return `${answer} in ${seconds.toLocaleString(locale(), { maximumFractionDigits: 1 })} s`;
 }
