@@ -42,11 +42,11 @@ export function faults({ title, body }: Pick<QuickReply, "title" | "body">): {
   body?: string;
 } {
   return {
-    ...(title.trim() === "" && { title: "Give it a short title." }),
-    ...(chars(title) > TITLE_CHARS_MAX && { title: `At most ${TITLE_CHARS_MAX} characters.` }),
-    ...(body.trim() === "" && { body: "Write what is sent." }),
+    ...(title.trim() === "" && { title: "Enter a title." }),
+    ...(chars(title) > TITLE_CHARS_MAX && { title: `Use ${TITLE_CHARS_MAX} characters or fewer.` }),
+    ...(body.trim() === "" && { body: "Enter a message." }),
     ...(chars(body) > BODY_CHARS_MAX && {
-      body: `At most ${BODY_CHARS_MAX.toLocaleString(locale())} characters.`,
+      body: `Use ${BODY_CHARS_MAX.toLocaleString(locale())} characters or fewer.`,
     }),
   };
 }

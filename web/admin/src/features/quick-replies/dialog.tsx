@@ -31,7 +31,7 @@ export function ReplyDialog({ open, ...rest }: FormProps & { open: boolean }) {
     <Dialog
       open={open}
       onOpenChange={(next) => !next && rest.onClose()}
-      title={rest.reply ? "Edit the reply" : "Add a reply"}
+      title={rest.reply ? "Edit quick reply" : "Add quick reply"}
     >
       <ReplyForm {...rest} />
     </Dialog>
@@ -76,7 +76,7 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
       {isPlain && <Notice kind="bad">{change.error.message}</Notice>}
       <TextField
         label="Title"
-        hint={`You pick it by this. ${chars(title)} of ${TITLE_CHARS_MAX} characters.`}
+        hint={`Only your team sees this. ${chars(title)} of ${TITLE_CHARS_MAX} characters.`}
         placeholder="On my way"
         required
         value={title}
@@ -84,10 +84,10 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
         onChange={({ target }) => setTitle(target.value)}
       />
       <TextArea
-        label="Text"
+        label="Message"
         name="body"
-        hint={`What the customer gets. ${chars(body).toLocaleString(locale())} of ${BODY_CHARS_MAX.toLocaleString(locale())} characters.`}
-        placeholder="We are on our way and should be with you in about 30 minutes."
+        hint={`${chars(body).toLocaleString(locale())} of ${BODY_CHARS_MAX.toLocaleString(locale())} characters.`}
+        placeholder="We're on our way and should be there in about 30 minutes."
         rows={5}
         required
         value={body}
@@ -96,7 +96,7 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
       />
       <div className={`${styles.name} flush`}>
         <small>
-          {NAME} becomes the customer's first name, or is left out with its comma if you do not have it.
+          {NAME} inserts the customer's first name. If it's unknown, the name and its comma are skipped.
         </small>
         <Button look="quiet" onClick={insertName}>
           Insert {NAME}

@@ -36,37 +36,38 @@ export function QuickRepliesPage() {
   const run = (what: Change, done?: () => void) =>
     change.mutate(what, {
       ...(done && { onSuccess: done }),
-      onError: (error) => toastError("The quick replies were not changed", error),
+      onError: (error) => toastError("Couldn't update quick replies", error),
     });
   const remove = (reply: QuickReply, at: number) =>
     run(without(reply.id), () =>
       toast({
-        title: `“${reply.title}” was removed`,
+        title: `“${reply.title}” removed`,
         timeoutMs: UNDO_MS,
         action: { label: "Undo", run: () => run(restore(reply, at)) },
       }),
     );
   const add = (
     <Button look="primary" icon="plus" onClick={() => edit(null)} disabled={replies.length >= REPLIES_MAX}>
-      Add a reply
+      Add quick reply
     </Button>
   );
   return (
     <main className="page">
       <PageHeader
         title="Quick replies"
-        text="Type / in a chat to pick one. You can change it before you send it."
-        actions={readOnly ? <small>Only an administrator can change them.</small> : replies.length > 0 && add}
+        text="Type / in a chat to insert a quick reply. You can edit it before sending."
+        actions={
+          readOnly ? <small>Only administrators can edit quick replies.</small> : replies.length > 0 && add
+        }
       />
       {replies.length >= REPLIES_MAX && (
-        <p className={styles.full}>There is room for {REPLIES_MAX}. Remove one to add another.</p>
+        <p className={styles.full}>
+          You've reached the limit of {REPLIES_MAX} quick replies. Remove one to add another.
+        </p>
       )}
       {replies.length === 0 ? (
         <Empty title="No quick replies">
-          <p>
-            What do you type again and again? “On my way”, “Please send a photo”, “What is your address?” One
-            tap, and the customer has an answer while you hold the wrench.
-          </p>
+          <p>Reply faster by saving messages you send often, like “On my way” or “What's your address?”</p>
           {!readOnly && add}
         </Empty>
       ) : (
@@ -93,7 +94,7 @@ export function QuickRepliesPage() {
                     <IconButton icon="edit" label={`Edit ${reply.title}`} onClick={() => edit(reply)} />
                     <MenuButton
                       className={buttonClass("icon")}
-                      label={`More for ${reply.title}`}
+                      label={`More actions for ${reply.title}`}
                       align="end"
                       entries={[
                         [
