@@ -13,7 +13,7 @@ export function Waits({ numbers }: Props) {
   const classes = numbers.waited.filter(({ waited, chats }) => waited !== "still" || chats > 0);
   const most = Math.max(...classes.map(({ chats }) => chats));
   return (
-    <Section title="How long customers waited">
+    <Section title="First response time">
       <ul className={styles.bars}>
         {classes.map(({ waited, chats }) => (
           <li key={waited}>
@@ -27,7 +27,7 @@ export function Waits({ numbers }: Props) {
 
 export function Steps({ numbers: { steps, chats } }: Props) {
   return (
-    <Section title="From the text to the answer" anchor="steps">
+    <Section title="Notification funnel" anchor="steps">
       <ol className={styles.bars}>
         {steps.map(({ step, reached, stopped }) => (
           <li key={step}>
@@ -51,7 +51,7 @@ export function Pages({ numbers: { pages } }: Props) {
     return pages.some((other) => other.page !== page && nameOfPage(other.page) === name) ? page : name;
   };
   return (
-    <Section title="Pages they wrote from" anchor="pages">
+    <Section title="Top pages" anchor="pages">
       <ol className={styles.bars}>
         {pages.map(({ page, chats }) => (
           <li key={page}>

@@ -39,7 +39,7 @@ export function ChatsPage() {
       hash={anchorOf(counted)}
       activeOptions={{ exact: true }}
       className={buttonClass("icon")}
-      aria-label="Back to Numbers"
+      aria-label="Back to Reports"
     >
       <Icon name="back" />
     </Link>
@@ -69,9 +69,9 @@ function anchorOf({ weekday, reached, stopped_at, page }: Counted): string {
 /** The chats of a number that had no room for a link of its own. */
 function nextOf(counted: Counted): { label: string; counted: Counted } | null {
   if (counted.weekday !== undefined && !counted.waited)
-    return { label: "Show only those that waited over 15 minutes", counted: { ...counted, waited: SLOW } };
+    return { label: "Show only waits over 15 minutes", counted: { ...counted, waited: SLOW } };
   if (counted.rating === "good" || counted.rating === "bad")
-    return { label: "Show all that were rated", counted: { ...counted, rating: "good,bad" } };
+    return { label: "Show all rated chats", counted: { ...counted, rating: "good,bad" } };
   return null;
 }
 
@@ -83,8 +83,8 @@ function Chats({ counted }: { counted: Counted }) {
   const chats = list.data.pages.flatMap((page) => page.conversations);
   if (chats.length === 0)
     return (
-      <Empty title="There are none">
-        <p>Go back to Numbers, and choose another.</p>
+      <Empty title="No matching chats">
+        <p>Go back to Reports and select another metric.</p>
       </Empty>
     );
   return (
@@ -124,8 +124,8 @@ function Row({ chat, began }: { chat: Conversation; began: string }) {
       </span>
       <span>
         {first_reply_at
-          ? `Answered within ${waited(created_at, Date.parse(first_reply_at) + ROUND_UP_MS)}`
-          : `No answer for ${waited(created_at, Date.now())}`}
+          ? `Replied within ${waited(created_at, Date.parse(first_reply_at) + ROUND_UP_MS)}`
+          : `No reply for ${waited(created_at, Date.now())}`}
       </span>
       {preview && (
         <span className={styles.preview}>
@@ -135,7 +135,7 @@ function Row({ chat, began }: { chat: Conversation; began: string }) {
       )}
       {rating && (
         <span>
-          {rating.rating === "good" ? "We helped" : "We did not help"}
+          {rating.rating === "good" ? "Helpful" : "Not helpful"}
           {rating.words && (
             <>
               : “<bdi>{rating.words}</bdi>”

@@ -30,12 +30,12 @@ function Unanswered({ numbers }: Props) {
   return (
     <li>
       <ToChats count={never} which={{ waited: "never" }} className={styles.fact}>
-        <b>{figure(never)}</b> had no answer in the chat
+        <b>{figure(never)}</b> got no reply in chat
       </ToChats>
-      {never > 0 && <small>You may have called them.</small>}
+      {never > 0 && <small>Phone calls aren't counted.</small>}
       {still > 0 && (
         <ToChats count={still} which={{ waited: "still" }} className={styles.more}>
-          {figure(still)} still {still === 1 ? "waits" : "wait"}.
+          {figure(still)} still waiting
         </ToChats>
       )}
     </li>
@@ -46,15 +46,15 @@ function Ratings({ numbers }: Props) {
   const { good, bad } = numbers.ratings;
   const rated = good + bad;
   const { data: isAsked } = useQuery({ ...asksRatingQuery, enabled: rated === 0 });
-  if (rated === 0) return isAsked && <Nothing title="No ratings" text="Nobody has said if we helped." />;
+  if (rated === 0) return isAsked && <Nothing title="No ratings" text="in this period" />;
   return (
     <li>
       <ToChats count={good} which={{ rating: "good" }} className={styles.fact}>
-        <b>{`${figure(good)} of ${figure(rated)}`}</b> said that we helped
+        <b>{`${figure(good)} of ${figure(rated)}`}</b> rated helpful
       </ToChats>
       {bad > 0 && (
         <ToChats count={bad} which={{ rating: "bad" }} className={styles.more}>
-          {figure(bad)} did not. Read why.
+          {figure(bad)} rated not helpful
         </ToChats>
       )}
     </li>
@@ -65,14 +65,14 @@ function Slowest({ numbers }: Props) {
   const cell = slowestOf(numbers.cells);
   if (!cell) {
     const isQuick = numbers.chats >= ENOUGH_CHATS && numbers.cells.every((one) => one.over_15_min === 0);
-    if (isQuick) return <Nothing title="No slow hours" text="Every answer so far came within 15 minutes." />;
-    return <Nothing title="Slowest hours" text="Too few chats to tell." />;
+    if (isQuick) return <Nothing title="No slow hours" text="All replies were sent within 15 minutes." />;
+    return <Nothing title="Slowest hours" text="Not enough data yet." />;
   }
   const { weekday, hour, chats, over_15_min } = cell;
   return (
     <li>
       <ToChats count={chats} which={{ weekday, hour }} className={styles.fact}>
-        <b>{cellName(weekday, hour)}</b> were slowest
+        <b>{cellName(weekday, hour)}</b> had the slowest replies
       </ToChats>
       <ToChats count={over_15_min} which={{ weekday, hour, waited: SLOW }} className={styles.more}>
         {figure(over_15_min)} of {figure(chats)} waited over 15 minutes.
@@ -83,15 +83,15 @@ function Slowest({ numbers }: Props) {
 
 function Texts({ numbers: { from, to, chats, texts } }: Props) {
   const { segments, cost } = texts;
-  if (segments === 0) return <Nothing title="No texts" text="were sent" />;
+  if (segments === 0) return <Nothing title="No texts" text="sent" />;
   const each = cost && sum({ ...cost, amount: (Number(cost.amount) / chats).toFixed(4) });
   return (
     <li>
       <Link to="/notifications" search={{ days: `${from}..${to}` }} hash="sent" className={styles.fact}>
         <b>{cost ? sum(cost) : counted(segments, "text")}</b>{" "}
-        {cost ? `for ${counted(segments, "text")}` : "went out"}
+        {cost ? `for ${counted(segments, "text")}` : "sent"}
       </Link>
-      {each && <small>{each} a chat</small>}
+      {each && <small>{each} per chat</small>}
     </li>
   );
 }

@@ -29,13 +29,13 @@ export function NumbersPage() {
   const { data: numbers, error, refetch } = useQuery({ ...numbersQuery(days), enabled: !isOffline });
   return (
     <main id="numbers" className="page">
-      <PageHeader title="Numbers" actions={<Actions days={days} numbers={numbers} />} />
+      <PageHeader title="Reports" actions={<Actions days={days} numbers={numbers} />} />
       {numbers ? (
         <Period value={{ days, from: numbers.from, to: numbers.to }}>
           {numbers.chats > 0 ? <Counts numbers={numbers} /> : <NoChats />}
           <small className={styles.foot}>
-            {numbers.chats > 0 && "Choose a number to see its chats. "}
-            Deleted, blocked and imported chats do not count.
+            {numbers.chats > 0 && "Select a metric to see its chats. "}
+            Deleted, blocked, and imported chats aren't included.
           </small>
         </Period>
       ) : (
@@ -52,7 +52,7 @@ function Actions({ days, numbers }: { days: number; numbers: Numbers | undefined
   return (
     <div className={styles.actions}>
       <SelectField
-        label={<span className="unseen">Period</span>}
+        label={<span className="unseen">Date range</span>}
         value={days}
         onChange={({ target }) => void navigate({ search: { days: Number(target.value) }, replace: true })}
       >
@@ -68,7 +68,7 @@ function Actions({ days, numbers }: { days: number; numbers: Numbers | undefined
           href={exportUrl("chats", { from: numbers.from, to: numbers.to })}
           download
         >
-          Download
+          Export
         </a>
       )}
     </div>
@@ -100,8 +100,8 @@ function Counts({ numbers }: { numbers: Numbers }) {
 
 function NoChats() {
   return (
-    <Empty title="No chats in these days">
-      <p>Numbers appear with the first chat.</p>
+    <Empty title="No chats in this period">
+      <p>Reports will appear once a customer starts a chat.</p>
     </Empty>
   );
 }

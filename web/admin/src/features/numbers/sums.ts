@@ -13,11 +13,11 @@ export function chatsThatWaited({ waited }: Numbers, ...classes: Waited[]): numb
 /** Begins a sentence: "6 were", and of many "7 in 10 were". Rounding never makes all of most, or none of few. */
 export function shareOf(some: number, chats: number): string {
   const were = (count: number) => (count === 1 ? "was" : "were");
-  if (some === 0) return "None was";
+  if (some === 0) return "None were";
   if (some === chats && chats > 1) return "All were";
   if (chats <= FEW_CHATS) return `${some} ${were(some)}`;
   const tenths = Math.round((10 * some) / chats);
-  if (tenths === 0) return "Hardly any were";
+  if (tenths === 0) return "Very few were";
   return tenths === 10 ? "Nearly all were" : `${tenths} in 10 ${were(tenths)}`;
 }
 

@@ -8,8 +8,8 @@ import { Spinner } from "../../ui/spinner.tsx";
 export function Unread({ error, onAgain }: { error: Error | null; onAgain: () => void }) {
   if (useIsOffline())
     return (
-      <Empty title="Needs a network">
-        <p>This comes by itself once you have one again.</p>
+      <Empty title="You're offline">
+        <p>This page will load when you reconnect.</p>
       </Empty>
     );
   if (!error) return <Spinner label="Loading" />;

@@ -11,7 +11,7 @@ const HOURS = [0, 3, 6, 9, 12, 15, 18, 21];
 
 export function Week({ cells }: { cells: readonly Cell[] }) {
   return (
-    <Section title="When they wrote" anchor="when">
+    <Section title="Chats by day and time" anchor="when">
       <table className={styles.week}>
         <thead>
           <tr>
@@ -41,7 +41,7 @@ export function Week({ cells }: { cells: readonly Cell[] }) {
           ))}
         </tbody>
       </table>
-      <small>The stronger the colour, the more waited over 15 minutes.</small>
+      <small>Stronger colors mean more customers waited over 15 minutes.</small>
     </Section>
   );
 }

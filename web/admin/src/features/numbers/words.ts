@@ -5,36 +5,36 @@ import type { Counted, Step, Waited } from "./types.ts";
 
 /** `chats` goes on after "Chats" in a heading. */
 export const WAITS: Record<Waited, { label: string; chats: string }> = {
-  minute: { label: "Up to 1 min", chats: "answered within a minute" },
-  five_minutes: { label: "1 to 5 min", chats: "answered after 1 to 5 minutes" },
-  quarter_hour: { label: "5 to 15 min", chats: "answered after 5 to 15 minutes" },
-  hour: { label: "15 to 60 min", chats: "answered after 15 to 60 minutes" },
-  day: { label: "1 to 24 hours", chats: "answered after 1 to 24 hours" },
-  longer: { label: "Longer", chats: "answered after more than a day" },
-  never: { label: "No answer", chats: "without an answer" },
-  still: { label: "Still waiting", chats: "that still wait for their first answer" },
+  minute: { label: "Up to 1 min", chats: "with a reply within 1 minute" },
+  five_minutes: { label: "1 to 5 min", chats: "with a reply in 1 to 5 minutes" },
+  quarter_hour: { label: "5 to 15 min", chats: "with a reply in 5 to 15 minutes" },
+  hour: { label: "15 to 60 min", chats: "with a reply in 15 to 60 minutes" },
+  day: { label: "1 to 24 hours", chats: "with a reply in 1 to 24 hours" },
+  longer: { label: "Over 24 hours", chats: "with a reply after more than 24 hours" },
+  never: { label: "No reply", chats: "with no reply" },
+  still: { label: "Still waiting", chats: "waiting for a first reply" },
 };
 
 export const QUICK = "minute,five_minutes";
 export const SLOW = "hour,day,longer,never";
 
 export const STEPS: Record<Step, { label: string; reached: string; stopped: string }> = {
-  written: { label: "Chats", reached: "", stopped: "that nobody was texted about" },
+  written: { label: "Chats", reached: "", stopped: "with no text sent" },
   sent: {
     label: "Texted",
-    reached: "that were texted about, or came further",
-    stopped: "whose text is not known to have arrived",
+    reached: "that reached the Texted stage or later",
+    stopped: "with unconfirmed text delivery",
   },
   delivered: {
     label: "Delivered",
-    reached: "whose text arrived, or that came further",
-    stopped: "whose text arrived, but that nobody opened",
+    reached: "that reached the Delivered stage or later",
+    stopped: "not opened after the text was delivered",
   },
-  opened: { label: "Opened", reached: "that somebody opened", stopped: "that were opened, but not answered" },
-  answered: { label: "Answered", reached: "that were answered", stopped: "that were answered" },
+  opened: { label: "Opened", reached: "opened by your team", stopped: "opened with no reply" },
+  answered: { label: "Replied", reached: "with a reply", stopped: "with a reply" },
 };
 
-export const RATINGS = { good: "where we helped", bad: "where we did not help" } as const;
+export const RATINGS = { good: "rated helpful", bad: "rated not helpful" } as const;
 
 export const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 
@@ -52,11 +52,11 @@ export const cellName = (weekday: number, hour: number) => `${WEEKDAYS[weekday -
 /** As Live Chat calls it. The address is a stranger's text, and may be none. */
 export function nameOfPage(page: string): string {
   const address = webAddress(page);
-  if (!address) return page || "Not known";
+  if (!address) return page || "Unknown";
   return new URL(address).pathname === "/" ? "Home page" : pageName(address);
 }
 
-/** "Chats on Saturdays, 15–18 that waited over 15 minutes". */
+/** "Chats on Saturdays, 15–18 with a wait over 15 minutes". */
 export function headingOf({ weekday, hour, page, waited, reached, stopped_at, rating }: Counted): string {
   const which = [
     weekday !== undefined && hour !== undefined && `on ${cellName(weekday, hour)}`,
@@ -64,14 +64,14 @@ export function headingOf({ weekday, hour, page, waited, reached, stopped_at, ra
     waited && waitedWords(waited),
     reached && STEPS[reached].reached,
     stopped_at && STEPS[stopped_at].stopped,
-    rating && (rating === "good" || rating === "bad" ? RATINGS[rating] : "that were rated"),
+    rating && (rating === "good" || rating === "bad" ? RATINGS[rating] : "with a rating"),
   ].filter(Boolean);
   return which.length > 0 ? `Chats ${which.join(" ")}` : "All chats";
 }
 
 function waitedWords(waited: string): string {
-  if (waited === QUICK) return "answered within 5 minutes";
-  if (waited === SLOW) return "that waited over 15 minutes";
+  if (waited === QUICK) return "with a reply within 5 minutes";
+  if (waited === SLOW) return "with a wait over 15 minutes";
   const names = waited.split(",") as Waited[];
   return names.map((name) => WAITS[name].chats).join(" or ");
 }
