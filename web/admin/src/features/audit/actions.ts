@@ -22,14 +22,14 @@ export interface Facts {
 
 export type Action = (facts: Facts) => readonly Sentence[];
 
-const target = ({ line, names }: Facts) => names.get(line.target) ?? "somebody";
-const customer = ({ line }: Facts) => (line.customer === "" ? "Visitor" : (line.customer ?? "a customer"));
+const target = ({ line, names }: Facts) => names.get(line.target) ?? "someone";
+const customer = ({ line }: Facts) => (line.customer === "" ? "Customer" : (line.customer ?? "a customer"));
 const chat = (facts: Facts) =>
   typeof facts.line.customer === "string" ? say`the chat with ${customer(facts)}` : say`a chat`;
 
 function edited(facts: Facts, tellers: Tellers): readonly Sentence[] {
   const told = parts(tellers)({ ...changeIn(facts.detail), of: target(facts) });
-  return told.length > 0 ? told : [say`saved the details of ${target(facts)}`];
+  return told.length > 0 ? told : [say`saved details for ${target(facts)}`];
 }
 
 const PEOPLE: Readonly<Record<string, Action>> = {
@@ -41,22 +41,22 @@ const PEOPLE: Readonly<Record<string, Action>> = {
   "user.invite": ({ detail }) => [
     say`invited ${plain(detail.name)} (${plain(detail.email)}) as ${role(detail.role)}`,
   ],
-  "invitation.withdraw": (facts) => [say`withdrew the invitation of ${target(facts)}`],
+  "invitation.withdraw": (facts) => [say`revoked the invitation for ${target(facts)}`],
   "user.update": (facts) => edited(facts, ofUser(target(facts))),
   "user.password": ({ detail }) => [
-    detail.by ? say`set a new password with a link` : say`set a new password`,
+    detail.by ? say`reset their password using a link` : say`set a new password`,
   ],
-  "user.reset": (facts) => [say`made ${target(facts)} a link for a new password`],
-  "user.totp": ({ detail }) => [say`turned ${plain(detail.on)} “Code at log in”`],
+  "user.reset": (facts) => [say`created a password reset link for ${target(facts)}`],
+  "user.totp": ({ detail }) => [say`turned ${plain(detail.on)} two-factor authentication`],
   "user.recovery_code": () => [say`used a recovery code`],
   "user.log_in": ({ detail }) => [detail.with ? say`logged in with a ${plain(detail.with)}` : say`logged in`],
   "user.log_in_refused": ({ detail }) => [
-    say`was not let in: the ${plain(detail.wrong ?? "password")} was wrong`,
+    say`failed to log in: incorrect ${plain(detail.wrong ?? "password")}`,
   ],
   "user.log_out": () => [say`logged out everywhere`],
-  "user.log_out_browser": () => [say`logged out one browser`],
-  "device.add": ({ detail }) => [say`switched alerts on for their ${plain(detail.name)}`],
-  "device.remove": ({ detail }) => [say`switched alerts off for their ${plain(detail.name)}`],
+  "user.log_out_browser": () => [say`logged out of one browser`],
+  "device.add": ({ detail }) => [say`turned on push notifications for ${plain(detail.name)}`],
+  "device.remove": ({ detail }) => [say`turned off push notifications for ${plain(detail.name)}`],
   "passkey.add": ({ detail }) => [say`added the passkey ${quoted(detail.name)}`],
   "passkey.remove": ({ detail, names }) => {
     const name = names.get(`passkey:${detail.passkey}`);
@@ -66,56 +66,56 @@ const PEOPLE: Readonly<Record<string, Action>> = {
 
 const TEXTS: Readonly<Record<string, Action>> = {
   "recipient.create": ({ detail }) => [
-    say`added ${plain(detail.name)} (${plain(detail.phone)}) to “Who gets a text”`,
+    say`added ${plain(detail.name)} (${plain(detail.phone)}) as a recipient`,
   ],
   "recipient.delete": ({ detail }) => [
-    say`removed ${plain(detail.name)} (${plain(detail.phone)}) from “Who gets a text”`,
+    say`removed ${plain(detail.name)} (${plain(detail.phone)}) as a recipient`,
   ],
   "recipient.update": (facts) => {
-    const user = (id: unknown) => facts.names.get(`user:${id}`) ?? "somebody";
+    const user = (id: unknown) => facts.names.get(`user:${id}`) ?? "someone";
     return edited(facts, ofRecipient(target(facts), user));
   },
   "recipients.order": ({ detail, names }) => {
-    const order = itemsOf(detail.ids).map((id) => names.get(`recipient:${id}`) ?? "somebody");
-    return [say`put “Who gets a text” in the order ${order.join(", ")}`];
+    const order = itemsOf(detail.ids).map((id) => names.get(`recipient:${id}`) ?? "someone");
+    return [say`reordered recipients: ${order.join(", ")}`];
   },
   "notifications.test": ({ detail: { recipient_id }, names }) => [
-    say`sent a test to ${recipient_id ? (names.get(`recipient:${recipient_id}`) ?? "somebody") : "everybody"}`,
+    say`sent a test to ${recipient_id ? (names.get(`recipient:${recipient_id}`) ?? "someone") : "everyone"}`,
   ],
   "notifications.test_call": ({ detail: { recipient_id }, names }) => [
-    say`had a test call made to ${names.get(`recipient:${recipient_id}`) ?? "somebody"}`,
+    say`placed a test call to ${names.get(`recipient:${recipient_id}`) ?? "someone"}`,
   ],
-  "delivery.acknowledge": () => [say`marked a text as settled of which nobody knew whether it arrived`],
+  "delivery.acknowledge": () => [say`marked a text with unknown status as resolved`],
   "number.block": ({ detail }) => [say`blocked the number ${plain(detail.phone)}`],
   "number.unblock": ({ detail }) => [say`unblocked the number ${plain(detail.phone)}`],
-  "dead_letter.dismiss": () => [say`dismissed a message that was set aside`],
-  "dead_letter.replay": () => [say`sent a message again that was set aside`],
+  "dead_letter.dismiss": () => [say`dismissed a failed event`],
+  "dead_letter.replay": () => [say`retried a failed event`],
 };
 
 const CHATS: Readonly<Record<string, Action>> = {
-  "conversation.claim": (facts) => [say`took ${chat(facts)}`],
+  "conversation.claim": (facts) => [say`claimed ${chat(facts)}`],
   "conversation.assign": (facts) => {
     const { to } = facts.detail;
-    if (!to) return [say`left ${chat(facts)} to whoever takes it`];
+    if (!to) return [say`unassigned ${chat(facts)}`];
     const name = facts.names.get(plain(to)) ?? plain(to);
-    return [name === facts.who ? say`took ${chat(facts)}` : say`gave ${chat(facts)} to ${name}`];
+    return [name === facts.who ? say`claimed ${chat(facts)}` : say`assigned ${chat(facts)} to ${name}`];
   },
-  "conversation.pass_on": (facts) => [say`passed ${chat(facts)} on to ${plain(facts.detail.group)}`],
-  "conversation.end_wait": (facts) => [say`said that ${customer(facts)} needs no answer`],
+  "conversation.pass_on": (facts) => [say`transferred ${chat(facts)} to ${plain(facts.detail.group)}`],
+  "conversation.end_wait": (facts) => [say`marked ${chat(facts)} as not needing a reply`],
   "conversation.send_now": (facts) => [say`texted ${customer(facts)} at night`],
-  "conversation.edit_contact": (facts) => [say`changed the details of ${customer(facts)}`],
+  "conversation.edit_contact": (facts) => [say`updated contact details for ${customer(facts)}`],
   "conversation.close": (facts) => [say`closed ${chat(facts)}`],
   "conversation.block": (facts) => [say`blocked ${chat(facts)}`],
   "conversation.reopen": (facts) => [say`reopened ${chat(facts)}`],
-  "conversation.mail": (facts) => [say`mailed ${chat(facts)} to ${plain(facts.detail.to)}`],
+  "conversation.mail": (facts) => [say`emailed ${chat(facts)} to ${plain(facts.detail.to)}`],
   "conversation.delete": () => [say`deleted a chat`],
   "conversation.remove_file": (facts) => [say`removed ${fileIn(facts.detail)} from ${chat(facts)}`],
-  "conversation.revoke_links": (facts) => [say`ended the links to ${chat(facts)}`],
+  "conversation.revoke_links": (facts) => [say`revoked links to ${chat(facts)}`],
   "customer.delete": ({ detail: { conversations } }) => [
-    say`deleted a customer with ${conversations === 1 ? "their chat" : `${plain(conversations)} chats`}`,
+    say`deleted a customer and ${conversations === 1 ? "their chat" : `${plain(conversations)} chats`}`,
   ],
   "link.open": (facts) => [say`opened ${chat(facts)}`],
-  "link.renew": (facts) => [say`asked for a new link to ${chat(facts)}`],
+  "link.renew": (facts) => [say`requested a new link to ${chat(facts)}`],
 };
 
 export const ACTIONS: Readonly<Record<string, Action>> = {

@@ -5,9 +5,9 @@ import { say } from "./sentence.ts";
 import { fieldsOf, language, plain, quoted } from "./values.ts";
 
 const TITLES = {
-  closed: "While you are closed",
-  urgent: "In an emergency",
-  late: "When nobody has answered",
+  closed: "After hours",
+  urgent: "Urgent chat",
+  late: "No reply yet",
 };
 
 const STANDARD = { on: true, texts: {} };
@@ -22,13 +22,13 @@ const texts =
       .filter((tag) => was[tag] !== is[tag])
       .map(
         (tag) =>
-          say`set the automatic answer “${title}” in ${language(tag)} to ${is[tag] ? quoted(is[tag]) : "the standard text"}`,
+          say`set the auto-reply “${title}” in ${language(tag)} to ${is[tag] ? quoted(is[tag]) : "the default message"}`,
       );
   };
 
 const answer = (title: string) =>
   parts({
-    on: ({ to }) => [say`switched ${to ? "on" : "off"} the automatic answer “${title}”`],
+    on: ({ to }) => [say`turned ${to ? "on" : "off"} the auto-reply “${title}”`],
     texts: texts(title),
   });
 
@@ -36,12 +36,10 @@ const changes = parts({
   closed: answer(TITLES.closed),
   urgent: answer(TITLES.urgent),
   late: answer(TITLES.late),
-  late_after_min: ({ to }) => [
-    say`set the automatic answer “${TITLES.late}” to come after ${plain(to)} minutes`,
-  ],
+  late_after_min: ({ to }) => [say`set the auto-reply “${TITLES.late}” to send after ${plain(to)} minutes`],
 });
 
 export const autoAnswers: Action = ({ detail, earlier }) => {
   const told = changes({ from: earlier ?? AT_FIRST, to: detail });
-  return told.length > 0 ? told : [say`saved the automatic answers`];
+  return told.length > 0 ? told : [say`saved auto-replies`];
 };

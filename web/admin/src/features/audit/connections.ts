@@ -7,7 +7,7 @@ import { date, type Fields, itemsOf, listed, oneOf, plain, quoted } from "./valu
 
 const event = oneOf({
   "chat.started": "new chats",
-  "chat.waiting": "chats that nobody answered",
+  "chat.waiting": "unanswered chats",
   "chat.closed": "closed chats",
   "chat.rated": "ratings",
 });
@@ -15,42 +15,42 @@ const events = (detail: Fields) => listed(itemsOf(detail.events).map(event));
 const hook = (detail: Fields) => say`the webhook to ${plain(detail.host)}`;
 
 const file = oneOf({
-  "chats.csv": "the chats as CSV",
-  "chats.json": "the chats as JSON",
-  "messages.csv": "the messages as CSV",
-  "everything.jsonl": "everything",
+  "chats.csv": "chats as CSV",
+  "chats.json": "chats as JSON",
+  "messages.csv": "messages as CSV",
+  "everything.jsonl": "all data",
 });
 
 const afterChat = parts({
-  ask_rating: onOff("Did we help you?"),
-  review_url: value("Link for reviews"),
-  customer_transcripts: onOff("Customers may have their chat mailed"),
-  copies_to: value("Mail every closed chat to"),
+  ask_rating: onOff("Ask customers to rate chats"),
+  review_url: value("Review link"),
+  customer_transcripts: onOff("Let customers request a transcript"),
+  copies_to: value("Email closed chats to"),
 });
 
 export const CONNECTIONS: Readonly<Record<string, Action>> = {
   "after_chat.update": ({ detail }) => {
     const told = afterChat(changeIn(detail));
-    return told.length > 0 ? told : [say`saved “After a chat” as it was`];
+    return told.length > 0 ? told : [say`saved “Ratings and transcripts” with no changes`];
   },
   "export.download": ({ detail: { file: name, from, to } }) => [
-    from && to
-      ? say`downloaded ${file(name)}, from ${date(from)} to ${date(to)}`
-      : say`downloaded ${file(name)}`,
+    from && to ? say`exported ${file(name)}, from ${date(from)} to ${date(to)}` : say`exported ${file(name)}`,
   ],
   "export.import": ({ detail: { chats } }) => [
     say`imported a file with ${chats === 1 ? "1 new chat" : `${plain(chats)} new chats`}`,
   ],
-  "hook.add": ({ detail }) => [say`added ${hook(detail)}, for ${events(detail)}`],
+  "hook.add": ({ detail }) => [say`added ${hook(detail)} for ${events(detail)}`],
   // The server writes down how it is afterwards, not what changed.
   "hook.update": ({ detail }) => [
-    say`changed ${hook(detail)}: it is ${plain(detail.on)}, for ${events(detail)}`,
+    say`updated ${hook(detail)} (status: ${plain(detail.on)}; events: ${events(detail)})`,
   ],
-  "hook.renew_secret": ({ detail }) => [say`made a new secret for ${hook(detail)}`],
+  "hook.renew_secret": ({ detail }) => [say`rotated the secret for ${hook(detail)}`],
   "hook.remove": ({ detail }) => [say`removed ${hook(detail)}`],
-  "outgoing.again": () => [say`sent a webhook’s call or a mailed chat again`],
-  "token.add": ({ detail }) => [say`made the token ${quoted(detail.name)}, as ${role(detail.role)}`],
-  "token.remove": ({ detail }) => [say`removed the token ${quoted(detail.name)}`],
-  "identity.renew": () => [say`made a new secret for customers who are logged in`],
-  "identity.remove": () => [say`removed the secret for customers who are logged in`],
+  "outgoing.again": () => [say`resent a webhook event or transcript`],
+  "token.add": ({ detail }) => [
+    say`created the API token ${quoted(detail.name)} with the ${role(detail.role)} role`,
+  ],
+  "token.remove": ({ detail }) => [say`revoked the API token ${quoted(detail.name)}`],
+  "identity.renew": () => [say`created a new identity verification secret`],
+  "identity.remove": () => [say`removed the identity verification secret`],
 };

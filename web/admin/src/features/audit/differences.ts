@@ -23,7 +23,7 @@ export type Teller = (change: Change) => readonly Sentence[];
 export type Tellers = Readonly<Record<string, Teller>>;
 
 export const called = (label: string, of: string | undefined): Sentence =>
-  of === undefined ? say`“${label}”` : say`“${label}” of ${of}`;
+  of === undefined ? say`“${label}”` : say`“${label}” for ${of}`;
 
 /** `absent` is what it means that there is no value. */
 export const value =
@@ -31,13 +31,13 @@ export const value =
   ({ from, to, of }) => {
     const [was, is] = [from, to].map((one) => (isNothing(one) ? absent : read(one)));
     if (was === undefined) return is === undefined ? [] : [say`set ${called(label, of)} to ${is}`];
-    if (is === undefined) return [say`emptied ${called(label, of)}, which was ${was}`];
+    if (is === undefined) return [say`cleared ${called(label, of)} (was ${was})`];
     return [say`changed ${called(label, of)} from ${was} to ${is}`];
   };
 
 export const onOff =
   (label: string, on: unknown = true): Teller =>
-  ({ to, of }) => [say`switched ${to === on ? "on" : "off"} ${called(label, of)}`];
+  ({ to, of }) => [say`turned ${to === on ? "on" : "off"} ${called(label, of)}`];
 
 export function comeAndGone({ from, to }: Change): { come: readonly unknown[]; gone: readonly unknown[] } {
   const [was, is] = [itemsOf(from), itemsOf(to)];

@@ -32,17 +32,17 @@ export function namesOf(
 const NO_PERSON = {
   start: "Deskbell",
   "first start": "Deskbell",
-  import: "Whoever runs the server",
-  "command line": "Whoever runs the server",
-  "the command line": "Whoever runs the server",
+  import: "Server administrator",
+  "command line": "Server administrator",
+  "the command line": "Server administrator",
 };
 
-const WAYS = { "SMS link": "By the link in a text", SMS: "By text", call: "By a call" };
+const WAYS = { "SMS link": "Via text link", SMS: "Via text", call: "Via phone call" };
 
 export function actorOf({ actor, actor_id }: Line, names: Names): { who: string; how?: string | undefined } {
   const [, name, way] = /^(.*) \(by (SMS link|SMS|call)\)$/s.exec(actor) ?? [];
   if (name && !actor_id) return { who: name, how: lookUp(WAYS, way) };
   const [, token, maker] = /^(.*) \(token of (\S+)\)$/s.exec(actor) ?? [];
-  if (maker) return { who: names.get(`user:${actor_id}`) ?? maker, how: `By the token “${token}”` };
+  if (maker) return { who: names.get(`user:${actor_id}`) ?? maker, how: `Via API token “${token}”` };
   return { who: names.get(`user:${actor_id}`) ?? names.get(actor) ?? lookUp(NO_PERSON, actor) ?? actor };
 }

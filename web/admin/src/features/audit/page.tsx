@@ -29,8 +29,8 @@ export function AuditPage() {
   return (
     <main className="page">
       <PageHeader
-        title="Changes"
-        text="Who did what, and when. Nobody can edit this list."
+        title="Audit log"
+        text="A read-only history of your team's activity."
         actions={<Filters filter={filter} onChange={setFilter} />}
       />
       <p className="unseen" role="status">
@@ -48,11 +48,11 @@ export function AuditPage() {
         </Section>
       ))}
       {found.length === 0 && (
-        <Empty title={oldest ? "Nothing fits" : "Nothing has happened yet"}>
+        <Empty title={oldest ? "No matching activity" : "No activity yet"}>
           {oldest ? (
-            <Button onClick={() => setFilter(EVERYTHING)}>Show everything</Button>
+            <Button onClick={() => setFilter(EVERYTHING)}>Clear filters</Button>
           ) : (
-            <p>Whoever changes a setting, invites somebody or takes a chat is written down here.</p>
+            <p>Settings changes, invitations, and chat assignments will appear here.</p>
           )}
         </Empty>
       )}
@@ -60,12 +60,12 @@ export function AuditPage() {
       {log.hasNextPage ? (
         <div className={styles.more}>
           <Button busy={log.isFetchingNextPage} onClick={() => void log.fetchNextPage()}>
-            {log.isFetchingNextPage ? "Looking further back…" : "Look further back"}
+            {log.isFetchingNextPage ? "Loading…" : "Load more"}
           </Button>
           {isFiltered && oldest && <small>Searched back to {day(oldest.at)}.</small>}
         </div>
       ) : (
-        found.length > 0 && <small>This is where it begins.</small>
+        found.length > 0 && <small>No older activity.</small>
       )}
     </main>
   );
@@ -95,11 +95,11 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
         onChange={({ target }) => onChange({ ...filter, text: target.value })}
       />
       <SelectField
-        label={<span className="unseen">About</span>}
+        label={<span className="unseen">Category</span>}
         value={filter.place ?? ""}
         onChange={({ target }) => onChange({ ...filter, place: (target.value || null) as Place | null })}
       >
-        <option value="">Everything</option>
+        <option value="">All activity</option>
         {Object.entries(PLACES).map(([place, name]) => (
           <option key={place} value={place}>
             {name}

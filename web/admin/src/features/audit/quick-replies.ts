@@ -10,7 +10,7 @@ const replies = (titles: readonly unknown[]) =>
 
 export const quickReplies: Action = ({ detail, earlier }) => {
   const [was, is] = [itemsOf(earlier?.titles), itemsOf(detail.titles)];
-  const all = [say`saved the quick replies: ${titled(is) || "none is left"}`];
+  const all = [say`saved the quick replies: ${titled(is) || "none remaining"}`];
   if (!earlier) return all;
   const { come, gone } = comeAndGone({ from: was, to: is });
   if (come.length === 1 && gone.length === 1 && is.indexOf(come[0]) === was.indexOf(gone[0]))
@@ -22,5 +22,5 @@ export const quickReplies: Action = ({ detail, earlier }) => {
     ];
   if (was.length !== is.length) return all;
   const isMoved = is.some((title, index) => title !== was[index]);
-  return [isMoved ? say`put the quick replies in the order ${titled(is)}` : say`edited a quick reply`];
+  return [isMoved ? say`reordered quick replies: ${titled(is)}` : say`edited a quick reply`];
 };

@@ -14,7 +14,7 @@ const AT_FIRST = {
 };
 
 const step = (label: string) =>
-  value(label, (minutes) => (minutes === 0 ? "at once" : `after ${plain(minutes)} minutes`), "never");
+  value(label, (minutes) => (minutes === 0 ? "immediately" : `after ${plain(minutes)} minutes`), "never");
 
 const rhythm: Reader = (turns) => {
   const { every, since, at } = fieldsOf(turns);
@@ -24,27 +24,26 @@ const rhythm: Reader = (turns) => {
 
 const turns: Teller = (change) => {
   const { from, to, of = "" } = change;
-  if (from && to && rhythm(from) === rhythm(to)) return [say`set whose turn it is in ${of}`];
-  return value("Turns change", rhythm, "never")(change);
+  if (from && to && rhythm(from) === rhythm(to)) return [say`changed who's on call for ${of}`];
+  return value("Shifts change", rhythm, "never")(change);
 };
 
 function groups(names: Names): Teller {
-  const people: Reader = (ids) =>
-    listed(itemsOf(ids).map((id) => names.get(`recipient:${id}`) ?? "somebody"));
+  const people: Reader = (ids) => listed(itemsOf(ids).map((id) => names.get(`recipient:${id}`) ?? "someone"));
   const edited = parts({
     name: ({ from, to }) => [say`renamed the group ${quoted(from)} to ${quoted(to)}`],
-    members: value("People", people),
+    members: value("Members", people),
     turns,
     pages: list("Pages"),
-    words: list("Words", quoted),
+    words: list("Keywords", quoted),
   });
   return ({ from, to }) => {
     const [was, is] = [itemsOf(from).map(fieldsOf), itemsOf(to).map(fieldsOf)];
-    if (is.length === 0) return [say`went back to telling everybody at once`];
+    if (is.length === 0) return [say`reset routing to notify everyone`];
     const among = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
     const made = ({ name, members, turns }: Fields) => {
-      if (!turns) return say`made the group ${quoted(name)} of ${people(members)}`;
-      const inTurn = say`let ${people(members)} take turns, changing ${rhythm(turns)}`;
+      if (!turns) return say`created the group ${quoted(name)} with ${people(members)}`;
+      const inTurn = say`created a rotation for ${people(members)}, changing shifts ${rhythm(turns)}`;
       return is.length > 1 ? say`${inTurn}, in the new group ${quoted(name)}` : inTurn;
     };
     return [
@@ -62,17 +61,17 @@ const routing: Action = ({ detail, names }) => {
   const told = parts({
     groups: groups(names),
     urgent: parts({
-      owner_after_min: step("Tell the owner too"),
-      everybody_after_min: step("Tell everybody"),
+      owner_after_min: step("Notify the owner"),
+      everybody_after_min: step("Notify everyone"),
       call_after_min: step("Call"),
     }),
     share: parts({
-      on: onOff("Handing out chats at desks"),
-      most: value("Chats for one person"),
-      back_after_min: value("Minutes until it goes on"),
+      on: onOff("Auto-assignment"),
+      most: value("Max chats per person"),
+      back_after_min: value("Time to accept (minutes)"),
     }),
   })({ from: fieldsOf(from).routing ?? AT_FIRST, to: fieldsOf(to).routing ?? AT_FIRST });
-  return told.length > 0 ? told : [say`saved “Who is told” as it was`];
+  return told.length > 0 ? told : [say`saved routing with no changes`];
 };
 
 const instant: Reader = (at) =>
@@ -82,8 +81,8 @@ const span = ({ from, until }: Fields) => say`from ${instant(from)} until ${inst
 export const ROUTING: Readonly<Record<string, Action>> = {
   "routing.update": routing,
   "absence.add": ({ detail }) => {
-    const away = say`entered that ${plain(detail.name)} is away ${span(detail)}`;
-    return [detail.instead ? say`${away}, and ${plain(detail.instead)} stands in` : away];
+    const away = say`added time off for ${plain(detail.name)} ${span(detail)}`;
+    return [detail.instead ? say`${away}, covered by ${plain(detail.instead)}` : away];
   },
-  "absence.remove": ({ detail }) => [say`took back that ${plain(detail.name)} is away ${span(detail)}`],
+  "absence.remove": ({ detail }) => [say`removed time off for ${plain(detail.name)} ${span(detail)}`],
 };

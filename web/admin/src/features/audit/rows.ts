@@ -10,11 +10,11 @@ import { type Fields, fieldsOf, lookUp, plain, spaced } from "./values.ts";
 export const PLACES = {
   "/inbox": "Live Chat",
   "/notifications": "Mobile Notifications",
-  "/hours": "Opening hours",
-  "/website": "Chat window",
-  "/quick-replies": "Quick replies",
+  "/hours": "Business",
+  "/website": "Chat widget",
+  "/quick-replies": "Replies",
   "/team": "Team",
-  "/connections": "Connections",
+  "/connections": "Integrations",
   "/health": "Health",
 } as const;
 export type Place = keyof typeof PLACES;
@@ -98,12 +98,12 @@ function told(facts: Facts, usualWords: unknown): readonly { did: Sentence; plac
       ...(name in OF_HOURS && { place: "/hours" as const }),
     })),
   );
-  return all.length > 0 ? all : [{ did: say`saved the settings as they were` }];
+  return all.length > 0 ? all : [{ did: say`saved settings with no changes` }];
 }
 
 /** For the action of a newer server. */
 function unknown({ line: { action }, detail }: Facts): readonly Sentence[] {
-  const did = say`did “${spaced(action)}”`;
+  const did = say`performed “${spaced(action)}”`;
   return [Object.keys(detail).length > 0 ? say`${did}: ${plain(detail)}` : did];
 }
 

@@ -25,14 +25,14 @@ const kind: Reader = (name) => `“${lookUp<{ title: string }>(KINDS, name)?.tit
 const kinds: Teller = (change) => {
   const { come, gone } = comeAndGone(change);
   return [
-    ...come.map((name) => say`switched on texts for ${kind(name)}`),
-    ...gone.map((name) => say`switched off texts for ${kind(name)}`),
+    ...come.map((name) => say`turned on texts for ${kind(name)}`),
+    ...gone.map((name) => say`turned off texts for ${kind(name)}`),
   ];
 };
 
 const wait =
   (name: keyof typeof KINDS): Teller =>
-  ({ from, to }) => [say`changed the wait for ${kind(name)} from ${duration(from)} to ${duration(to)}`];
+  ({ from, to }) => [say`changed the delay for ${kind(name)} from ${duration(from)} to ${duration(to)}`];
 
 const businessName: Teller = ({ from, to }) => [
   say`renamed the business from ${quoted(from)} to ${quoted(to)}`,
@@ -42,10 +42,10 @@ const businessName: Teller = ({ from, to }) => [
 const urgentWords =
   (usual: unknown): Teller =>
   ({ from, to }) => {
-    if (!(from ?? usual) || !(to ?? usual)) return [say`changed “Urgent words”`];
+    if (!(from ?? usual) || !(to ?? usual)) return [say`changed “Urgent keywords”`];
     const [was, is] = [fieldsOf(from ?? usual), fieldsOf(to ?? usual)];
     return namesIn(was, is).flatMap((tag) =>
-      list(`Urgent in ${language(tag)}`, quoted)({ from: was[tag], to: is[tag] }),
+      list(`Urgent keywords in ${language(tag)}`, quoted)({ from: was[tag], to: is[tag] }),
     );
   };
 
@@ -53,29 +53,29 @@ export const OF_HOURS: Tellers = {
   business_name: businessName,
   time_zone: timeZone,
   country: value("Country", country),
-  opening_hours: hours({ label: "When you are open", empty: "closed", absent: "always open" }),
+  opening_hours: hours({ label: "Business hours", empty: "closed", absent: "always open" }),
 };
 
 export const ofTexts = (usualWords: unknown): Tellers => ({
-  enabled: ({ to }) => [to ? say`switched texts on` : say`switched all texts off`],
+  enabled: ({ to }) => [to ? say`turned on notifications` : say`turned off all notifications`],
   types: kinds,
   customer_reply_after_s: wait("customer_reply"),
   unassigned_after_s: wait("unassigned_chat"),
   urgent_words: urgentWords(usualWords),
-  other_scripts: onOff("Other alphabets as they are written", "as_written"),
-  visitor_may_mark_urgent: onOff("Customers may mark a message as urgent"),
+  other_scripts: onOff("Include non-Latin text", "as_written"),
+  visitor_may_mark_urgent: onOff("Let customers mark messages as urgent"),
   quiet_hours: hours({ label: "Quiet hours", empty: "none", absent: "off" }),
-  daily_cap_segments: value("Texts a day"),
-  price_per_segment: value("Price of a text", (price) => plain(Number(price))),
+  daily_cap_segments: value("Team texts per day"),
+  price_per_segment: value("Price per text", (price) => plain(Number(price))),
   currency: value("Currency"),
-  mail_customers: onOff("Mail answers where no text can go"),
-  acknowledge_texts: onOff("Confirm texts from customers"),
+  mail_customers: onOff("Email unread replies"),
+  acknowledge_texts: onOff("Acknowledge customer texts"),
   customer_texts: parts({
-    enabled: onOff("Text answers that were not read"),
+    enabled: onOff("Text unread replies"),
     countries: list("Other countries", country),
-    daily_cap_segments: value("Daily limit for customers"),
-    terms_url: value("Web address of your terms"),
-    privacy_url: value("Web address of your privacy policy"),
+    daily_cap_segments: value("Customer texts per day"),
+    terms_url: value("Terms of service URL"),
+    privacy_url: value("Privacy policy URL"),
   }),
 });
 
@@ -83,17 +83,17 @@ const colour: Reader = (code) => PRESETS.find((one) => one.colour === code)?.nam
 
 export const OF_WINDOW: Tellers = {
   business_name: businessName,
-  allowed_origins: list("Websites that may use it"),
-  emergency_phone: value("Phone number for emergencies"),
+  allowed_origins: list("Allowed websites"),
+  emergency_phone: value("Emergency phone number"),
   widget: parts({
-    colour: value("Colour", colour),
-    position: value("Corner", oneOf({ left: "Left", right: "Right", end: "Automatic" })),
+    colour: value("Color", colour),
+    position: value("Position", oneOf({ left: "Left", right: "Right", end: "Automatic" })),
     greeting: value("Greeting", quoted),
-    locale: value("Language", language, "that of the page"),
+    locale: value("Language", language, "the page's language"),
     contact_first: onOff("Ask for name and number first"),
-    files_allowed: onOff("Customers may send photos, files and voice messages"),
-    label: value("A few words beside the button", quoted),
-    hidden_on: list("Not on these pages"),
+    files_allowed: onOff("Let customers send photos, files, and voice messages"),
+    label: value("Button label", quoted),
+    hidden_on: list("Hidden pages"),
   }),
 };
 
@@ -110,23 +110,27 @@ export const ofUser = (name: string): Tellers => ({
   name: renamed,
   email: value("Email"),
   role: value("Role", role),
-  active: ({ to }) => [to ? say`enabled ${name} again` : say`disabled ${name}`],
+  active: ({ to }) => [to ? say`re-enabled ${name}` : say`disabled ${name}`],
 });
 
 export const ofRecipient = (name: string, user: Reader): Tellers => ({
   name: renamed,
-  text_after_s: value("Text me if I have not looked", duration),
-  user_id: value("Their account in the panel", user, "none"),
+  text_after_s: value("Backup text", duration),
+  user_id: value("Linked account", user, "none"),
   phone: value("Mobile number"),
   email: value("Email"),
   email_when: value(
-    "Send a mail",
-    oneOf({ at_once: "“At once”", if_text_fails: "“Only if the text does not arrive”", never: "“Never”" }),
+    "Send email",
+    oneOf({
+      at_once: "“Immediately”",
+      if_text_fails: "“Only if the text isn't delivered”",
+      never: "“Never”",
+    }),
   ),
   role: value("Role", role),
-  types: value("Texts", (all) => listed(itemsOf(all).map(kind)) || "none", "every kind"),
-  quiet_hours: hours({ label: "Quiet hours", empty: "none", absent: "the company’s" }),
-  position: () => [say`moved ${name} in the list of who gets a text`],
-  verified: ({ to }) => [to ? say`confirmed the number of ${name}` : say`stopped texts to ${name}`],
-  disabled_reason: ({ to }) => [to ? say`stopped texts to ${name}` : say`switched texts to ${name} on again`],
+  types: value("Notification types", (all) => listed(itemsOf(all).map(kind)) || "none", "all types"),
+  quiet_hours: hours({ label: "Quiet hours", empty: "none", absent: "the business default" }),
+  position: () => [say`moved ${name} in the recipient list`],
+  verified: ({ to }) => [to ? say`confirmed the number for ${name}` : say`stopped texts to ${name}`],
+  disabled_reason: ({ to }) => [to ? say`stopped texts to ${name}` : say`resumed texts to ${name}`],
 });

@@ -18,10 +18,10 @@ export function lookUp<Value>(table: Readonly<Record<string, Value>>, name: unkn
 
 export const spaced = (name: string) => name.replaceAll(/[._]/g, " ");
 export const capital = (words: string) => words.charAt(0).toUpperCase() + words.slice(1);
-export const listed = (items: readonly string[]) => new Intl.ListFormat("en-GB").format(items);
+export const listed = (items: readonly string[]) => new Intl.ListFormat("en-US").format(items);
 
 export const plain: Reader = (value) => {
-  if (isNothing(value)) return "nothing";
+  if (isNothing(value)) return "none";
   if (typeof value === "boolean") return value ? "on" : "off";
   if (typeof value === "number") return value.toLocaleString(locale(), { maximumFractionDigits: 6 });
   if (Array.isArray(value)) return listed(value.map(plain)) || "none";
@@ -45,7 +45,7 @@ export const duration: Reader = (value) => {
     [seconds % 60, "second"],
   ] as const;
   const words = parts.filter(([count]) => count > 0).map(([n, unit]) => `${n} ${unit}${n === 1 ? "" : "s"}`);
-  return words.join(" ") || "at once";
+  return words.join(" ") || "no delay";
 };
 
 const named =
