@@ -14,8 +14,8 @@ import styles from "./page.module.css";
 
 function useMeaning(): string {
   return useAreTextsOff()
-    ? "This counts once texts are switched on again."
-    : "While you are away, you get no alerts or texts about ordinary chats, unless nobody else would be told. Emergencies always ring.";
+    ? "This takes effect when notifications are turned back on."
+    : "While you're away, you won't get push notifications or texts unless a chat is urgent or no one else can be notified.";
 }
 
 /** `hours`: null for somebody without a number. */
@@ -24,9 +24,9 @@ export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed:
   const isOffline = useIsOffline();
   const meaning = useMeaning();
   return (
-    <Section title="When I want to be left alone" anchor="alone" text={meaning}>
+    <Section title="My quiet hours" anchor="alone" text={meaning}>
       <div className={styles.stack}>
-        <p role="status">Now: {state}</p>
+        <p role="status">Status: {state}</p>
         <div className={styles.buttons}>
           {choices.map(({ label, run }) => (
             <Button key={label} disabled={isOffline} onClick={run}>
@@ -34,7 +34,7 @@ export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed:
             </Button>
           ))}
         </div>
-        {hours && <OwnHoursField hours={hours} pressed={pressed} ownLabel="My own" />}
+        {hours && <OwnHoursField hours={hours} pressed={pressed} ownLabel="Custom" />}
       </div>
     </Section>
   );
@@ -50,11 +50,15 @@ export function AwayQuestion() {
   const { change } = useAvailability();
   const close = () => void navigate({ to: "/phone", replace: true });
   const onSuccess = () => {
-    toast({ title: "You are away for 2 hours" });
+    toast({ title: "You're away for 2 hours" });
     close();
   };
   return (
-    <Dialog open={isAsked} onOpenChange={(open) => !open && close()} title="Away for 2 hours?">
+    <Dialog
+      open={isAsked}
+      onOpenChange={(open) => !open && close()}
+      title="Set yourself as away for 2 hours?"
+    >
       <p>{meaning}</p>
       <DialogActions>
         <Button onClick={close}>Cancel</Button>
@@ -63,7 +67,7 @@ export function AwayQuestion() {
           busy={change.isPending}
           onClick={() => change.mutate(inHours(2), { onSuccess })}
         >
-          Yes, I am away
+          Set as away
         </Button>
       </DialogActions>
     </Dialog>

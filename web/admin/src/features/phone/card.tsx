@@ -38,36 +38,36 @@ export default function AppCard() {
   const isTooOld = platform() === "iphone-too-old";
   const isApp = !isTooOld && (place === "app" || install.isAccepted);
   return (
-    <section className={styles.card} aria-label="Deskbell as an app">
+    <section className={styles.card} aria-label="Deskbell app">
       <div className={styles.words}>
         {!isTooOld && (
           <b>
             {isApp
-              ? "Let this phone ring when a customer writes."
-              : "Deskbell as an app: alerts, even when it is closed."}
+              ? "Get notified of new messages on this phone."
+              : "Install Deskbell to get push notifications."}
           </b>
         )}
         {isApp ? (
           <Link to="/phone" className={buttonClass("plain")}>
-            Set up alerts
+            Set up notifications
           </Link>
         ) : (
           <InstallHelp platform={platform()} install={install} />
         )}
         {!isApp && install.ask && <Button onClick={install.ask}>Install</Button>}
       </div>
-      <IconButton icon="close" label="Do not show this again" onClick={() => close(FOR_GOOD)} />
+      <IconButton icon="close" label="Don't show again" onClick={() => close(FOR_GOOD)} />
     </section>
   );
 }
 
 function Refused() {
   return (
-    <section className={styles.card} aria-label="Deskbell as an app">
+    <section className={styles.card} aria-label="Deskbell app">
       <div className={styles.words}>
-        <b>Alerts do not reach this phone.</b>
+        <b>Push notifications aren't reaching this phone.</b>
         <Link to="/phone" className={buttonClass("plain")}>
-          See what to do
+          Troubleshoot
         </Link>
       </div>
     </section>

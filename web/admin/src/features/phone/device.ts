@@ -18,7 +18,7 @@ export async function switchOn(userId: string): Promise<void> {
     const pushes = await pushManager();
     if (!pushes)
       throw new Error(
-        "This browser rings only while Deskbell is open. Reload the page, or use another browser.",
+        "This browser can only notify you while Deskbell is open. Reload the page or use another browser.",
       );
     // The server may have given the old one up, and the browser would hand it out again.
     await (await pushes.getSubscription())?.unsubscribe();
@@ -70,14 +70,16 @@ async function tell(userId: string, pushes: PushManager, publicKey: string): Pro
   const login = await thisLogin();
   const body = await subscribe(pushes, publicKey).catch(() => {
     throw new Error(
-      "The browser did not set up alerts. Check the network, leave private mode, and try again.",
+      "Couldn't register this browser. Check your connection, turn off private browsing, and try again.",
     );
   });
   await api.PUT("/api/v1/me/alerts/device", { body }).catch((error: unknown) => {
     if (Problem.is(error, "too_many_devices"))
-      throw new Error("You have too many devices. Remove one on the page “Your phone”, then try again.");
+      throw new Error("You've reached the device limit. Remove one in My notifications and try again.");
     if (Problem.is(error, "push_service_unknown"))
-      throw new Error("Deskbell cannot ring this browser. Use Chrome, Safari, Firefox or Edge.");
+      throw new Error(
+        "Deskbell can't send push notifications to this browser. Use Chrome, Safari, Firefox, or Edge.",
+      );
     throw error;
   });
   amendWish(userId, { told: { login, endpoint: body.endpoint } });

@@ -15,25 +15,29 @@ export function Devices({ alerts }: { alerts: Alerts }) {
   const { id } = useMe();
   const removing = useMutation({
     mutationFn: (device: Device) => (device.current ? switchOff(id, device) : remove(device)),
-    onError: (error) => toastError("The device was not removed", error),
+    onError: (error) => toastError("Couldn't remove device", error),
   });
   if (devices.length === 0) return null;
   const failing = devices.filter(({ failing_since }) => failing_since).length;
   const ringing =
     isSilent || failing === devices.length
-      ? "None of them rings now"
+      ? "None of your devices are getting push notifications"
       : failing > 0
-        ? "Not all of them ring"
-        : "All of them ring";
+        ? "Some devices aren't getting push notifications"
+        : "Push notifications go to all of these devices";
   return (
-    <Section title="Your devices" anchor="devices" text={`${ringing}. Logging out on one ends its alerts.`}>
+    <Section
+      title="Your devices"
+      anchor="devices"
+      text={`${ringing}. Logging out of a device turns off its notifications.`}
+    >
       <ul className="lines">
         {devices.map((device) => (
           <li key={device.id} className="flush">
             <span className={styles.what}>
               <span>
                 <bdi>{device.name}</bdi>
-                {device.current && " (this one)"}
+                {device.current && " (this device)"}
               </span>
               <Lately device={device} />
             </span>
@@ -52,8 +56,8 @@ function Lately({ device: { failing_since, shown_at } }: { device: Device }) {
   if (failing_since)
     return (
       <small className={styles.failing}>
-        Not reached since {when(failing_since, now)}. Switch its alerts off and on again.
+        Unreachable since {when(failing_since, now)}. Turn push notifications off and back on for this device.
       </small>
     );
-  return <small>{shown_at ? `Last alert shown ${when(shown_at, now)}` : "No alert shown yet"}</small>;
+  return <small>{shown_at ? `Last notified ${when(shown_at, now)}` : "No notifications yet"}</small>;
 }

@@ -39,21 +39,21 @@ export function InstallHelp({ platform, install }: { platform: Platform; install
     case "iphone":
       return <InSafari />;
     case "iphone-too-old":
-      return <p>This iPhone is too old for alerts.{!areTextsOff && " You keep getting texts."}</p>;
+      return <p>Push notifications require iOS 16.4 or later.{!areTextsOff && " You'll still get texts."}</p>;
     case "iphone-in-app":
     case "android-in-app":
       return (
         <>
           <p>Open this page in {platform === "iphone-in-app" ? "Safari" : "Chrome"} first.</p>
           <div>
-            <CopyButton text={phoneAddress()} what="of this page" label="Copy the address" />
+            <CopyButton text={phoneAddress()} what="(setup page)" label="Copy link" />
           </div>
         </>
       );
     default:
       return install.ask ? null : (
         <p>
-          Open the menu ⋮ and choose <b>Install</b> or <b>Add to Home screen</b>.
+          Open the ⋮ menu and choose <b>Install</b> or <b>Add to Home screen</b>.
         </p>
       );
   }
@@ -63,14 +63,14 @@ function InSafari() {
   return (
     <ol className={styles.list}>
       <li>
-        Tap <Sign path="M10 12.5v-10M7 5.5l3-3 3 3M7 8H4.5v9h11V8H13" /> <b>Share</b> in Safari. In some
-        versions it is behind •••.
+        Tap <Sign path="M10 12.5v-10M7 5.5l3-3 3 3M7 8H4.5v9h11V8H13" /> <b>Share</b> in Safari. You may need
+        to tap ••• first.
       </li>
       <li>
-        Choose <Sign path="M3.5 3.5h13v13h-13zM10 7v6M7 10h6" /> <b>Add to Home Screen</b>. If it is not
-        there, open this page in Safari first.
+        Choose <Sign path="M3.5 3.5h13v13h-13zM10 7v6M7 10h6" /> <b>Add to Home Screen</b>. If you don't see
+        it, open this page in Safari first.
       </li>
-      <li>Open Deskbell from there and log in once more. Alerts can only be switched on there.</li>
+      <li>Open Deskbell from your home screen and log in again to turn on push notifications.</li>
     </ol>
   );
 }

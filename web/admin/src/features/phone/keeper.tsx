@@ -25,9 +25,9 @@ function useComparison(userId: string): void {
   useEffect(() => {
     const sayEnded = () =>
       toast({
-        title: "Alerts are off on this device",
-        text: "It does not ring until you switch them on again.",
-        action: { label: "Your phone", run: () => void router.navigate({ to: "/phone" }) },
+        title: "Push notifications are off on this device",
+        text: "Turn them back on to be notified here.",
+        action: { label: "My notifications", run: () => void router.navigate({ to: "/phone" }) },
         // On a phone, the card above the list stays.
         ...(platform() === "computer" && { timeoutMs: 0 }),
       });
@@ -63,9 +63,9 @@ function useRefusal(userId: string): void {
   useEffect(() => {
     if (!isRefused) return;
     return toast({
-      title: "Alerts do not reach this device",
-      text: "Switch them off and on again.",
-      action: { label: "Your phone", run: () => void router.navigate({ to: "/phone" }) },
+      title: "Push notifications aren't reaching this device",
+      text: "Turn them off and back on.",
+      action: { label: "My notifications", run: () => void router.navigate({ to: "/phone" }) },
       timeoutMs: 0,
     });
   }, [router, isRefused]);

@@ -7,42 +7,48 @@ import styles from "./page.module.css";
 
 const LIMITS = [
   [
-    "Ring on a silenced phone",
-    "Not here. A call or a text can, once you have saved Deskbell's number as said above.",
-  ],
-  ["Break through a Focus or “Do not disturb”", "Not by itself. Allow Deskbell there, or its saved number."],
-  [
-    "Have its own alarm sound, and ring on and on",
-    "Not here. Emergencies ring again after 3, 10 and 30 minutes until somebody answers.",
+    "Ringing in silent mode",
+    "Not supported. Calls and texts can ring if you save Deskbell's number as described above.",
   ],
   [
-    "Take an alert back from other phones",
-    "Not here. Whoever taps an old alert sees how the chat stands now.",
+    "Overriding Focus or Do Not Disturb",
+    "Add Deskbell or its saved number as an exception in your phone's settings.",
   ],
-  ["Show buttons, and replace an old alert, on an iPhone", "Not on iPhones. One tap opens the chat."],
   [
-    "Keep the number on its icon right at all times",
-    "An iPhone gets it with each alert and when you open Deskbell. Android shows a dot.",
+    "Custom sounds and continuous ringing",
+    "Not supported. Urgent notifications repeat after 3, 10, and 30 minutes until someone replies.",
+  ],
+  [
+    "Clearing notifications from other phones",
+    "Not supported. Tapping an old notification shows the chat's current status.",
+  ],
+  [
+    "Action buttons and replacing old notifications",
+    "Not supported on iPhone. Tap the notification to open the chat.",
+  ],
+  [
+    "Live badge count",
+    "On iPhone, the badge updates with each notification and when you open Deskbell. Android shows a dot.",
   ],
 ] as const;
 
 export function Limits({ number }: { number: string | null | undefined }) {
   return (
     <Section
-      title="When your phone is silent"
+      title="Silent mode"
       anchor="silent"
-      text="An alert makes no sound then. A call or a text can, if Deskbell's number is one of your contacts."
+      text="Push notifications are muted in silent mode. Calls and texts can still ring if Deskbell's number is in your contacts."
     >
       <div className={styles.stack}>
         <SaveContact textNumber={number} />
         <p>
-          A call can wake you where a text does not. Whether emergencies are called is set under{" "}
+          A call is more likely to wake you than a text. Set up calls for urgent chats in{" "}
           <Link to="/notifications/who-is-told" hash="emergency">
-            Who is told
+            Routing
           </Link>
           .
         </p>
-        <Fold title="What an app from the stores could do">
+        <Fold title="Web app limitations">
           <dl className={styles.limits}>
             {LIMITS.map(([could, here]) => (
               <div key={could}>

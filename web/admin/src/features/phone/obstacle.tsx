@@ -14,7 +14,7 @@ import styles from "./page.module.css";
 
 const PEOPLE = (
   <Link to="/notifications" hash="people">
-    Who gets a text
+    Recipients
   </Link>
 );
 
@@ -25,14 +25,13 @@ export function Obstacle({ alerts }: { alerts: Alerts }) {
     return (
       <Notice kind="warning">
         <p>
-          Texts are switched off for the whole company, so nothing rings when a customer writes, not even in
-          an emergency.{" "}
+          Texts and push notifications are off for your business, even for urgent chats.{" "}
           {isAdmin ? (
             <>
-              Switch them on under <Link to="/notifications">Mobile Notifications</Link>.
+              Turn them on in <Link to="/notifications">Mobile Notifications</Link>.
             </>
           ) : (
-            "Ask an administrator to switch them on."
+            "Ask an administrator to turn them on."
           )}
         </p>
       </Notice>
@@ -42,8 +41,8 @@ export function Obstacle({ alerts }: { alerts: Alerts }) {
       <div>
         <Notice kind="warning">
           <p>
-            This server cannot ring a closed app. You keep getting texts. Ask whoever runs the server to
-            switch alerts on.
+            This server can't send push notifications while the app is closed. Ask your server administrator
+            to turn them on. You'll still get texts.
           </p>
         </Notice>
         {off_because && <ForTheServer>{off_because}</ForTheServer>}
@@ -52,7 +51,10 @@ export function Obstacle({ alerts }: { alerts: Alerts }) {
   if (recipient?.verified && thisDevice(alerts)?.failing_since)
     return (
       <Notice kind="warning">
-        <p>Alerts do not reach this device, so texts come at once. Switch alerts off and on again.</p>
+        <p>
+          Push notifications aren't reaching this device, so texts are sent without a delay. Turn push
+          notifications off and back on.
+        </p>
       </Notice>
     );
   if (recipient?.verified) return null;
@@ -60,8 +62,8 @@ export function Obstacle({ alerts }: { alerts: Alerts }) {
     return (
       <Notice kind="warning">
         <p>
-          Nothing rings until your number <bdi>{recipient.phone}</bdi> is confirmed.{" "}
-          {isAdmin ? <>Send it a test under {PEOPLE}.</> : "Ask an administrator to confirm it."}
+          You won't get notifications until your number <bdi>{recipient.phone}</bdi> is confirmed.{" "}
+          {isAdmin ? <>Send it a test from {PEOPLE}.</> : "Ask an administrator to confirm it."}
         </p>
       </Notice>
     );
@@ -69,9 +71,9 @@ export function Obstacle({ alerts }: { alerts: Alerts }) {
     <div>
       <Notice kind="warning">
         <p>
-          Nothing rings until your mobile number is linked to you.{" "}
+          You won't get notifications until your mobile number is linked to your account.{" "}
           {isAdmin ? (
-            <>If it is not listed here, add it under {PEOPLE}.</>
+            <>If it isn't listed here, add it in {PEOPLE}.</>
           ) : (
             "Ask an administrator to link your number."
           )}
@@ -89,11 +91,11 @@ function Unlinked() {
   const link = (id: string) =>
     edit.mutate(
       { id, change: { user_id: me.id } },
-      { onSuccess: readAlertsAgain, onError: (error) => toastError("The number was not linked", error) },
+      { onSuccess: readAlertsAgain, onError: (error) => toastError("Couldn't link number", error) },
     );
   if (free.length === 0) return null;
   return (
-    <ul className="lines" aria-label="Numbers that are linked to nobody">
+    <ul className="lines" aria-label="Unlinked numbers">
       {free.map(({ id, name, phone }) => (
         <li key={id} className="flush">
           <span className={styles.what}>
@@ -101,7 +103,7 @@ function Unlinked() {
             <small>{readable(phone)}</small>
           </span>
           <Button look="quiet" busy={edit.isPending} onClick={() => link(id)}>
-            This is mine<span className="unseen">: {name}</span>
+            Link to me<span className="unseen">: {name}</span>
           </Button>
         </li>
       ))}

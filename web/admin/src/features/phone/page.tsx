@@ -41,12 +41,12 @@ export function PhonePage() {
   );
   return (
     <main className="page">
-      <PageHeader title="Your phone" back={back} />
+      <PageHeader title="My notifications" back={back} />
       {error && <Notice kind="bad">{error.message}</Notice>}
       {alerts ? (
         <Settings key={alerts.recipient?.id} alerts={alerts} />
       ) : (
-        !error && <Spinner label="Being read" />
+        !error && <Spinner label="Loading…" />
       )}
       <AwayQuestion />
     </main>
@@ -72,7 +72,7 @@ function Settings({ alerts }: { alerts: Alerts }) {
       </div>
       <SaveBar
         changed={isChanged ? ["Quiet hours"] : []}
-        fault={errorOf("hours") && "Correct “Quiet hours” first."}
+        fault={errorOf("hours") && "Fix your quiet hours before saving."}
         saving={save.isPending}
         trouble={trouble && <Notice kind="bad">{trouble}</Notice>}
         onUndo={undo}
@@ -104,19 +104,19 @@ function useQuietHours(stored: QuietHours | null) {
 }
 
 function Scan() {
-  const promise = useAreTextsOff() ? "" : " Then it rings when a customer writes.";
+  const promise = useAreTextsOff() ? "" : " You can then get push notifications for customer messages.";
   return (
     <Section
-      title="Scan this with your phone"
+      title="Phone setup"
       anchor="scan"
-      text={`This page opens there, and helps you put Deskbell on the home screen.${promise}`}
+      text={`Scan this code with your phone and follow the steps to add Deskbell to your home screen.${promise}`}
     >
       {/^(localhost|127\.|\[::1\])/.test(location.hostname) && (
         <Notice kind="warning">
-          This address works on this computer only. Open the panel at its public address first.
+          This URL only works on this computer. Open the admin panel at its public URL first.
         </Notice>
       )}
-      <QrCode text={phoneAddress()} label={`QR code of ${phoneAddress()}`} className={styles.qr} />
+      <QrCode text={phoneAddress()} label={`QR code for ${phoneAddress()}`} className={styles.qr} />
     </Section>
   );
 }

@@ -26,7 +26,7 @@ export function AlertQuestion() {
   }, []);
   const answer = (yes: boolean) => {
     ask(false);
-    if (yes) switchOn(id).catch((error: unknown) => toastError("Alerts are not set up yet", error));
+    if (yes) switchOn(id).catch((error: unknown) => toastError("Couldn't turn on push notifications", error));
     else keepWish(id, { on: false });
     document.getElementById("content")?.focus();
   };
@@ -34,7 +34,7 @@ export function AlertQuestion() {
     <div role="status">
       {isAsked && (
         <div ref={question} className={styles.question}>
-          <p>Get an alert on this device when a customer writes?</p>
+          <p>Get notified of new messages on this device?</p>
           <Button small onClick={() => answer(true)}>
             Yes
           </Button>

@@ -32,7 +32,7 @@ export function Steps({ alerts }: { alerts: Alerts }) {
   return (
     <div ref={whole} id="alerts" className={styles.whole} tabIndex={-1}>
       <FootPlace value={foot}>
-        <ol className={styles.steps} aria-label="Steps">
+        <ol className={styles.steps} aria-label="Setup steps">
           {!isComputer && (
             <HomeScreen
               standing={isHome ? "done" : isPast ? "ahead" : "open"}
@@ -44,7 +44,7 @@ export function Steps({ alerts }: { alerts: Alerts }) {
           {public_key && recipient?.verified && device ? (
             <TestAlarm device={device} own={recipient} wish={wish} />
           ) : (
-            <Step title="Test alarm" standing="ahead" />
+            <Step title="Test notification" standing="ahead" />
           )}
           {public_key && !areTextsOff && (
             <TextAfter own={recipient} isHeard={wish?.heard === true} isTested={device !== undefined} />
@@ -69,7 +69,7 @@ function useFocusKept(progress: string) {
 
 function HomeScreen({ standing, install, skip }: { standing: Standing; install: Install; skip: () => void }) {
   const areTextsOff = useAreTextsOff();
-  if (standing === "done") return <Step title="On your home screen" standing="done" />;
+  if (standing === "done") return <Step title="Added to your home screen" standing="done" />;
   const isOpen = standing === "open";
   const beside = !isOpen && install.ask && (
     <Button look="quiet" onClick={install.ask}>
@@ -77,9 +77,9 @@ function HomeScreen({ standing, install, skip }: { standing: Standing; install: 
     </Button>
   );
   return (
-    <Step title="Put Deskbell on your home screen" standing={standing} beside={beside}>
+    <Step title="Add Deskbell to your home screen" standing={standing} beside={beside}>
       {isOpen && !areTextsOff && platform() !== "iphone-too-old" && (
-        <p className={styles.soft}>Then it rings when a customer writes, even when it is closed.</p>
+        <p className={styles.soft}>Get notified of customer messages, even when the app is closed.</p>
       )}
       <InstallHelp platform={platform()} install={install} />
       {isOpen && (
@@ -91,12 +91,12 @@ function HomeScreen({ standing, install, skip }: { standing: Standing; install: 
           )}
           {platform() === "android" ? (
             <Button look="quiet" onClick={skip}>
-              Go on without installing
+              Continue without installing
             </Button>
           ) : (
             !areTextsOff &&
             platform() !== "iphone-too-old" && (
-              <p className={styles.soft}>Until then you keep getting texts.</p>
+              <p className={styles.soft}>You'll still get texts in the meantime.</p>
             )
           )}
         </Foot>
@@ -113,27 +113,27 @@ function Switching({ standing, alerts, here }: { standing: Standing; alerts: Ale
   const off = useMutation({
     mutationFn: () => switchOff(id, thisDevice(alerts)),
     onSuccess: () => on.reset(),
-    onError: (error) => toastError("Alerts were not switched off", error),
+    onError: (error) => toastError("Couldn't turn off push notifications", error),
   });
-  if (standing === "ahead") return <Step title="Alerts" standing="ahead" />;
+  if (standing === "ahead") return <Step title="Push notifications" standing="ahead" />;
   const beside = here === "on" && !on.isPending && (
     <Button look="grey" busy={off.isPending} onClick={() => off.mutate()}>
-      {standing === "done" ? "Switch off" : "No alerts here"}
+      {standing === "done" ? "Turn off" : "Don't notify me here"}
     </Button>
   );
   if (standing === "done") {
-    const words = isSilent ? "Alerts do not ring" : "Alerts are on";
-    const title = alerts.public_key || areTextsOff ? words : "Alerts are on while Deskbell is open";
+    const words = isSilent ? "Push notifications aren't active" : "Push notifications are on";
+    const title = alerts.public_key || areTextsOff ? words : "Notifications are on while Deskbell is open";
     return <Step title={title} standing="done" beside={beside} />;
   }
   return (
-    <Step title="Alerts" standing="open" beside={beside}>
+    <Step title="Push notifications" standing="open" beside={beside}>
       <p className={styles.soft}>{alertWords(on.isPending ? "off" : here, areTextsOff)}</p>
       {on.error && <Notice kind="bad">{on.error.message}</Notice>}
       {here !== "blocked" && here !== "missing" && (
         <Foot>
           <Button look="primary" busy={on.isPending} onClick={() => on.mutate(switchOn(id))}>
-            Switch on
+            Turn on
           </Button>
         </Foot>
       )}
@@ -145,17 +145,19 @@ function alertWords(here: Here, areTextsOff: boolean): string {
   const kind = platform();
   if (here === "missing")
     return isSecureContext
-      ? "This browser has no alerts. Use Chrome, Safari, Firefox or Edge."
-      : "Alerts need an address that begins with https. Ask whoever runs the server.";
-  if (areTextsOff && here !== "blocked") return "You can set them up now, for when texts are on again.";
+      ? "This browser doesn't support push notifications. Use Chrome, Safari, Firefox, or Edge."
+      : "Push notifications require HTTPS. Contact your server administrator.";
+  if (areTextsOff && here !== "blocked")
+    return "Set up this device now so it's ready when notifications are back on.";
   if (here === "on")
-    return "Now they come only while Deskbell is open. Switch on to get them when it is closed too.";
+    return "You're only notified while Deskbell is open. Turn on push notifications to get them when it's closed, too.";
   if (here !== "blocked")
     return kind === "computer"
-      ? "This computer can ring too, as long as the browser runs. Choose “Allow” when it asks."
-      : "Your phone asks whether Deskbell may send notifications. Choose “Allow”.";
-  if (kind === "iphone") return "Blocked. Allow them in Settings → Notifications → Deskbell.";
+      ? "Get notified on this computer while your browser is running. Choose “Allow” when prompted."
+      : "Tap “Allow” when your phone asks for permission to send notifications.";
+  if (kind === "iphone")
+    return "Notifications are blocked. Allow them in your iPhone's Settings > Notifications > Deskbell.";
   return kind === "android" && isInstalled()
-    ? "Blocked. Hold Deskbell's icon, then allow them in App info → Notifications."
-    : "Blocked. Press the icon beside the address and allow notifications.";
+    ? "Notifications are blocked. Touch and hold the Deskbell icon, then allow them in App info > Notifications."
+    : "Notifications are blocked. Select the icon in the address bar to allow them.";
 }

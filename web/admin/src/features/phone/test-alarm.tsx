@@ -45,11 +45,11 @@ export function TestAlarm({ device, own, wish }: { device: Device; own: Own; wis
   if (wish?.heard && stage.is === "none") {
     const beside = (
       <Button look="grey" {...again}>
-        Ring again
+        Test again
       </Button>
     );
     return (
-      <Step title="Alarm heard" standing="done" beside={beside}>
+      <Step title="Test complete" standing="done" beside={beside}>
         {trouble}
       </Step>
     );
@@ -69,7 +69,7 @@ export function TestAlarm({ device, own, wish }: { device: Device; own: Own; wis
         {stage.is === "arrived" && <Button onClick={unheard}>No</Button>}
         {stage.is === "late" && (
           <Button look="quiet" busy={edit.isPending} onClick={heard}>
-            It did ring
+            I heard it
           </Button>
         )}
       </Foot>
@@ -97,61 +97,61 @@ function wordsOf(
   const isPhone = platform() !== "computer";
   if (stage.is === "arrived")
     return {
-      title: `It arrived after ${stage.seconds} s. Did you hear it?`,
+      title: `Delivered in ${stage.seconds} seconds. Did you hear it?`,
       words: null,
       button: "Yes, I heard it",
     };
   if (stage.is === "late")
-    return { title: "It has not arrived", words: <Checks checks={NOT_ARRIVED} />, button: "Ring again" };
+    return { title: "The test hasn't arrived", words: <Checks checks={NOT_ARRIVED} />, button: "Test again" };
   if (stage.is === "waiting")
     return {
-      title: isPhone ? "Lock the phone now" : "It rings in a moment",
+      title: isPhone ? "Lock your phone now" : "Sending test notification",
       words: <Sample />,
-      button: "Waiting for it…",
+      button: "Waiting…",
     };
   if (isUnheard)
     return {
-      title: "It arrived, but was not heard",
+      title: "Check your sound settings",
       words: (
         <>
           <Checks checks={notHeard()} />
           {isPhone && !areTextsOff && (
             <p className={styles.soft}>
-              No alert rings on a silenced phone, but a text can: <a href="#silent">save Deskbell's number</a>
-              .
+              Push notifications are muted in silent mode. To let texts ring,{" "}
+              <a href="#silent">save Deskbell's number</a>.
             </p>
           )}
         </>
       ),
-      button: "Ring again",
+      button: "Test again",
     };
   return {
-    title: "Test alarm",
+    title: "Test notification",
     words: (
       <>
         <p className={styles.soft}>
-          {isPhone && "Lock the phone after you press. "}Five seconds {isPhone ? "later" : "after you press,"}{" "}
-          this appears, with a sound:
+          Start the test{isPhone && ", then lock your phone"}. After five seconds, you should hear a sound and
+          see this:
         </p>
         <Sample />
       </>
     ),
-    button: `Ring this ${isPhone ? "phone" : "computer"} in ${IN_S} seconds`,
+    button: `Test this ${isPhone ? "phone" : "computer"} in ${IN_S} seconds`,
   };
 }
 
 const NOT_ARRIVED = [
-  "Is there a network? Some company and hotel Wi-Fi holds alerts back: try without it.",
-  "Switch alerts off and on again, above.",
-  "Still nothing? The page Health says whether the server can send alerts.",
+  "Check your connection. Some office and hotel Wi-Fi blocks push notifications, so try another network.",
+  "Turn push notifications off and back on above.",
+  "Still nothing? Check Settings > Health to see if the server can send push notifications.",
 ];
 
 function notHeard(): string[] {
   const kind = platform();
   return [
-    `Is the ${kind === "computer" ? "computer" : "phone"} on silent, or the volume low?`,
-    `Is ${kind === "iphone" ? "a Focus or " : ""}“Do not disturb” on? Allow Deskbell there.`,
-    ...(kind === "android" ? ["Set the battery to “Unrestricted” for Deskbell and for the browser."] : []),
+    `Make sure your ${kind === "computer" ? "computer" : "phone"} isn't muted and the volume is up.`,
+    `If ${kind === "iphone" ? "Focus or " : ""}Do Not Disturb is on, add Deskbell as an exception.`,
+    ...(kind === "android" ? ["Set battery usage to “Unrestricted” for Deskbell and your browser."] : []),
   ];
 }
 
@@ -171,9 +171,9 @@ function Sample() {
       <span>
         <Icon name="desk" />
       </span>
-      <b>Test alarm</b>
+      <b>Test notification</b>
       <small>now</small>
-      <p>This is how a new chat rings.</p>
+      <p>This is how you'll be notified of new chats.</p>
     </div>
   );
 }

@@ -6,10 +6,10 @@ import { type Own, useEditAlerts } from "./data.ts";
 import { Step } from "./step.tsx";
 import styles from "./steps.module.css";
 
-const TITLE = "Text me if I have not looked";
+const TITLE = "Backup text";
 const CHOICES_S = [0, 30, 60, 120, 300];
 
-const after = (seconds: number) => (seconds === 0 ? "At once as well" : `After ${duration(seconds)}`);
+const after = (seconds: number) => (seconds === 0 ? "Immediately" : `After ${duration(seconds)}`);
 
 interface Props {
   own: Own | null | undefined;
@@ -24,7 +24,9 @@ export function TextAfter({ own, isHeard, isTested }: Props) {
     return (
       <Step title={TITLE} standing="ahead">
         {own && isTested && (
-          <p className={styles.soft}>Every text comes at once until you have heard the alarm.</p>
+          <p className={styles.soft}>
+            We'll send texts without a delay until you confirm you heard the test.
+          </p>
         )}
       </Step>
     );
@@ -33,15 +35,15 @@ export function TextAfter({ own, isHeard, isTested }: Props) {
       { text_after_s },
       {
         onSuccess: () => toast({ title: "Saved" }),
-        onError: (error) => toastError("It was not saved", error),
+        onError: (error) => toastError("Couldn't save", error),
       },
     );
   return (
     <Step title={TITLE} standing="done">
       <div className={styles.narrow}>
         <SelectField
-          label="The text comes"
-          hint="Emergencies are always texted at once."
+          label="Text me if I haven't opened the chat"
+          hint="Texts about urgent chats are always sent immediately."
           value={(edit.isPending ? edit.variables.text_after_s : null) ?? own.text_after_s}
           onChange={({ target }) => choose(Number(target.value))}
         >
