@@ -33,12 +33,12 @@ impl AfterChat {
         let review_url =
             given(self.review_url).map(|url| if url.contains(':') { url } else { format!("https://{url}") });
         if review_url.as_deref().is_some_and(|url| !is_page(url)) {
-            return Err(refuse("review_url", "the address of a page, beginning with https://"));
+            return Err(refuse("review_url", "a URL starting with https://"));
         }
         let copies_to = given(self.copies_to)
             .map(|typed| {
                 mailable(&typed)
-                    .ok_or_else(|| refuse("copies_to", "a mail address such as office@example.com"))
+                    .ok_or_else(|| refuse("copies_to", "an email address such as office@example.com"))
             })
             .transpose()?;
         Ok(Self { review_url, copies_to, ..self })

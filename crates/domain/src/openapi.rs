@@ -29,7 +29,7 @@ impl PartialSchema for NoticeKind {
     fn schema() -> RefOr<Schema> {
         ObjectBuilder::new()
             .schema_type(Type::String)
-            .description(Some("A type of notice, or a test."))
+            .description(Some("The notification type, including test notifications."))
             .enum_values(Some(Self::ALL.map(Self::as_str)))
             .into()
     }

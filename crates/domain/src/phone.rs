@@ -39,22 +39,19 @@ pub struct PhoneNumber(String);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PhoneError {
-    #[error("enter a phone number, for example +1 415 555 2671")]
+    #[error("enter a phone number, such as +1 415 555 2671")]
     Empty,
-    #[error("this is too long for a phone number: enter one number with at most 15 digits")]
+    #[error("enter a single phone number with no more than 15 digits")]
     TooLong,
-    #[error("enter digits only: letters and symbols are not part of a phone number that can be texted")]
+    #[error("enter the phone number without letters or symbols")]
     Characters,
-    #[error("leave the extension out: a text message cannot reach an extension")]
+    #[error("remove the extension (extensions can't receive texts)")]
     Extension,
-    #[error(
-        "this is not a valid phone number: check the digits, and begin with + and the country code \
-         if it is a number of another country"
-    )]
+    #[error("enter a valid phone number (for international numbers, start with + and the country code)")]
     Invalid,
-    #[error("premium-rate and shared-cost numbers are not texted: enter an ordinary mobile number")]
+    #[error("enter a mobile number (premium-rate and shared-cost numbers aren't supported)")]
     PremiumRate,
-    #[error("the stored phone number is not in E.164 form (+ and 7 to 15 digits): enter it again")]
+    #[error("the saved phone number isn't in E.164 format (+ and 7 to 15 digits); enter it again")]
     NotE164,
 }
 

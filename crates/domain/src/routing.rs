@@ -117,17 +117,13 @@ impl Routing {
 
     /// Checks what an admin has typed, and tidies it.
     pub fn checked(mut self, recipients: &[Recipient]) -> Result<Self, InvalidRouting> {
-        require(self.groups.len() <= GROUPS_MAX, "/groups", "be 10 at most")?;
+        require(self.groups.len() <= GROUPS_MAX, "/groups", "have 10 groups or fewer")?;
         let mut known = (HashSet::new(), HashSet::new());
         for (place, group) in self.groups.iter_mut().enumerate() {
             let path = format!("/groups/{place}");
             group.check(&path, recipients)?;
-            require(known.0.insert(group.id), format!("{path}/id"), "be that of no other group")?;
-            require(
-                known.1.insert(group.name.to_lowercase()),
-                format!("{path}/name"),
-                "be that of no other group",
-            )?;
+            require(known.0.insert(group.id), format!("{path}/id"), "be unique")?;
+            require(known.1.insert(group.name.to_lowercase()), format!("{path}/name"), "be unique")?;
         }
         let UrgentSteps { owner_after_min, everybody_after_min, call_after_min } = self.urgent;
         for (name, minutes) in
@@ -136,8 +132,12 @@ impl Routing {
             let is_step = minutes.is_none_or(|minutes| STEP_MINUTES.contains(&minutes));
             require(is_step, format!("/urgent/{name}_after_min"), "be 0, 3, 10, 30 or null")?;
         }
-        require((1..=20).contains(&self.share.most), "/share/most", "be 1 to 20")?;
-        require((1..=30).contains(&self.share.back_after_min), "/share/back_after_min", "be 1 to 30")?;
+        require((1..=20).contains(&self.share.most), "/share/most", "be between 1 and 20")?;
+        require(
+            (1..=30).contains(&self.share.back_after_min),
+            "/share/back_after_min",
+            "be between 1 and 30",
+        )?;
         Ok(self)
     }
 }

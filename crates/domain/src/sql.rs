@@ -152,7 +152,7 @@ impl FromSql<Json, Pg> for SqlJson {
     fn from_sql(value: PgValue<'_>) -> deserialize::Result<Self> {
         match value.as_bytes() {
             [JSONB_VERSION, text @ ..] => Ok(Self(serde_json::from_slice(text)?)),
-            _ => Err("jsonb of an unknown version".into()),
+            _ => Err("unsupported jsonb version".into()),
         }
     }
 }

@@ -17,7 +17,7 @@ pub const CLOCK_SKEW_MAX: Duration = Duration::from_secs(5);
 pub struct Timestamp(i64);
 
 #[derive(Debug, thiserror::Error)]
-#[error("expected an RFC 3339 instant such as 2026-05-04T09:30:00Z")]
+#[error("expected an RFC 3339 timestamp such as 2026-05-04T09:30:00Z")]
 pub struct TimestampError;
 
 impl Timestamp {

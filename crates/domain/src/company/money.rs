@@ -16,9 +16,7 @@ const PRICE_MAX: u64 = 1_000;
 pub struct Amount(u64);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "a decimal number from 0 to {PRICE_MAX} with at most {DECIMALS} digits behind the point, such as 0.0083"
-)]
+#[error("a number from 0 to {PRICE_MAX} with up to {DECIMALS} decimal places, such as 0.0083")]
 pub struct AmountError;
 
 impl Amount {
@@ -77,7 +75,7 @@ impl From<Amount> for String {
 pub struct Currency([u8; 3]);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the three capital letters of a currency, such as USD")]
+#[error("a three-letter uppercase currency code, such as USD")]
 pub struct CurrencyError;
 
 impl Currency {
@@ -85,7 +83,7 @@ impl Currency {
     pub const USD: Self = Self(*b"USD");
 
     pub fn as_str(&self) -> &str {
-        std::str::from_utf8(&self.0).expect("only letters of ASCII get in")
+        std::str::from_utf8(&self.0).expect("currency codes are ASCII")
     }
 }
 

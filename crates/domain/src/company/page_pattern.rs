@@ -16,11 +16,9 @@ pub struct PagePattern(String);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PagePatternError {
-    #[error("a page such as /checkout, or its whole address, in at most {CHARS_MAX} characters")]
+    #[error("a path such as /checkout or a full URL, up to {CHARS_MAX} characters")]
     NoPage,
-    #[error(
-        "a page with a path of its own, such as /checkout: with only ? or # it cannot be told from the home page"
-    )]
+    #[error("a path such as /checkout (a URL with only ? or # would match the home page)")]
     OnlyQuery,
 }
 

@@ -26,9 +26,7 @@ const LOCALE_CHARS_MAX: usize = 35;
 pub struct WebOrigin(String);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "a website's address without a path, such as https://www.example.com, or https://*.example.com for all names below"
-)]
+#[error("a URL without a path, such as https://www.example.com, or https://*.example.com for all subdomains")]
 pub struct WebOriginError;
 
 impl WebOrigin {
@@ -175,17 +173,16 @@ impl SiteSettings {
     pub fn validate(&self) -> Result<(), SiteError> {
         let refuse = |field, expected: String| Err(SiteError { field, expected });
         if self.allowed_origins.len() > ORIGINS_MAX {
-            return refuse("allowed_origins", format!("at most {ORIGINS_MAX} websites"));
+            return refuse("allowed_origins", format!("{ORIGINS_MAX} websites or fewer"));
         }
         // The country is stored elsewhere, but is not needed to check that the text contains a number.
         if self.emergency_phone.as_ref().is_some_and(|text| !is_phone(text)) {
-            let expected =
-                format!("a number that customers can call, in at most {PHONE_CHARS_MAX} characters");
+            let expected = format!("a phone number customers can call, up to {PHONE_CHARS_MAX} characters");
             return refuse("emergency_phone", expected);
         }
         let WidgetLook { colour, greeting, locale, label, hidden_on, .. } = &self.widget;
         if !is_colour(colour) {
-            return refuse("widget/colour", "a colour as #rrggbb".to_owned());
+            return refuse("widget/colour", "a hex color in #rrggbb format".to_owned());
         }
         let is_greeting = |text: &String| {
             !text.trim().is_empty()
@@ -201,10 +198,10 @@ impl SiteSettings {
         let is_label =
             |text: &str| text.chars().count() <= LABEL_CHARS_MAX && !text.chars().any(char::is_control);
         if label.as_deref().is_some_and(|text| !is_label(text)) {
-            return refuse("widget/label", format!("one line of at most {LABEL_CHARS_MAX} characters"));
+            return refuse("widget/label", format!("a single line of up to {LABEL_CHARS_MAX} characters"));
         }
         if hidden_on.len() > HIDDEN_ON_MAX {
-            return refuse("widget/hidden_on", format!("at most {HIDDEN_ON_MAX} pages"));
+            return refuse("widget/hidden_on", format!("{HIDDEN_ON_MAX} pages or fewer"));
         }
         Ok(())
     }

@@ -17,7 +17,7 @@ const COUNTRIES: &str = include_str!("time_zone/countries.txt");
 pub struct NamedTimeZone(TimeZone);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("expected an IANA name such as America/New_York or Europe/Berlin")]
+#[error("expected an IANA time zone such as America/New_York or Europe/Berlin")]
 pub struct TimeZoneError;
 
 impl NamedTimeZone {
@@ -31,7 +31,7 @@ impl NamedTimeZone {
     }
 
     pub fn name(&self) -> &str {
-        self.0.iana_name().expect("it was found by its name")
+        self.0.iana_name().expect("the time zone was looked up by name")
     }
 }
 

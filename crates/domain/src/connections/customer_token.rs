@@ -28,19 +28,19 @@ pub struct KnownCustomer {
 /// For whoever builds the website.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TokenProblem {
-    #[error("make a secret first, in the panel under Connections")]
+    #[error("create a secret first in Settings > Integrations > Identity verification")]
     NoSecret,
     #[error("expected a JWT of at most 4,096 characters")]
     Malformed,
-    #[error("sign it with HS256")]
+    #[error("the token must be signed with HS256")]
     Algorithm,
-    #[error("sign it with the secret from the panel, as the text that it is")]
+    #[error("invalid signature; use the secret exactly as shown in the admin panel, without decoding it")]
     Signature,
-    #[error("give it a sub of at most 200 characters")]
+    #[error("the token needs a sub claim of up to 200 characters")]
     Subject,
-    #[error("give it an exp, in seconds, at most 24 hours ahead")]
+    #[error("the token needs an exp claim, in Unix seconds, no more than 24 hours in the future")]
     Lifetime,
-    #[error("it has expired, or does not hold yet: make a new one for each page")]
+    #[error("the token has expired or isn't valid yet; generate a new one on each page load")]
     Expired,
 }
 

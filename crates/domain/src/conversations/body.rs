@@ -26,12 +26,12 @@ pub struct MessageBody(String);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BodyError {
-    #[error("a message needs at least one character")]
+    #[error("a message can't be empty")]
     Empty,
-    #[error("a message has at most 4,000 characters")]
+    #[error("a message can't be longer than 4,000 characters")]
     TooLong,
     /// PostgreSQL's `text` cannot hold U+0000.
-    #[error("a message cannot contain the character NUL (U+0000)")]
+    #[error("a message can't contain NUL characters (U+0000)")]
     Nul,
 }
 

@@ -121,7 +121,7 @@ impl Size {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a message has at most 10 files")]
+#[error("a message can't have more than 10 attachments")]
 pub struct TooManyFiles;
 
 /// The files of one message, in their order.

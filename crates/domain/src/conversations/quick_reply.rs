@@ -27,13 +27,13 @@ pub struct QuickReplies(Vec<QuickReply>);
 /// The number is the index of the first invalid entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QuickReplyError {
-    #[error("must have {QUICK_REPLIES_MAX} entries at most")]
+    #[error("can't have more than {QUICK_REPLIES_MAX} quick replies")]
     TooMany,
-    #[error("must have 1 to {TITLE_MAX_CHARS} characters")]
+    #[error("must be 1 to {TITLE_MAX_CHARS} characters")]
     Title(usize),
-    #[error("must have 1 to {BODY_MAX_CHARS} characters")]
+    #[error("must be 1 to {BODY_MAX_CHARS} characters")]
     Body(usize),
-    #[error("is another one's id")]
+    #[error("must be unique")]
     Id(usize),
 }
 

@@ -65,14 +65,14 @@ struct Candidate {
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UrgentWordsError {
-    #[error("urgent_words: at most 32 languages")]
+    #[error("urgent_words: can't have more than 32 languages")]
     TooManyLanguages,
     #[error("urgent_words: the keys must be language tags such as en or pt-BR")]
     Language,
-    #[error("urgent_words: at most 1,000 words and phrases")]
+    #[error("urgent_words: can't have more than 1,000 keywords")]
     TooManyWords,
     /// A word that is empty, without letters or digits, with control characters, or longer than [`WORD_MAX_CHARS`].
-    #[error("urgent_words: {word:?} ({language}) is no word or phrase of 1 to 60 characters")]
+    #[error("urgent_words: {word:?} ({language}) must be a word or phrase of 1 to 60 characters")]
     Word { language: String, word: String },
 }
 

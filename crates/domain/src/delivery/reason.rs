@@ -219,129 +219,151 @@ impl DeliveryReason {
 
     #[expect(clippy::too_many_lines, reason = "a table")]
     const fn words(self) -> (&'static str, &'static str) {
-        const NOTHING: &str = "Nothing to do.";
+        const NOTHING: &str = "No action needed.";
         const CALL: &str = "Call the customer.";
-        const AGAIN: &str = "Nothing to do: it is tried again by itself.";
-        const LOOKED_UP: &str = "Nothing to do: it is looked up before anything is sent again.";
-        const ASK: &str = "Ask the recipient whether it arrived, and see whether the customer was answered.";
+        const AGAIN: &str = "No action needed. We'll retry automatically.";
+        const LOOKED_UP: &str = "No action needed. We'll check the message's status before resending it.";
+        const ASK: &str = "Ask the recipient if it arrived, and check that the customer got a reply.";
         match self {
-            Self::NoRecipients => ("There is nobody to tell.", "Add a recipient."),
-            Self::SameNumber => ("Another recipient has the same number and was told.", NOTHING),
+            Self::NoRecipients => ("There are no recipients to notify.", "Add a recipient."),
+            Self::SameNumber => ("Another recipient with the same number was notified.", NOTHING),
             Self::RecipientDisabled => (
-                "This recipient's number was switched off, because it opted out or cannot be texted.",
-                "Correct the number, or have the recipient text START, and switch the recipient on again.",
+                "This recipient was turned off because they opted out or can't receive texts.",
+                "Update the number or ask them to text START, then turn the recipient back on.",
             ),
-            Self::SwitchedOff => ("Notifications are switched off.", "Switch them on in the settings."),
+            Self::SwitchedOff => ("Notifications are turned off.", "Turn them on in Mobile Notifications."),
             Self::Unverified => {
-                ("The recipient's number is not verified.", "Confirm that the number is theirs.")
+                ("The recipient's number hasn't been confirmed.", "Confirm that the number is theirs.")
             }
-            Self::TypeOff => {
-                ("This type of notice is switched off.", "Switch it on in the settings or for the recipient.")
-            }
-            Self::RecipientRemoved => ("The recipient has been taken off the list.", NOTHING),
-            Self::Answered => ("The customer had been answered, or the chat closed.", NOTHING),
-            Self::Overtaken => ("Another message to them tells of this chat.", NOTHING),
-            Self::TakenUp => ("They had seen to the chat, or it was no longer theirs.", NOTHING),
-            Self::ManyChats => ("Told just before: the next message tells of all who still wait.", NOTHING),
-            Self::DailyCap => ("The daily limit of texts is reached.", "Raise it, or this is sent tomorrow."),
-            Self::TooOld => (
-                "It had become too old to be worth sending.",
-                "See whether the customer was answered, and on the page Health why nothing was sent for so long.",
+            Self::TypeOff => (
+                "This notification type is turned off.",
+                "Turn it on in Mobile Notifications > Rules or in the recipient's preferences.",
             ),
-            Self::NotSent => ("The provider could not be reached; nothing was sent.", AGAIN),
-            Self::RateLimited => ("The provider asked to try again later.", AGAIN),
+            Self::RecipientRemoved => ("The recipient was removed.", NOTHING),
+            Self::Answered => ("Someone had already replied, or the chat was closed.", NOTHING),
+            Self::Overtaken => ("This chat is included in another notification.", NOTHING),
+            Self::TakenUp => {
+                ("The recipient had already seen or claimed the chat, or it was reassigned.", NOTHING)
+            }
+            Self::ManyChats => (
+                "The recipient was just notified. Waiting chats will be grouped in the next notification.",
+                NOTHING,
+            ),
+            Self::DailyCap => (
+                "The daily text limit was reached.",
+                "Raise the limit in Mobile Notifications > Usage, or texts will resume tomorrow.",
+            ),
+            Self::TooOld => (
+                "The message expired before it could be sent.",
+                "Make sure the customer got a reply, then check Settings > Health for the cause.",
+            ),
+            Self::NotSent => ("Couldn't connect to the provider. The message wasn't sent.", AGAIN),
+            Self::RateLimited => ("The provider is temporarily limiting messages.", AGAIN),
             Self::Configuration => (
-                "The provider's account or its settings are not right.",
-                "Correct them; `deskbell doctor` helps to find out what is wrong.",
+                "There's a problem with the provider account or its settings.",
+                "Run `deskbell doctor` to find out what needs fixing.",
             ),
             Self::ProviderDailyLimit => (
-                "The provider's account has reached its daily number of messages.",
-                "Nothing to do: it is tried again every hour. Ask the provider for a higher limit if this happens again.",
+                "The provider account reached its daily message limit.",
+                "We'll retry every hour. If this keeps happening, ask the provider for a higher limit.",
             ),
             Self::BadNumber => (
-                "The number cannot receive texts.",
-                "Correct the number: it may be a landline, or no longer in use.",
+                "This number can't receive texts.",
+                "Check the number. It may be a landline or disconnected.",
             ),
             Self::OptedOut => (
-                "The recipient answered STOP.",
-                "Only they can change that: they text START from their phone.",
+                "The recipient opted out of texts.",
+                "To opt back in, they need to text START from their phone.",
             ),
-            Self::NotAllowed => {
-                ("The account may not text this number.", "Verify or allow it at the provider.")
-            }
+            Self::NotAllowed => (
+                "The provider account isn't allowed to text this number.",
+                "Verify or allow the number in your provider account.",
+            ),
             Self::Refused => (
-                "The provider refused this message.",
-                "Send a test notification; if that is refused too, look at the provider's own log.",
+                "The provider rejected this message.",
+                "Send a test notification. If that fails too, check the provider's logs.",
             ),
             Self::NoClearAnswer => {
-                ("The provider gave no clear answer; the message may have been taken.", LOOKED_UP)
+                ("The provider didn't confirm the message, but it may have been sent.", LOOKED_UP)
             }
-            Self::Interrupted => ("The service was interrupted while it sent this.", LOOKED_UP),
-            Self::LookingUp => ("The provider does not list the message yet.", LOOKED_UP),
+            Self::Interrupted => ("The service was interrupted while sending this message.", LOOKED_UP),
+            Self::LookingUp => ("The message isn't in the provider's logs yet.", LOOKED_UP),
             Self::NotFound => (
                 "The provider has no record of the message.",
-                "Nothing to do: it is sent once more, and could then arrive twice.",
+                "No action needed. We'll resend it once, so it may arrive twice.",
             ),
             Self::NeverFound => ("The provider has no record of the message.", ASK),
-            Self::ProviderSilent => ("The provider never said whether it took the message.", ASK),
-            Self::CarrierBusy => ("The carrier could not deliver it at that moment.", AGAIN),
+            Self::ProviderSilent => ("The provider never confirmed the message.", ASK),
+            Self::CarrierBusy => ("The carrier was temporarily unable to deliver the text.", AGAIN),
             Self::CarrierRefused => (
-                "The carrier did not deliver it.",
-                "See that the phone is on and has a signal, then send it a test notification.",
+                "The carrier didn't deliver the text.",
+                "Check that the phone is on and has a signal, then send a test notification.",
             ),
-            Self::Seen => ("The customer has read it in the chat.", NOTHING),
-            Self::NoNumber => ("The customer left no number.", "They see the answer when they come back."),
-            Self::NotTextable => ("This is not a mobile number.", CALL),
+            Self::Seen => ("The customer already read the reply in the chat.", NOTHING),
+            Self::NoNumber => (
+                "The customer didn't leave a phone number.",
+                "They'll see your reply if they return to the website.",
+            ),
+            Self::NotTextable => ("This isn't a mobile number.", CALL),
             Self::Country => (
-                "Numbers of this country are not texted.",
-                "Call, or add the country under Texts to customers.",
+                "Texts to this country are turned off.",
+                "Call the customer, or add the country in Settings > Replies > Offline replies.",
             ),
-            Self::OwnNumber => ("This is a phone of yours: not texted.", "Try it with another number."),
+            Self::OwnNumber => {
+                ("Replies aren't texted to your team's own numbers.", "Try a different number.")
+            }
             Self::Silenced => {
-                ("The customer wants no texts.", "Call them. They get texts again after START.")
+                ("The customer opted out of texts.", "Call them instead. They can text START to opt back in.")
             }
-            Self::WrongNumber => ("The number was not the customer's.", "Answer again once it is corrected."),
-            Self::NumberLimit => ("This number has had its limit of texts.", CALL),
-            Self::NewNumbersLimit => ("Today's limit of new numbers is reached.", CALL),
-            Self::CustomerCap => {
-                ("Today's limit of texts to customers is reached.", "Call, or raise it and answer again.")
-            }
-            Self::TextArrived => ("The text has arrived, so no mail was needed.", NOTHING),
-            Self::MailOff => (
-                "Mails are off, or not set up.",
-                "Set MAIL_URL, and switch them on under Mobile Notifications.",
+            Self::WrongNumber => ("This wasn't the customer's number.", "Update the number and reply again."),
+            Self::NumberLimit => ("The text limit for this number was reached.", CALL),
+            Self::NewNumbersLimit => ("The daily limit for texting new numbers was reached.", CALL),
+            Self::CustomerCap => (
+                "The daily limit for texts to customers was reached.",
+                "Call the customer, or raise the limit and reply again.",
             ),
-            Self::BadAddress => ("This address cannot receive mail.", "Correct the address."),
-            Self::WrongAddress => ("The address was missing or wrong.", "Answer again once it is right."),
-            Self::Unsubscribed => ("The customer wants no mails.", "Reach them another way."),
-            Self::Blocked => ("This number is blocked.", "Unblock it under Mobile Notifications."),
-            Self::KeptForAnswers => ("The rest of today's limit is kept for answers.", NOTHING),
+            Self::TextArrived => ("The text was delivered, so no email was needed.", NOTHING),
+            Self::MailOff => (
+                "Email is turned off or isn't set up.",
+                "Set MAIL_URL, then turn on email for the recipient, or in Settings > Replies for customers.",
+            ),
+            Self::BadAddress => ("This address can't receive email.", "Update the email address."),
+            Self::WrongAddress => ("The email address was missing or wrong.", "Update it and reply again."),
+            Self::Unsubscribed => ("The customer unsubscribed from emails.", "Contact them another way."),
+            Self::Blocked => {
+                ("This number is blocked.", "Unblock it in Settings > Replies > Blocked numbers.")
+            }
+            Self::KeptForAnswers => ("Today's remaining texts are reserved for replies.", NOTHING),
             Self::ChatNumberFailed => (
-                "It failed from the chat's own number, and goes from the main one.",
+                "Couldn't send from this chat's number. We'll use the main number instead.",
                 "If this happens again, check TWILIO_CHAT_NUMBERS with `deskbell doctor`.",
             ),
-            Self::NoDevice => {
-                ("Alerts are off, on their devices or on this server.", "The page Your phone tells them why.")
+            Self::NoDevice => (
+                "Push notifications are turned off on the recipient's devices or on this server.",
+                "Ask them to open My notifications for details.",
+            ),
+            Self::PushRefused => (
+                "The push service rejected the notification.",
+                "If this happens again, check Settings > Health.",
+            ),
+            Self::NotInTurn => {
+                ("The recipient isn't on call, or the chat belongs to another group.", NOTHING)
             }
-            Self::PushRefused => {
-                ("The phone's maker refused the alert.", "If this happens again, Health says what to do.")
-            }
-            Self::NotInTurn => ("It is not their turn, or not their group's chat.", "Nothing to do."),
-            Self::Away => ("They are away.", "Nothing to do."),
-            Self::CallLimit => ("The hourly or daily call limit was reached.", "Nothing to do."),
+            Self::Away => ("The recipient is taking time off.", NOTHING),
+            Self::CallLimit => ("The hourly or daily call limit was reached.", NOTHING),
             Self::NoCaller => (
-                "This server has no number to call from.",
-                "Set TWILIO_CALL_NUMBER, or switch calls off under Who is told.",
+                "No phone number is set up for outgoing calls.",
+                "Set TWILIO_CALL_NUMBER, or turn off calls in Mobile Notifications > Routing.",
             ),
             Self::CallRefused => {
-                ("Twilio refused the call.", "Run `deskbell doctor`: it checks the number that calls.")
+                ("Twilio rejected the call.", "Run `deskbell doctor` to check the outgoing number.")
             }
-            Self::NotPickedUp => ("The line was busy, or nobody picked up.", "Nothing to do."),
-            Self::NoKey => ("It rang, and nobody pressed 1.", "Nothing to do."),
-            Self::MailLimit => ("Today's limit of mails is reached.", "Write from your own mailbox."),
+            Self::NotPickedUp => ("The line was busy or no one answered.", NOTHING),
+            Self::NoKey => ("The call connected, but no one pressed 1.", NOTHING),
+            Self::MailLimit => ("The daily email limit was reached.", "Email the customer directly."),
             Self::CustomerTextsOff => (
-                "Texts to customers are off, or not set up.",
-                "Call. They need a Twilio account, and the settings under Texts to customers.",
+                "Texts to customers are turned off or aren't set up.",
+                "Call the customer. To send texts, set up Twilio, then go to Settings > Replies.",
             ),
         }
     }

@@ -56,8 +56,8 @@ impl Occasion<'_> {
             business_name: settings.business_name.clone(),
             customer_name: Some(customer.map_or_else(|| quoted(first_words), str::to_owned)),
             preview: match self {
-                Self::HandOver { giver } => format!("{giver} hands it to you.{about}"),
-                Self::FollowUp => format!("You wanted to be reminded.{about}"),
+                Self::HandOver { giver } => format!("{giver} assigned it to you.{about}"),
+                Self::FollowUp => format!("Reminder to follow up.{about}"),
             },
             ..NoticeFacts::default()
         }

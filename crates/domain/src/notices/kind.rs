@@ -150,7 +150,10 @@ kinds! {
             lane: Some(FloodLane::Urgent),
             ..chat("URGENT chat", " from ", " in ")
         },
-        OfflineHours => KindRules { lane: Some(FloodLane::NewChats), ..chat("Chat while closed", " from ", ", in ") },
+        OfflineHours => KindRules {
+            lane: Some(FloodLane::NewChats),
+            ..chat("After-hours chat", " from ", " in ")
+        },
         CustomerReply => chat("New message", " from ", " in "),
         UnassignedChat => KindRules {
             lane: Some(FloodLane::Reminders),
@@ -165,7 +168,7 @@ kinds! {
             ..plain("Test notification", ": ")
         },
         /// A recipient asked for a new link because theirs is used or expired.
-        NewLink = "new_link" => plain("Your new link to the chat", " with "),
+        NewLink = "new_link" => plain("New link to your chat", " with "),
         /// Someone has taken an urgent conversation that recipients were notified of.
         ChatTaken = "chat_taken" => plain("Urgent chat", " with "),
         /// The daily limit of texts is nearly or fully used up.
@@ -173,21 +176,21 @@ kinds! {
             reserve: Reserve::Whole,
             reaches_unverified: true,
             panel_page: Some(("notifications?", "#limits")),
-            ..plain("Daily limit of texts", ": ")
+            ..plain("Daily text limit", ": ")
         },
         /// Texts do not reach another recipient any more.
         RecipientUnreachable = "recipient_unreachable" => KindRules {
             can_wait: true,
             panel_page: Some(("notifications?", "")),
-            ..plain("Texts no longer reach", " ")
+            ..plain("Can't text", " ")
         },
         /// The outcome of an answer sent by SMS, when it is not obvious.
         AnswerReceipt = "answer_receipt" => KindRules {
             lists_names: true, segments: 3, reserve: Reserve::Whole,
-            ..plain("Your answer", ": ")
+            ..plain("Your reply", ": ")
         },
         /// An answer, texted to the customer who has not seen it. `CustomerText` words it.
-        CustomerAnswer = "customer_answer" => KindRules { lists_names: true, ..plain("Your answer", ": ") },
+        CustomerAnswer = "customer_answer" => KindRules { lists_names: true, ..plain("Your reply", ": ") },
         /// An answer has not reached its customer, who may have an emergency.
         CustomerUnreached = "customer_unreached" => KindRules {
             // The customer's number must not be cut off.
@@ -213,13 +216,13 @@ kinds! {
             // Its dates must not be cut off.
             segments: 2,
             can_wait: true,
-            ..plain("On duty", ": ")
+            ..plain("On call", ": ")
         },
         /// Another program is no longer told of chats.
         HookOff = "hook_off" => KindRules {
             can_wait: true,
             panel_page: Some(("connections?", "")),
-            ..plain("Connection switched off", ": ")
+            ..plain("Webhook turned off", ": ")
         },
     }
 }

@@ -35,7 +35,7 @@ impl Obstacle {
     pub const fn explanation(self) -> &'static str {
         match self {
             Self::TurnedOff => "Notifications are turned off.",
-            Self::NoRecipients => "No confirmed recipient gets them.",
+            Self::NoRecipients => "No confirmed recipient is set up to be notified.",
             Self::TextsNotSetUp => "Texting isn't set up.",
             Self::TextsFailing => "Texts aren't being delivered.",
             Self::NotifierDown => "The notification service isn't working.",

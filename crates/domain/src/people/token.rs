@@ -14,7 +14,7 @@ use subtle::ConstantTimeEq;
 
 /// Deliberately has no detail, so that guessing reveals nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("this is not a valid token")]
+#[error("invalid token")]
 pub struct TokenError;
 
 /// What is stored of a token: its SHA-256.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub struct Country(phonenumber::country::Id);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("expected a country code of two letters (ISO 3166-1), such as US, GB or DE")]
+#[error("expected a two-letter country code (ISO 3166-1), such as US, GB, or DE")]
 pub struct CountryError;
 
 impl Country {

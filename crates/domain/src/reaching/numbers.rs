@@ -55,7 +55,7 @@ impl CustomerTexts {
     pub(crate) fn validate(&self) -> Result<(), InvalidSetting> {
         let refuse = |field, expected: String| Err(InvalidSetting { field, expected });
         if self.countries.len() > COUNTRIES_MAX {
-            return refuse("customer_texts/countries", format!("at most {COUNTRIES_MAX} countries"));
+            return refuse("customer_texts/countries", format!("{COUNTRIES_MAX} countries or fewer"));
         }
         if self.daily_cap_segments > DAILY_CAP_SEGMENTS_MAX {
             return refuse("customer_texts/daily_cap_segments", format!("at most {DAILY_CAP_SEGMENTS_MAX}"));
@@ -65,7 +65,7 @@ impl CustomerTexts {
             ("customer_texts/privacy_url", &self.privacy_url),
         ];
         match pages.into_iter().find(|(_, url)| url.as_deref().is_some_and(|url| !is_page(url))) {
-            Some((field, _)) => refuse(field, "the address of a page, beginning with https://".to_owned()),
+            Some((field, _)) => refuse(field, "a URL starting with https://".to_owned()),
             None => Ok(()),
         }
     }

@@ -100,7 +100,7 @@ impl Unreached<'_> {
 const fn in_short(reason: Option<DeliveryReason>) -> &'static str {
     use DeliveryReason as Reason;
     match reason {
-        Some(Reason::NoNumber | Reason::MailOff) => "they left no number",
+        Some(Reason::NoNumber | Reason::MailOff) => "no number on file",
         Some(Reason::Silenced | Reason::OptedOut) => "they opted out of texts",
         Some(Reason::Unsubscribed) => "they opted out of emails",
         Some(Reason::NotTextable) => "not a mobile number",
@@ -122,12 +122,14 @@ const fn in_short(reason: Option<DeliveryReason>) -> &'static str {
 pub const fn why_not(reason: DeliveryReason) -> &'static str {
     match reason {
         DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),
-        DeliveryReason::WrongNumber => "The number was missing or wrong. Answer again once it is right.",
+        DeliveryReason::WrongNumber => "The phone number was missing or wrong. Update it and reply again.",
 
-        DeliveryReason::WrongAddress => "The address was missing or wrong. Answer again once it is right.",
-        DeliveryReason::TooOld => "The answer could not be sent in time.",
-        DeliveryReason::CarrierRefused => "The text did not arrive.",
-        DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => "The answer may not have arrived.",
+        DeliveryReason::WrongAddress => "The email address was missing or wrong. Update it and reply again.",
+        DeliveryReason::TooOld => "The reply expired before it could be sent.",
+        DeliveryReason::CarrierRefused => "The text wasn't delivered.",
+        DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => {
+            "The reply may not have been delivered."
+        }
         other => other.title(),
     }
 }

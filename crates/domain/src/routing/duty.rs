@@ -167,9 +167,9 @@ impl<'a> Rota<'a> {
             let person = self.recipients.iter().find(|person| person.id == id)?;
             // Who has entered their own absence needs no word of it.
             let words = if person.absences_at(now).any(|absence| absence.created_by != person.user_id) {
-                format!("{}, in your place {}", new.name, until(shifts.get(1)))
+                format!("{} is covering {}", new.name, until(shifts.get(1)))
             } else if now < expected && !person.is_away(now) {
-                format!("not you any more, but {}, {}", new.name, until(next))
+                format!("{} took over for you {}", new.name, until(next))
             } else {
                 return None;
             };
@@ -177,7 +177,7 @@ impl<'a> Rota<'a> {
         });
         relieved
             .into_iter()
-            .chain([(new.id, format!("you, {}{}", until(next), then.unwrap_or_default()))])
+            .chain([(new.id, format!("you're on {}{}", until(next), then.unwrap_or_default()))])
             .collect()
     }
 
@@ -201,10 +201,14 @@ impl<'a> Rota<'a> {
             let changed = self.shifts(old.from, old.until).into_iter();
             for new in changed.filter(|new| new.from > now && id(new) != id(&old)) {
                 let when = format!("from {} until {}{group}.", clock.until(new.from), clock.until(new.until));
-                let gets = id(&new).zip(new.in_place_of.map(|own| format!("you, for {}, {when}", own.name)));
-                let other = new.recipient.map(|other| format!(" but {},", other.name)).unwrap_or_default();
+                let gets = id(&new)
+                    .zip(new.in_place_of.map(|own| format!("you're covering for {} {when}", own.name)));
+                let other = new
+                    .recipient
+                    .map(|other| format!(" {} is on call instead.", other.name))
+                    .unwrap_or_default();
                 let loses =
-                    id(&old).zip(old.in_place_of.map(|_| format!("not you after all,{other} {when}")));
+                    id(&old).zip(old.in_place_of.map(|_| format!("you're no longer covering {when}{other}")));
                 for (to, words) in gets.filter(|_| new.from >= told_until).into_iter().chain(loses) {
                     match news.iter_mut().find(|(told, ..)| *told == to) {
                         None => news.push((to, words, None)),
@@ -213,7 +217,7 @@ impl<'a> Rota<'a> {
                 }
             }
         }
-        let more = |last| format!(" More turns change, up to {}.", clock.until(last));
+        let more = |last| format!(" More shift changes through {}.", clock.until(last));
         news.into_iter().map(|(to, words, last)| (to, words + &last.map(more).unwrap_or_default())).collect()
     }
 

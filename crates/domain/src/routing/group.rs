@@ -49,16 +49,20 @@ impl Group {
         self.name = self.name.trim().to_owned();
         let is_name =
             (1..=NAME_MAX).contains(&self.name.chars().count()) && !self.name.contains(char::is_control);
-        require(is_name, format!("{path}/name"), "have 1 to 40 characters on one line")?;
+        require(is_name, format!("{path}/name"), "be 1 to 40 characters on one line")?;
         let known: HashSet<_> = self.members_among(recipients).iter().map(|person| person.id).collect();
         let are_people = known.len() == self.members.len() && (1..=LIST_MAX).contains(&known.len());
-        require(are_people, format!("{path}/members"), "be 1 to 50 people of the list, each once")?;
+        require(
+            are_people,
+            format!("{path}/members"),
+            "include 1 to 50 existing recipients, with no duplicates",
+        )?;
         require(
             self.turns.is_none_or(Turns::is_sensible),
             format!("{path}/turns/since"),
             "be in this century",
         )?;
-        require(self.pages.len() <= LIST_MAX, format!("{path}/pages"), "be 50 at most")?;
+        require(self.pages.len() <= LIST_MAX, format!("{path}/pages"), "have 50 pages or fewer")?;
         for (place, page) in self.pages.iter_mut().enumerate() {
             let field = format!("{path}/pages/{place}");
             let parsed = String::from(page.clone()).parse();
@@ -88,7 +92,7 @@ impl TryFrom<Vec<String>> for GroupWords {
         }
         let is_short = words.len() <= LIST_MAX;
         let list = UrgentWords::new([("en".to_owned(), words)].into()).ok().filter(|_| is_short);
-        list.map(|list| Self(Some(list))).ok_or("expected at most 50 words or phrases of 1 to 60 characters")
+        list.map(|list| Self(Some(list))).ok_or("expected up to 50 keywords of 1 to 60 characters each")
     }
 }
 

@@ -131,11 +131,11 @@ fn whoever_is_relieved_hears_of_it_unless_their_turn_ends_as_planned() {
         let news = rota.news(Some(before), None, &settings.clock("DE".parse().unwrap(), now), now);
         news.into_iter().map(|(_, words)| words).collect::<Vec<_>>()
     };
-    assert_eq!(news(&people, (ana, now)), ["you, until Mon 08:00. Next: Ana."]);
-    assert_eq!(news(&people, (ana, now.plus(MINUTE)))[0], "not you any more, but Sam, until Mon 08:00.");
+    assert_eq!(news(&people, (ana, now)), ["you're on until Mon 08:00. Next: Ana."]);
+    assert_eq!(news(&people, (ana, now.plus(MINUTE)))[0], "Sam took over for you until Mon 08:00.");
     let created_by = Some(UserId::from_uuid(uuid::Uuid::from_u128(1)));
     people[1].absences.push(Absence { created_by, ..away(now, at("2026-12-30T00:00:00Z")) });
-    assert_eq!(news(&people, (sam, now))[0], "Ana, in your place until Mon 08:00.", "her own week follows");
+    assert_eq!(news(&people, (sam, now))[0], "Ana is covering until Mon 08:00.", "her own week follows");
 }
 
 #[test]
@@ -152,12 +152,16 @@ fn a_stand_in_hears_of_a_coming_turn_when_it_is_given_and_when_it_is_taken_back(
         people
     };
     let (sam, two_days) = (usual[1].id, with("2026-12-29T07:00:00Z", "2026-12-31T07:00:00Z"));
-    assert_eq!(news(&usual, &two_days), [(sam, "you, for Ana, from Tue 08:00 until Thu 08:00.".to_owned())]);
-    let taken_back = "not you after all, but Ana, from Tue 08:00 until Thu 08:00.";
+    assert_eq!(
+        news(&usual, &two_days),
+        [(sam, "you're covering for Ana from Tue 08:00 until Thu 08:00.".to_owned())]
+    );
+    let taken_back = "you're no longer covering from Tue 08:00 until Thu 08:00. Ana is on call instead.";
     assert_eq!(news(&two_days, &usual), [(sam, taken_back.to_owned())]);
     let months = news(&usual, &with("2027-01-02T07:00:00Z", "2027-03-01T07:00:00Z"));
     assert!(
-        matches!(&months[..], [(_, words)] if words.ends_with("08:00. More turns change, up to 15 Feb, 08:00.")),
+        matches!(&months[..], [(_, words)]
+            if words.ends_with("08:00. More shift changes through 15 Feb, 08:00.")),
         "{months:?}"
     );
     let mut at_once = usual.clone();

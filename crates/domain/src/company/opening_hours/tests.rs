@@ -158,7 +158,7 @@ fn quiet_hours_tell_their_end() {
     assert_eq!(quiet.ends_at(at("2026-06-01T03:00:00Z")), at("2026-06-01T11:00:00Z"));
     assert_eq!(quiet.ends_at(at("2026-06-01T12:00:00Z")), at("2026-06-01T12:00:00Z"));
     let endless = serde_json::from_value::<QuietHours>(every_day("UTC", "00:00", "24:00"));
-    assert!(endless.unwrap_err().to_string().contains("leave a gap"));
+    assert!(endless.unwrap_err().to_string().contains("can't cover the entire week"));
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn errors_name_the_place() {
         json["holidays"] = json!(["2026-12-25", broken]);
         assert!(error(json).starts_with("holidays[1]: "), "{broken}");
     }
-    assert!(error(json!({"time_zone": "UTC", "weekly": {}})).contains("at least one slot"));
+    assert!(error(json!({"time_zone": "UTC", "weekly": {}})).contains("at least one time range"));
     assert!(error(json!({"time_zone": "UTC", "weekly": {"mon": []}})).contains("unknown field `mon`"));
     let many = vec![json!({"from": "08:00", "to": "09:00"}); 13];
     assert!(error(json!({"time_zone": "UTC", "weekly": {"friday": many}})).starts_with("weekly.friday: "));

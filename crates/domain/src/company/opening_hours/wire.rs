@@ -18,17 +18,17 @@ pub enum ScheduleError {
     TimeZone(#[from] TimeZoneError),
     #[error("weekly.{day}[{slot}].{field}: expected HH:MM between 00:00 and {latest}")]
     Time { day: &'static str, slot: usize, field: &'static str, latest: &'static str },
-    #[error("weekly.{day}[{slot}]: from and to are the same; for the whole day use 00:00 to 24:00")]
+    #[error("weekly.{day}[{slot}]: start and end times must be different (use 00:00 to 24:00 for all day)")]
     EmptySlot { day: &'static str, slot: usize },
-    #[error("weekly.{day}: at most 12 slots a day")]
+    #[error("weekly.{day}: can't have more than 12 time ranges per day")]
     TooManySlots { day: &'static str },
     #[error("holidays[{index}]: expected a date such as 2026-12-25")]
     Holiday { index: usize },
-    #[error("holidays: at most 366 dates")]
+    #[error("holidays: can't have more than 366 dates")]
     TooManyHolidays,
-    #[error("weekly: give at least one slot, or leave the setting out altogether (null)")]
+    #[error("weekly: add at least one time range, or use null to turn this setting off")]
     NoSlots,
-    #[error("weekly: quiet hours that cover the whole week would hold back every notice; leave a gap")]
+    #[error("weekly: quiet hours can't cover the entire week")]
     NeverEnds,
 }
 

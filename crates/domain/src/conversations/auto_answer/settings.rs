@@ -80,7 +80,10 @@ impl AutoAnswers {
             for (language, text) in &self.of(kind).texts {
                 if !language_tags().contains(&language.as_str()) {
                     let known = language_tags().join(", ");
-                    return refuse(format!("{kind}/texts"), format!("must be in these languages: {known}"));
+                    return refuse(
+                        format!("{kind}/texts"),
+                        format!("must use a supported language: {known}"),
+                    );
                 }
                 if let Some(expected) = fault(kind, text) {
                     return refuse(format!("{kind}/texts/{language}"), expected);
@@ -94,7 +97,7 @@ impl AutoAnswers {
 fn fault(kind: AutoKind, text: &str) -> Option<String> {
     let has_controls = text.chars().any(|c| c.is_control() && c != '\n');
     if text.trim().is_empty() || text.chars().count() > TEXT_CHARS_MAX || has_controls {
-        return Some(format!("must have 1 to {TEXT_CHARS_MAX} characters of plain text"));
+        return Some(format!("must be 1 to {TEXT_CHARS_MAX} characters of plain text"));
     }
     let blanks: &[&str] = match kind {
         AutoKind::Closed => &[OPENS, PHONE],
@@ -103,5 +106,5 @@ fn fault(kind: AutoKind, text: &str) -> Option<String> {
     };
     let rest = blanks.iter().fold(text.to_owned(), |text, blank| text.replace(*blank, ""));
     rest.contains(['{', '}'])
-        .then(|| format!("can fill in only {}: write the rest without curly brackets", blanks.join(" and ")))
+        .then(|| format!("can't include placeholders or braces other than {}", blanks.join(" and ")))
 }

@@ -19,7 +19,7 @@ pub const LOCALE_MAX_BYTES: usize = 35;
 /// Only values supplied by a program are rejected, never typed input: see [`CustomerName::new`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DetailError {
-    #[error("the page must be an http or https address of at most 2,048 characters")]
+    #[error("the page must be an HTTP or HTTPS URL of up to 2,048 characters")]
     PageUrl,
     #[error("the locale must be a BCP 47 language tag such as en or pt-BR")]
     Locale,

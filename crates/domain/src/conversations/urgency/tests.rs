@@ -243,13 +243,13 @@ fn sharp_s_and_dotted_i_fold() {
 fn lists_are_bounded_and_errors_name_the_place() {
     let error =
         |json: serde_json::Value| serde_json::from_value::<UrgentWords>(json).unwrap_err().to_string();
-    assert!(error(json!({"en": ["ok", "  "]})).starts_with("urgent_words: \"  \" (en) is no word"));
-    assert!(error(json!({"en": ["!?"]})).starts_with("urgent_words: \"!?\" (en) is no word"));
+    assert!(error(json!({"en": ["ok", "  "]})).starts_with("urgent_words: \"  \" (en) must be a word"));
+    assert!(error(json!({"en": ["!?"]})).starts_with("urgent_words: \"!?\" (en) must be a word"));
     assert!(error(json!({"en": ["a".repeat(61)]})).contains("1 to 60 characters"));
-    assert!(error(json!({"en": vec!["a"; 1_001]})).contains("at most 1,000"));
+    assert!(error(json!({"en": vec!["a"; 1_001]})).contains("more than 1,000"));
     assert!(error(json!({"not a tag": []})).contains("language tags"));
     let many: BTreeMap<String, Vec<String>> = (0..33).map(|n| (format!("en-x-{n}"), vec![])).collect();
-    assert!(error(json!(many)).contains("at most 32"));
+    assert!(error(json!(many)).contains("more than 32"));
     assert_eq!(UrgentWords::new(BTreeMap::new()).unwrap().matches("fire"), None);
 }
 

@@ -26,17 +26,17 @@ impl CallText {
         let (business, has_keys) =
             (spoken(input.business_name, WORDS_MAX), calling == Some(Calling::WithKeys));
         if input.kind == NoticeKind::Test {
-            let ending = if has_keys { "Press 1 to show that you hear it." } else { "Goodbye." };
-            let words = "This is how an emergency rings.".to_owned();
+            let ending = if has_keys { "Press 1 if you can hear this." } else { "Goodbye." };
+            let words = "Calls about urgent chats will sound like this.".to_owned();
             return Self {
-                opening: format!("A test call for {business}."),
+                opening: format!("This is a test call for {business}."),
                 words,
                 ending: ending.to_owned(),
             };
         }
         let name = input.customer_name.map(|name| spoken(name, NAME_MAX)).filter(|name| !name.is_empty());
         let ending = match has_keys {
-            true => "Press 1 to look after it. Press 2 to hear it again.",
+            true => "Press 1 to claim this chat. Press 2 to repeat.",
             false => "Open the link in your text message.",
         };
         let claimed = input
@@ -45,7 +45,7 @@ impl CallText {
             .unwrap_or_default();
         Self {
             opening: format!(
-                "Emergency for {business}.{claimed} {} writes:",
+                "Urgent chat for {business}.{claimed} {} wrote:",
                 name.as_deref().unwrap_or("A customer")
             ),
             words: spoken(input.preview, WORDS_MAX),
@@ -94,7 +94,7 @@ mod tests {
         let input = ComposeInput::new(notice, Duration::ZERO, "", OtherScripts::AsWritten);
         let said = CallText::notice(&input, Some(Calling::WithoutKeys));
         let expected =
-            "Emergency for Acme. A customer writes:\nWater! See or\nOpen the link in your text message.";
+            "Urgent chat for Acme. A customer wrote:\nWater! See or\nOpen the link in your text message.";
         assert_eq!(said.to_string(), expected);
         assert_eq!(CallText::parse(expected), said);
     }

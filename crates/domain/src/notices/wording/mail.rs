@@ -20,9 +20,7 @@ impl MailText {
         let plain = |text| unlink(&single_line(text).collect::<String>());
         let name = customer_name.map(|name| format!("{}{}", input.headline().before_name, plain(name)));
         let link = if opens_chat {
-            &format!(
-                "Open the chat:\n{link}\n\nAnswer there: a reply to this mail does not reach the customer."
-            )
+            &format!("Open the chat:\n{link}\n\nReply in the chat. The customer won't see email replies.")
         } else {
             link
         };

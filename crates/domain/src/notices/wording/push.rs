@@ -26,7 +26,7 @@ impl PushText {
         let name = input.customer_name.map(|name| unlink(&preview(name, NAME_MAX)));
         let is_news = input.bundle.is_none() && input.waiting_s == 0 && input.claimed_by.is_none();
         let title = match (input.kind, name) {
-            (NoticeKind::Test, _) => "Test alarm".to_owned(),
+            (NoticeKind::Test, _) => "Test notification".to_owned(),
             (_, None) => input.first_words(),
             (NoticeKind::Chat(NewChat | OfflineHours | CustomerReply), Some(name)) if is_news => name,
             (NoticeKind::Chat(UrgentChat), Some(name)) if is_news => format!("URGENT: {name}"),
@@ -39,7 +39,7 @@ impl PushText {
         }
         // In a text, the link follows here.
         if input.kind.rules().panel_page.is_some() {
-            body.push_str(" tap here.");
+            body.push_str(if body.ends_with(':') { " tap here." } else { " Tap for details." });
         }
         Self { title, body, link: input.link.to_owned() }
     }

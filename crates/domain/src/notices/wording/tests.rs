@@ -28,11 +28,11 @@ fn compose(customer_name: Option<&str>, preview: &str) -> String {
 
 #[test]
 fn whoever_gets_no_texts_any_more_is_named() {
-    let input = input(Some("Sam"), "STOP was answered. START undoes it.");
+    let input = input(Some("Sam"), "opted out. They can text START to resume.");
     let text = SmsText::compose(&ComposeInput { kind: NoticeKind::RecipientUnreachable, ..input });
     assert_eq!(
         text.body(),
-        format!("Acme Plumbing: Texts no longer reach Sam: STOP was answered. START undoes it. {LINK}")
+        format!("Acme Plumbing: Can't text Sam: opted out. They can text START to resume. {LINK}")
     );
 }
 
@@ -51,12 +51,12 @@ fn every_headline_reads_well() {
     for (kind, minutes, start) in [
         (Chat(NewChat), 0, "Acme Plumbing: New chat from Maria: Hi "),
         (Chat(UrgentChat), 0, "Acme Plumbing: URGENT chat from Maria: Hi "),
-        (Chat(OfflineHours), 0, "Acme Plumbing: Chat while closed from Maria: Hi "),
+        (Chat(OfflineHours), 0, "Acme Plumbing: After-hours chat from Maria: Hi "),
         (Chat(CustomerReply), 0, "Acme Plumbing: New message from Maria: Hi "),
         (Chat(UnassignedChat), 12, "Acme Plumbing: Still waiting (12 min): Maria: Hi "),
         (Chat(UrgentChat), 975, "Acme Plumbing: URGENT, waiting 16 h: Maria: Hi "),
         (NoticeKind::Test, 0, "Acme Plumbing: Test notification: Maria: Hi "),
-        (NoticeKind::NewLink, 0, "Acme Plumbing: Your new link to the chat with Maria: Hi "),
+        (NoticeKind::NewLink, 0, "Acme Plumbing: New link to your chat with Maria: Hi "),
     ] {
         let text =
             SmsText::compose(&ComposeInput { kind, waiting_s: minutes * 60, ..input(Some("Maria"), "Hi") });
@@ -70,10 +70,7 @@ fn every_headline_reads_well() {
         latest: Default::default(),
     };
     let text = SmsText::compose(&ComposeInput { bundle: Some(&three), ..input(Some("Maria"), "Hi") });
-    assert_eq!(
-        text.body(),
-        format!("Acme Plumbing: 3 customers wait, the longest since 21:40: Maria: Hi {LINK}")
-    );
+    assert_eq!(text.body(), format!("Acme Plumbing: 3 chats waiting, oldest since 21:40: Maria: Hi {LINK}"));
     assert_eq!(text.segments(), 1);
 }
 
@@ -90,9 +87,9 @@ fn other_scripts_are_sent_as_written_or_named() {
     assert_eq!(named.body(), format!("Acme Plumbing: New chat in Arabic {LINK}"));
     assert_eq!(named.segments(), 1);
     for (kind, minutes, start) in [
-        (Chat(OfflineHours), 0, "Chat while closed, in Arabic from Ada"),
+        (Chat(OfflineHours), 0, "After-hours chat in Arabic from Ada"),
         (Chat(UrgentChat), 10, "URGENT, waiting 10 min, in Arabic: Ada"),
-        (NoticeKind::RecipientUnreachable, 0, "Texts no longer reach Ada: lm' ytsrb mn lsqf"),
+        (NoticeKind::RecipientUnreachable, 0, "Can't text Ada: lm' ytsrb mn lsqf"),
     ] {
         let input = ComposeInput { kind, waiting_s: minutes * 60, customer_name: Some("Ada"), ..arabic };
         let text = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..input });
@@ -105,7 +102,7 @@ fn other_scripts_are_sent_as_written_or_named() {
 
 #[test]
 fn numbers_stay_beside_their_names() {
-    let question = input(None, "to whom? Send the number. 1 أحمد, 2 \"כמה?\", 3 \"كم 5\", 4 Ben");
+    let question = input(None, "who's it for? Text 1 أحمد, 2 \"כמה?\", 3 \"كم 5\", 4 Ben");
     let question =
         ComposeInput { kind: NoticeKind::AnswerReceipt, max_length: MaxLength::segments(2), ..question };
     let text = SmsText::compose(&question).into_body();
