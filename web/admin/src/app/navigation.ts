@@ -21,34 +21,29 @@ export interface Group {
 const GROUPS: readonly Group[] = [
   {
     places: [
-      { to: "/inbox", label: "Live Chat", tab: "Chats", icon: "chat", key: "c" },
-      { to: "/numbers", label: "Numbers", icon: "bars" },
+      { to: "/inbox", label: "Live Chat", tab: "Live Chat", icon: "chat", key: "c" },
+      { to: "/notifications", label: "Mobile Notifications", tab: "Notifications", icon: "sms", key: "n" },
+      { to: "/reports", label: "Reports", tab: "Reports", icon: "bars" },
     ],
   },
   {
-    title: "How we are reached",
+    title: "Settings",
     places: [
-      { to: "/notifications", label: "Mobile Notifications", tab: "Texts", icon: "sms", key: "n" },
-      { to: "/phone", label: "Your phone", icon: "bell" },
-      { to: "/hours", label: "Opening hours", icon: "clock", key: "h" },
-    ],
-  },
-  {
-    title: "What customers see",
-    places: [
-      { to: "/website", label: "Chat window", icon: "globe", key: "w" },
-      { to: "/quick-replies", label: "Quick replies", tab: "Replies", icon: "bolt", key: "q" },
-    ],
-  },
-  {
-    title: "Company",
-    places: [
+      { to: "/business", label: "Business", icon: "clock", key: "h" },
+      { to: "/widget", label: "Chat widget", icon: "globe", key: "w" },
+      { to: "/replies", label: "Replies", icon: "bolt", key: "q" },
       { to: "/team", label: "Team", icon: "people", key: "t" },
-      { to: "/connections", label: "Connections", icon: "link", adminOnly: true },
+      { to: "/integrations", label: "Integrations", icon: "link", adminOnly: true },
       { to: "/health", label: "Health", icon: "health" },
-      { to: "/audit", label: "Changes", icon: "list", adminOnly: true },
+      { to: "/audit", label: "Audit log", icon: "list", adminOnly: true },
     ],
   },
+];
+
+/** The pages in the user menu. */
+export const PERSONAL: readonly Place[] = [
+  { to: "/profile", label: "Profile", icon: "person" },
+  { to: "/phone", label: "My notifications", icon: "bell" },
 ];
 
 export function groupsFor(isAdmin: boolean): readonly Group[] {

@@ -9,6 +9,8 @@ import {
 } from "@tanstack/react-router";
 import { quickRepliesQuery } from "../conversations/queries.ts";
 import { auditQuery } from "../features/audit/queries.ts";
+import { afterChatQuery } from "../features/connections/after-chat.ts";
+import { routingQuery } from "../features/duty/data.ts";
 import { healthQuery } from "../features/health/queries.ts";
 import { inboxSearch } from "../features/inbox/search.ts";
 import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/data.ts";
@@ -20,6 +22,7 @@ import { siteQuery } from "../features/website/queries.ts";
 import { part } from "../ui/part.tsx";
 import { Failure, NotFound, Pending } from "./failures.tsx";
 import { queries } from "./queries.ts";
+import { movedTo } from "./redirects.ts";
 import { needAdmin, needSession, refuseSession } from "./session.ts";
 
 /** Gives links their type. A check that stood here would be in the first load, with all the words that it needs. */
@@ -27,7 +30,14 @@ function checkedByPage<Search>(search: Record<string, unknown>): Search {
   return search as Search;
 }
 
-const root = createRootRoute({ component: Outlet, notFoundComponent: NotFound });
+const root = createRootRoute({
+  beforeLoad: ({ location }): void => {
+    const page = movedTo(location);
+    if (page) throw redirect({ href: page + location.href.slice(location.pathname.length), replace: true });
+  },
+  component: Outlet,
+  notFoundComponent: NotFound,
+});
 
 const login = createRoute({
   getParentRoute: () => root,
@@ -113,7 +123,7 @@ const chat = createRoute({
 
 const numbers = createRoute({
   getParentRoute: () => shell,
-  path: "/numbers",
+  path: "/reports",
   validateSearch: checkedByPage<NumbersSearch>,
   component: lazyRouteComponent(
     part(() => import("../features/numbers/page.tsx")),
@@ -123,7 +133,7 @@ const numbers = createRoute({
 
 const countedChats = createRoute({
   getParentRoute: () => shell,
-  path: "/numbers/chats",
+  path: "/reports/chats",
   validateSearch: checkedByPage<ChatsSearch>,
   component: lazyRouteComponent(
     part(() => import("../features/numbers/chats-page.tsx")),
@@ -143,7 +153,7 @@ const team = createRoute({
 
 const connections = createRoute({
   getParentRoute: () => shell,
-  path: "/connections",
+  path: "/integrations",
   beforeLoad: needAdmin,
   component: lazyRouteComponent(
     part(() => import("../features/connections/page.tsx")),
@@ -171,21 +181,41 @@ const phone = createRoute({
 
 const business = createRoute({
   getParentRoute: () => shell,
-  path: "/hours",
-  loader: () => queries.ensureQueryData(settingsQuery),
+  path: "/business",
+  loader: () => Promise.all([queries.ensureQueryData(settingsQuery), queries.ensureQueryData(siteQuery)]),
   component: lazyRouteComponent(
     part(() => import("../features/business/page.tsx")),
     "BusinessPage",
   ),
 });
 
-const website = createRoute({
+const widget = createRoute({
   getParentRoute: () => shell,
-  path: "/website",
+  path: "/widget",
   loader: () => queries.ensureQueryData(siteQuery),
   component: lazyRouteComponent(
     part(() => import("../features/website/page.tsx")),
-    "WebsitePage",
+    "WidgetPage",
+  ),
+});
+
+const widgetSetup = createRoute({
+  getParentRoute: () => widget,
+  path: "/",
+  component: lazyRouteComponent(
+    part(() => import("../features/website/page.tsx")),
+    "SetupTab",
+  ),
+});
+
+const ratings = createRoute({
+  getParentRoute: () => widget,
+  path: "ratings",
+  beforeLoad: needAdmin,
+  loader: () => queries.ensureQueryData(afterChatQuery),
+  component: lazyRouteComponent(
+    part(() => import("../features/connections/after-chat-form.tsx")),
+    "RatingsTab",
   ),
 });
 
@@ -212,7 +242,7 @@ const health = createRoute({
 const notifications = createRoute({
   getParentRoute: () => shell,
   path: "/notifications",
-  validateSearch: checkedByPage<NotificationsSearch>,
+
   loader: () =>
     Promise.all([
       queries.ensureQueryData(settingsQuery),
@@ -225,26 +255,102 @@ const notifications = createRoute({
   ),
 });
 
-const whoIsTold = createRoute({
-  getParentRoute: () => shell,
-  path: "/notifications/who-is-told",
+const recipients = createRoute({
+  getParentRoute: () => notifications,
+  path: "/",
+  component: lazyRouteComponent(
+    part(() => import("../features/notifications/page.tsx")),
+    "RecipientsTab",
+  ),
+});
+
+const rules = createRoute({
+  getParentRoute: () => notifications,
+  path: "rules",
+  component: lazyRouteComponent(
+    part(() => import("../features/notifications/page.tsx")),
+    "RulesTab",
+  ),
+});
+
+const routing = createRoute({
+  getParentRoute: () => notifications,
+  path: "routing",
+  loader: () => queries.ensureQueryData(routingQuery),
   component: lazyRouteComponent(
     part(() => import("../features/routing/page.tsx")),
-    "RoutingPage",
+    "RoutingTab",
+  ),
+});
+
+const log = createRoute({
+  getParentRoute: () => notifications,
+  path: "log",
+  validateSearch: checkedByPage<NotificationsSearch>,
+  component: lazyRouteComponent(
+    part(() => import("../features/notifications/log/log.tsx")),
+    "Log",
+  ),
+});
+
+const usage = createRoute({
+  getParentRoute: () => notifications,
+  path: "usage",
+  component: lazyRouteComponent(
+    part(() => import("../features/notifications/page.tsx")),
+    "UsageTab",
+  ),
+});
+
+const replies = createRoute({
+  getParentRoute: () => shell,
+  path: "/replies",
+  component: lazyRouteComponent(
+    part(() => import("../features/replies/page.tsx")),
+    "RepliesPage",
   ),
 });
 
 const quickReplies = createRoute({
-  getParentRoute: () => shell,
-  path: "/quick-replies",
+  getParentRoute: () => replies,
+  path: "/",
   loader: () => queries.ensureQueryData(quickRepliesQuery),
   component: lazyRouteComponent(
     part(() => import("../features/quick-replies/page.tsx")),
-    "QuickRepliesPage",
+    "QuickRepliesTab",
   ),
 });
 
-const office = [team, connections, profile, phone, business, website, audit, health] as const;
+const autoReplies = createRoute({
+  getParentRoute: () => replies,
+  path: "auto",
+  loader: () => queries.ensureQueryData(settingsQuery),
+  component: lazyRouteComponent(
+    part(() => import("../features/replies/page.tsx")),
+    "AutoRepliesTab",
+  ),
+});
+
+const offlineReplies = createRoute({
+  getParentRoute: () => replies,
+  path: "offline",
+  loader: () => queries.ensureQueryData(settingsQuery),
+  component: lazyRouteComponent(
+    part(() => import("../features/replies/page.tsx")),
+    "OfflineRepliesTab",
+  ),
+});
+
+const blockedNumbers = createRoute({
+  getParentRoute: () => replies,
+  path: "blocked",
+  component: lazyRouteComponent(
+    part(() => import("../features/notifications/blocked-numbers.tsx")),
+    "BlockedNumbers",
+  ),
+});
+
+const office = [team, connections, profile, phone, business, audit, health] as const;
 
 const routes = root.addChildren([
   login,
@@ -254,9 +360,9 @@ const routes = root.addChildren([
     ...office,
     numbers,
     countedChats,
-    notifications,
-    whoIsTold,
-    quickReplies,
+    notifications.addChildren([recipients, rules, routing, log, usage]),
+    widget.addChildren([widgetSetup, ratings]),
+    replies.addChildren([quickReplies, autoReplies, offlineReplies, blockedNumbers]),
     home,
     inbox.addChildren([noChat, chat]),
   ]),

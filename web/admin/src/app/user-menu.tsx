@@ -7,7 +7,7 @@ import { MenuButton } from "../ui/menu-button.tsx";
 import { Late, part } from "../ui/part.tsx";
 import { toastError, toastMissing } from "../ui/toast.tsx";
 import { useAvailability } from "./availability.ts";
-import type { Place } from "./navigation.ts";
+import { PERSONAL, type Place } from "./navigation.ts";
 import { useOnlineEntry } from "./network.ts";
 import { useIsPhone } from "./screen.ts";
 import { useMe } from "./session.ts";
@@ -24,6 +24,7 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
   const online = useOnlineEntry();
   const isPhone = useIsPhone();
   const navigate = useNavigate();
+  const entryFor = ({ to, label, icon }: Place) => ({ icon, label, run: () => void navigate({ to }) });
   const logOut = async () => {
     await (await offline()).logOut("/api/v1/session");
     await navigate({ to: "/login" });
@@ -37,19 +38,17 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
         label={`${name}, ${state}: more`}
         side="top"
         entries={[
-          isPhone
-            ? withoutTab.map(({ to, label, icon }) => ({ icon, label, run: () => void navigate({ to }) }))
-            : [],
+          isPhone ? withoutTab.map(entryFor) : [],
           [
             ...choices,
-            { icon: "calendar" as const, label: "Away for longer…", run: () => setLeaving(true) },
+            { icon: "calendar" as const, label: "Add time off…", run: () => setLeaving(true) },
           ].map((choice) => ({ ...choice, ...online })),
           [
-            { icon: "person", label: "Your profile", run: () => void navigate({ to: "/profile" }) },
+            ...PERSONAL.map(entryFor),
             {
               icon: "leave",
               label: "Log out",
-              run: () => void askOrLogOut().catch((error) => toastError("You are still logged in", error)),
+              run: () => void askOrLogOut().catch((error) => toastError("Couldn't log out", error)),
             },
           ],
         ]}

@@ -66,7 +66,7 @@ export function GoTo() {
           aria-expanded="true"
           aria-controls={`${ID}-hits`}
           aria-activedescendant={hits[place] && `${ID}-${place}`}
-          placeholder="Customer, colleague or setting"
+          placeholder="Search chats, people, and settings"
           autoComplete="off"
           enterKeyHint="go"
           maxLength={100}
@@ -85,13 +85,13 @@ export function GoTo() {
       </p>
       <p className={styles.keys} aria-hidden="true">
         <span>
-          <kbd>↑</kbd> <kbd>↓</kbd> choose
+          <kbd>↑</kbd> <kbd>↓</kbd> navigate
         </span>
         <span>
           <kbd>Enter</kbd> open
         </span>
         <span>
-          <kbd>Esc</kbd> back
+          <kbd>Esc</kbd> close
         </span>
       </p>
     </dialog>
@@ -129,7 +129,7 @@ function Hits({ hits, place, typed, onGo }: HitsProps) {
     );
   };
   return (
-    <div id={`${ID}-hits`} className={styles.hits} role="listbox" aria-label="Found">
+    <div id={`${ID}-hits`} className={styles.hits} role="listbox" aria-label="Results">
       {[...new Set(hits.map(({ group }) => group))].map((group) => (
         <div key={group} role="group" aria-label={group}>
           <small aria-hidden="true">{group}</small>

@@ -12,7 +12,7 @@ import type { InboxSearch } from "../../features/inbox/search.ts";
 import { waited, when } from "../../features/inbox/time.ts";
 import { recipientsQuery } from "../../features/notifications/data.ts";
 import type { IconName } from "../../ui/icon.tsx";
-import { groupsFor } from "../navigation.ts";
+import { groupsFor, PERSONAL } from "../navigation.ts";
 import { useMe } from "../session.ts";
 import { matches } from "./match.ts";
 import { SETTINGS } from "./settings.ts";
@@ -49,9 +49,9 @@ export function useHits(typed: string, isOpen: boolean): { hits: readonly Hit[];
   const people = [
     ...users
       .filter(({ id, active }) => active && id !== me.id)
-      .map(({ id, name }) => person(id, name, "Their chats", inList({ view: id }))),
+      .map(({ id, name }) => person(id, name, "Assigned chats", inList({ view: id }))),
     ...recipients.map(({ id, name }) =>
-      person(id, name, "Who gets a text", { to: "/notifications", hash: "people" }),
+      person(id, name, "Recipient", { to: "/notifications", hash: "people" }),
     ),
   ];
   const hits = [
@@ -76,12 +76,12 @@ export function useHits(typed: string, isOpen: boolean): { hits: readonly Hit[];
   return {
     hits,
     trouble: error
-      ? `Older chats could not be searched. ${Problem.is(error, NO_NETWORK) ? error.message : "Check the connection and type again."}`
+      ? `Couldn't search older chats. ${Problem.is(error, NO_NETWORK) ? error.message : "Check your connection and try again."}`
       : "",
   };
 }
 
-const IN_MESSAGES = "In messages, numbers and addresses";
+const IN_MESSAGES = "Messages and contact details";
 
 function useFound(typed: string) {
   const [q, ask] = useState("");
@@ -110,7 +110,7 @@ function ofChat(chat: Conversation, group: string): Hit {
     icon: "chat",
     label: nameOf(chat) + words,
     hint: waiting_since
-      ? `${urgent_since ? "Urgent," : "Waits"} ${waited(waiting_since, now)}`
+      ? `${urgent_since ? "Urgent," : "Waiting"} ${waited(waiting_since, now)}`
       : when(last_message_at, now),
     link: { to: "/inbox/$id", params: { id } },
   };
@@ -128,22 +128,15 @@ function person(key: string, label: string, hint: string, link: NavigateOptions)
 
 /** Pages, and once something is typed the settings on them. Those whose label has it come first. */
 function settings(typed: string, isAdmin: boolean): readonly Hit[] {
-  const profile = { to: "/profile", label: "Your profile", icon: "person" } as const;
-  const whoIsTold = { to: "/notifications/who-is-told", label: "Who is told", icon: "sms" } as const;
-  const pages = [
-    ...groupsFor(isAdmin).flatMap((group) => group.places),
-    profile,
-    ...(typed ? [whoIsTold] : []),
-  ];
-  const all = pages.flatMap(({ to, label: page, icon }) => [
-    { icon, label: page, hint: "", also: "", link: { to } },
-    ...(typed ? (SETTINGS[to] ?? []) : []).map(([hash, label, also]) => ({
-      icon,
-      label,
-      hint: page,
-      also,
-      link: { to, hash },
-    })),
+  const pages = [...groupsFor(isAdmin).flatMap((group) => group.places), ...PERSONAL];
+  const searched = typed ? SETTINGS.filter(({ adminOnly }) => isAdmin || !adminOnly) : [];
+  const all = pages.flatMap(({ to: path, label: page, icon }) => [
+    { icon, label: page, hint: "", also: "", link: { to: path } },
+    ...searched
+      .filter(({ to }) => to.startsWith(path))
+      .flatMap(({ to, settings }) =>
+        settings.map(([hash, label, also]) => ({ icon, label, hint: page, also, link: { to, hash } })),
+      ),
   ]);
   const byLabel = all.filter(({ label }) => matches(label, typed));
   const others = all.filter((one) => !byLabel.includes(one) && matches(`${one.label} ${one.also}`, typed));

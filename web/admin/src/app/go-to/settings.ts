@@ -1,56 +1,121 @@
-/** What can be found on each page: the anchor of its section, its label, and other words that people have for it. */
-export const SETTINGS: Readonly<Record<string, readonly (readonly [string, string, string])[]>> = {
-  "/numbers": [["numbers", "How long customers waited", "statistics reports analytics ratings"]],
-  "/notifications": [
-    ["people", "Add a phone number", "who gets a text somebody mobile sms recipient email test"],
-    ["sent", "What was sent", "who was texted log sms delivered failed history"],
-    ["kinds", "What is texted", "reminder new chat waiting"],
-    ["quiet-hours", "Quiet hours", "night sleep no texts"],
-    ["urgent-words", "Urgent words", "emergency keywords"],
-    ["customers", "Texts to customers", "sms terms privacy mail"],
-    ["limits", "Limits and cost", "price money spent daily budget"],
-    ["preview", "What a text says", "wording"],
-    ["blocked", "Blocked numbers", "spam unblock"],
-  ],
-  "/notifications/who-is-told": [
-    ["rehearsal", "The rehearsal", "who would be texted try what if"],
-    ["turns", "Taking turns", "on duty on call rota schedule shift week"],
-    ["emergency", "In an emergency", "phone call ring wake escalate owner"],
-    ["groups", "Groups", "department routing by page words"],
-    ["desks", "Handing out chats at desks", "assign distribute round robin"],
-  ],
-  "/phone": [
-    ["alerts", "Alerts and test alarm", "app install push notifications ring devices"],
-    ["alone", "When I want to be left alone", "away my own quiet hours"],
-  ],
-  "/hours": [
-    ["always-open", "Always open", "holidays closed days vacation"],
-    ["automatic", "Automatic answers", "auto reply out of office closed message"],
-    ["business", "Name, country and time zone", "business company"],
-  ],
-  "/website": [
-    ["look", "Colour, corner and greeting", "color position language words beside button label"],
-    ["beginning", "Phone number for emergencies", "ask name first form"],
-    ["files", "Customers may send photos, files and voice messages", "pictures PDF upload microphone"],
-    [
-      "install",
-      "Put it on your website",
-      "install line code script WordPress Wix Squarespace Shopify Tag Manager",
+/** The search index of settings, by page or tab. */
+import type { Place } from "../navigation.ts";
+
+type Setting = readonly [anchor: string, label: string, keywords: string];
+
+interface Page {
+  to: Place["to"];
+  adminOnly?: true;
+  settings: readonly Setting[];
+}
+
+export const SETTINGS: readonly Page[] = [
+  { to: "/reports", settings: [["", "Response times", "statistics analytics numbers ratings results"]] },
+  {
+    to: "/notifications",
+    settings: [
+      ["people", "Recipients", "add a phone number manager owner mobile cell sms text email send test"],
     ],
-    ["hidden-pages", "Not on these pages", "hide button"],
-    ["websites", "Websites that may show the chat", "allowed domain"],
-    ["link", "Address of the chat page", "link QR code van"],
-  ],
-  "/team": [["people", "Invite a colleague, change a role", "add user agent administrator remove disable"]],
-  "/connections": [
-    ["after-chat", "After a chat", "rating review did we help transcript copy mail"],
-    ["webhooks", "Webhooks", "other programs Zapier Slack"],
-    ["tokens", "Tokens for your own programs", "API key"],
-    ["known-customers", "Known customers", "identity verified"],
-    ["export", "Download everything", "export CSV Excel"],
-  ],
-  "/profile": [
-    ["logging-in", "Password", "two steps code authenticator passkey log in"],
-    ["browser", "Sound and dark mode", "theme light appearance keys"],
-  ],
-};
+  },
+  {
+    to: "/notifications/rules",
+    settings: [
+      ["kinds", "Notification types", "rules reminders new chat waiting"],
+      ["urgent-words", "Urgent keywords", "emergency words"],
+      ["quiet-hours", "Quiet hours", "night sleep do not disturb mute"],
+      ["preview", "Text preview", "sms wording template"],
+    ],
+  },
+  {
+    to: "/notifications/routing",
+    settings: [
+      ["turns", "On-call rotation", "routing oncall schedule shifts time off vacation"],
+      ["emergency", "Escalation", "routing urgent emergency phone calls wake escalate"],
+      ["groups", "Groups", "routing departments teams by page keywords"],
+      ["desks", "Auto-assignment", "routing assign distribute round robin"],
+      ["rehearsal", "Routing preview", "who is notified test simulate"],
+    ],
+  },
+  {
+    to: "/notifications/log",
+    settings: [["", "Delivery log", "twilio sms texts sent delivered failed errors history"]],
+  },
+  {
+    to: "/notifications/usage",
+    settings: [["", "Daily limits and costs", "twilio usage billing price spend budget cap segments"]],
+  },
+  {
+    to: "/business",
+    settings: [
+      ["business", "Business name", "company country time zone timezone"],
+      ["business", "Emergency phone number", "call"],
+      ["week", "Business hours", "office opening working always open closed holidays"],
+    ],
+  },
+  {
+    to: "/widget",
+    settings: [
+      [
+        "install",
+        "Installation",
+        "widget embed code snippet script WordPress Wix Squarespace Shopify Tag Manager",
+      ],
+      ["look", "Appearance", "widget color position corner greeting button label branding"],
+      ["beginning", "Pre-chat form", "widget ask name first"],
+      ["files", "Attachments", "widget photos pictures files PDF upload voice messages"],
+      ["hidden-pages", "Hidden pages", "widget hide button"],
+      ["websites", "Allowed websites", "widget domains origins"],
+      ["link", "Chat link and QR code", "page address"],
+    ],
+  },
+  {
+    to: "/widget/ratings",
+    adminOnly: true,
+    settings: [["", "Ratings and transcripts", "csat satisfaction survey reviews copy email"]],
+  },
+  { to: "/replies", settings: [["", "Quick replies", "canned responses saved reply macros templates"]] },
+  {
+    to: "/replies/auto",
+    settings: [
+      ["", "Auto-replies", "automatic auto-reply after-hours out of office away closed message safety"],
+    ],
+  },
+  {
+    to: "/replies/offline",
+    settings: [["", "Offline replies", "texts to customers sms consent terms privacy email"]],
+  },
+  { to: "/replies/blocked", settings: [["", "Blocked numbers", "spam unblock"]] },
+  {
+    to: "/team",
+    settings: [
+      ["people", "Members and roles", "invite add teammates users agents administrators remove disable"],
+    ],
+  },
+  {
+    to: "/integrations",
+    settings: [
+      ["webhooks", "Webhooks", "Zapier Slack"],
+      ["tokens", "API tokens", "keys access"],
+      ["known-customers", "Identity verification", "verified customers secret"],
+      ["export", "Export data", "download CSV Excel"],
+    ],
+  },
+  {
+    to: "/health",
+    settings: [["", "Twilio and system status", "sms account diagnostics doctor failed events"]],
+  },
+  {
+    to: "/profile",
+    settings: [
+      ["logging-in", "Password and two-factor authentication", "2fa security authenticator passkeys log in"],
+      ["browser", "Sound and dark mode", "theme light appearance keyboard shortcuts"],
+    ],
+  },
+  {
+    to: "/phone",
+    settings: [
+      ["alerts", "Push notifications", "mobile app install alerts devices"],
+      ["alone", "My quiet hours", "away do not disturb"],
+    ],
+  },
+];

@@ -7,16 +7,16 @@ import styles from "./page.module.css";
 import { PLACES, type Row } from "./rows.ts";
 
 export function Entry({ row }: { row: Row }) {
-  const { chat, place } = row;
+  const { chat, path } = row;
   if (chat)
     return (
       <Link className={styles.row} to="/inbox/$id" params={{ id: chat }}>
         <Words row={row} leads />
       </Link>
     );
-  if (place && place !== "/inbox")
+  if (path && path !== "/inbox")
     return (
-      <Link className={styles.row} to={place}>
+      <Link className={styles.row} to={path}>
         <Words row={row} leads />
       </Link>
     );

@@ -1,4 +1,5 @@
 /** The server's lines as the page shows them: a row for each thing that changed. */
+import type { LinkProps } from "@tanstack/react-router";
 import { ACTIONS, type Facts } from "./actions.ts";
 import { changeIn, parts } from "./differences.ts";
 import { actorOf, type Line, type Names } from "./names.ts";
@@ -10,14 +11,16 @@ import { type Fields, fieldsOf, lookUp, plain, spaced } from "./values.ts";
 export const PLACES = {
   "/inbox": "Live Chat",
   "/notifications": "Mobile Notifications",
-  "/hours": "Business",
-  "/website": "Chat widget",
-  "/quick-replies": "Replies",
+  "/business": "Business",
+  "/widget": "Chat widget",
+  "/replies": "Replies",
   "/team": "Team",
-  "/connections": "Integrations",
+  "/integrations": "Integrations",
   "/health": "Health",
 } as const;
 export type Place = keyof typeof PLACES;
+/** A page, or one of its tabs. */
+type Path = Extract<LinkProps["to"], `${Place}${string}`>;
 
 export interface Row {
   id: string;
@@ -25,6 +28,7 @@ export interface Row {
   who: string;
   did: Sentence;
   place: Place | undefined;
+  path: Path | undefined;
   /** The conversation that it leads to. */
   chat: string | undefined;
   /** By what way, or from where. */
@@ -32,26 +36,44 @@ export interface Row {
 }
 
 /** By the first word of the action, or else of its target. */
-const PLACE_OF: Readonly<Record<string, Place>> = {
+const PATH_OF: Readonly<Record<string, Path>> = {
   user: "/team",
   invitation: "/team",
   passkey: "/team",
   conversation: "/inbox",
-  site: "/website",
-  auto_answers: "/hours",
-  quick_replies: "/quick-replies",
-  settings: "/notifications",
+  site: "/widget",
+  auto_answers: "/replies/auto",
+  number: "/replies/blocked",
+  routing: "/notifications/routing",
+  absence: "/notifications/routing",
+  quick_replies: "/replies",
+  settings: "/notifications/rules",
   recipient: "/notifications",
   recipients: "/notifications",
   notifications: "/notifications",
-  delivery: "/notifications",
-  after_chat: "/connections",
-  export: "/connections",
-  hook: "/connections",
-  outgoing: "/connections",
-  token: "/connections",
-  identity: "/connections",
+  delivery: "/notifications/log",
+  after_chat: "/widget/ratings",
+  export: "/integrations",
+  hook: "/integrations",
+  outgoing: "/integrations",
+  token: "/integrations",
+  identity: "/integrations",
   dead_letter: "/health",
+};
+
+/** Settings that are edited somewhere other than their action's page. */
+const PATH_OF_SETTING: Readonly<Record<string, Path>> = {
+  business_name: "/business",
+  country: "/business",
+  time_zone: "/business",
+  opening_hours: "/business",
+  emergency_phone: "/business",
+  daily_cap_segments: "/notifications/usage",
+  price_per_segment: "/notifications/usage",
+  currency: "/notifications/usage",
+  customer_texts: "/replies/offline",
+  mail_customers: "/replies/offline",
+  acknowledge_texts: "/replies/offline",
 };
 
 /** Newest first, as the lines are. */
@@ -70,24 +92,25 @@ function rowsOfLine(line: Line, earlier: Fields | undefined, names: Names, usual
   const detail = fieldsOf(line.detail);
   const { who, how = detail.address ? `From ${plain(detail.address)}` : undefined } = actorOf(line, names);
   const [about, id] = line.target.split(":");
-  const place = lookUp(PLACE_OF, line.action.split(".")[0]) ?? lookUp(PLACE_OF, about);
+  const defaultPath = lookUp(PATH_OF, line.action.split(".")[0]) ?? lookUp(PATH_OF, about);
   const chat = about === "conversation" && typeof line.customer === "string" ? id : undefined;
   // One change can stand in several settings, as the time zone does.
   const once = new Map(
     told({ line, detail, earlier, names, who }, usualWords).map((one) => [textOf(one.did), one]),
   );
-  return [...once].map(([text, one]) => ({
+  return [...once].map(([text, { did, path = defaultPath }]) => ({
     id: `${line.id} ${text}`,
     at: line.at,
     who,
     how,
     chat,
-    place,
-    ...one,
+    did,
+    path,
+    place: (Object.keys(PLACES) as Place[]).find((place) => path?.startsWith(place)),
   }));
 }
 
-function told(facts: Facts, usualWords: unknown): readonly { did: Sentence; place?: Place }[] {
+function told(facts: Facts, usualWords: unknown): readonly { did: Sentence; path?: Path | undefined }[] {
   const { line, detail } = facts;
   if (line.action !== "settings.update" && line.action !== "site.update")
     return (lookUp(ACTIONS, line.action) ?? unknown)(facts).map((did) => ({ did }));
@@ -95,7 +118,7 @@ function told(facts: Facts, usualWords: unknown): readonly { did: Sentence; plac
   const all = Object.entries(detail).flatMap(([name, both]) =>
     tell(changeIn({ [name]: both })).map((did) => ({
       did,
-      ...(name in OF_HOURS && { place: "/hours" as const }),
+      path: lookUp(PATH_OF_SETTING, name),
     })),
   );
   return all.length > 0 ? all : [{ did: say`saved settings with no changes` }];

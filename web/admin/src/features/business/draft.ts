@@ -1,6 +1,5 @@
 /** Name and hours while they are edited. */
 import { useState } from "react";
-import { toastError, toastSaved } from "../../ui/toast.tsx";
 import { type Change, differences, type Field, same } from "../notifications/settings/merge.ts";
 import { useSave } from "../notifications/settings/save.ts";
 import { type Saving, useSaving } from "../notifications/settings/saving.tsx";
@@ -31,7 +30,7 @@ interface Edited {
 }
 
 /** Newer settings are taken over while nothing is edited, and not before. */
-export function useDraft(settings: Settings): Edited {
+export function useDraft(settings: Settings, onSaved: (undo: () => Promise<unknown>) => void): Edited {
   const [base, setBase] = useState(settings);
   const [draft, set] = useState(() => draftOf(settings));
   const changed = changedLabels(base, draft);
@@ -43,9 +42,7 @@ export function useDraft(settings: Settings): Edited {
     const change = Object.fromEntries(
       Object.keys(settled).map((field) => [field, base[field as Field] ?? null]),
     );
-    toastSaved(() => {
-      undoing.mutateAsync({ change, base: now }).catch((error) => toastError("Couldn't undo", error));
-    });
+    onSaved(() => undoing.mutateAsync({ change, base: now }));
   });
   const discard = () => {
     setBase(settings);

@@ -10,9 +10,9 @@ import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { settingsQuery } from "../notifications/data.ts";
 import type { Saving } from "../notifications/settings/saving.tsx";
-import { AutoAnswersSection } from "./auto-answers/section.tsx";
 import { CountryField } from "./country-field.tsx";
 import { type Draft, useDraft } from "./draft.ts";
+import { EMERGENCY_PHONE, useEmergencyPhone } from "./emergency-phone.ts";
 import { HolidaysSection } from "./holidays-section.tsx";
 import { type Day, dayName, fromWire, mistakes } from "./hours.ts";
 import { OpenNowLine } from "./open-now-line.tsx";
@@ -23,7 +23,8 @@ import { ZoneField } from "./zone-field.tsx";
 export function BusinessPage() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
   const canWrite = useMe().role === "admin";
-  const { draft, set, changed, discard, save, saving } = useDraft(settings);
+  const phone = useEmergencyPhone();
+  const { draft, set, changed, discard, save, saving } = useDraft(settings, phone.save);
   const saved = settings.opening_hours ? fromWire(settings.opening_hours) : null;
   const wrong = draft.always ? new Map<string, string>() : mistakes(draft.hours, saved?.week);
   const noName = draft.name.trim() === "" ? "Enter your business name." : undefined;
@@ -32,6 +33,7 @@ export function BusinessPage() {
     event.preventDefault();
     if (fault) showFault(event.currentTarget);
     else if (changed.length > 0) save();
+    else if (phone.isChanged) phone.save();
   };
   const trouble = troubleOf(saving);
 
@@ -44,9 +46,15 @@ export function BusinessPage() {
         actions={!canWrite && <small>Only administrators can edit these settings.</small>}
       />
       <form className={styles.form} onSubmit={submit} noValidate>
-        <fieldset className={`columns ${styles.all}`} disabled={!canWrite} aria-label="Business">
-          <WeekEditor draft={draft} wrong={wrong} canWrite={canWrite} onChange={set} />
-          <div>
+        <fieldset className={styles.all} disabled={!canWrite} aria-label="Business">
+          <Business
+            draft={draft}
+            phone={phone}
+            errors={{ ...saving.problems, ...(noName && { business_name: noName }) }}
+            onChange={set}
+          />
+          <div className="columns">
+            <WeekEditor draft={draft} wrong={wrong} canWrite={canWrite} onChange={set} />
             {!draft.always && (
               <HolidaysSection
                 hours={draft.hours}
@@ -54,19 +62,16 @@ export function BusinessPage() {
                 onChange={(hours) => set({ ...draft, hours })}
               />
             )}
-            <Business
-              draft={draft}
-              errors={{ ...saving.problems, ...(noName && { business_name: noName }) }}
-              onChange={set}
-            />
-            <AutoAnswersSection settings={settings} canWrite={canWrite} />
           </div>
         </fieldset>
         <SaveBar
-          changed={changed}
-          fault={fault}
-          saving={saving.pending !== null}
-          onUndo={discard}
+          changed={phone.isChanged ? [...changed, EMERGENCY_PHONE] : changed}
+          fault={fault ?? (phone.error && `${EMERGENCY_PHONE}: ${phone.error}`)}
+          saving={saving.pending !== null || phone.isPending}
+          onUndo={() => {
+            discard();
+            phone.discard();
+          }}
           trouble={trouble && <Notice kind="bad">{trouble}</Notice>}
         />
       </form>
@@ -77,14 +82,15 @@ export function BusinessPage() {
 
 interface BusinessProps {
   draft: Draft;
+  phone: ReturnType<typeof useEmergencyPhone>;
   errors: Readonly<Record<string, string>>;
   onChange: (draft: Draft) => void;
 }
 
-function Business({ draft, errors, onChange }: BusinessProps) {
+function Business({ draft, phone, errors, onChange }: BusinessProps) {
   return (
     <Section title="Business details" anchor="business">
-      <div className={styles.fields}>
+      <div className={styles.details}>
         <TextField
           label="Business name"
           hint="Appears at the start of texts and at the top of the chat widget."
@@ -102,6 +108,15 @@ function Business({ draft, errors, onChange }: BusinessProps) {
         <ZoneField
           zone={draft.hours.timeZone}
           onChange={(timeZone) => onChange({ ...draft, hours: { ...draft.hours, timeZone } })}
+        />
+        <TextField
+          label={EMERGENCY_PHONE}
+          hint="Shown to customers while they wait for a reply, when you're away, or if chat is unavailable."
+          type="tel"
+          autoComplete="tel"
+          value={phone.value}
+          error={phone.error}
+          onChange={({ target }) => phone.set(target.value)}
         />
       </div>
     </Section>

@@ -1,6 +1,6 @@
-/** The section "Ratings and transcripts". It has the page's save bar, so the other sections stand within its form. */
-import { useMutation } from "@tanstack/react-query";
-import { type ReactNode, useState } from "react";
+/** The "Ratings and transcripts" tab of the Chat widget page. */
+import { useMutation, useSuspenseQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import { queries } from "../../app/queries.ts";
@@ -36,7 +36,8 @@ async function store(changes: Changes): Promise<{ after: AfterChat; undo: Change
   return { after, undo: Object.fromEntries(undo) as Changes };
 }
 
-export function AfterChatForm({ stored, children }: { stored: AfterChat; children: ReactNode }) {
+export function RatingsTab() {
+  const { data: stored } = useSuspenseQuery({ ...afterChatQuery, staleTime: 0 });
   const [changes, setChanges] = useState<Changes>({});
   const save = useMutation({ mutationFn: store });
   const send = (sent: Changes): void => {
@@ -104,7 +105,7 @@ export function AfterChatForm({ stored, children }: { stored: AfterChat; childre
           <FailedMails />
         </div>
       </Section>
-      {children}
+
       <SaveBar
         changed={changed.map((name) => LABELS[name])}
         fault={errorOf("review_url") ?? errorOf("copies_to")}

@@ -1,4 +1,4 @@
-/** What leaves the house and what other programs bring. The owner's things come first, then the programmer's. */
+/** Integrations: webhooks, API tokens, identity verification, and export. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect } from "react";
@@ -8,8 +8,6 @@ import { Empty } from "../../ui/empty.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
-import { afterChatQuery } from "./after-chat.ts";
-import { AfterChatForm } from "./after-chat-form.tsx";
 import { Downloads } from "./downloads.tsx";
 import { Hooks } from "./hooks.tsx";
 import { KnownCustomers } from "./known-customers.tsx";
@@ -28,7 +26,7 @@ export function ConnectionsPage() {
       </main>
     );
   return (
-    <main className="page">
+    <main className="page narrow">
       <PageHeader title="Integrations" text="Connect Deskbell to other apps and export your data." />
       <Sections />
     </main>
@@ -36,20 +34,19 @@ export function ConnectionsPage() {
 }
 
 function Sections() {
-  const afterChat = useQuery({ ...afterChatQuery, staleTime: 0 });
   const hooks = useQuery(hooksQuery);
   const tokens = useQuery(tokensQuery);
   const identity = useQuery(identityQuery);
-  const all = [afterChat, hooks, tokens, identity];
+  const all = [hooks, tokens, identity];
   useAnchor(all.every(({ data }) => data !== undefined));
-  if (afterChat.data && hooks.data && tokens.data && identity.data)
+  if (hooks.data && tokens.data && identity.data)
     return (
-      <AfterChatForm stored={afterChat.data}>
-        <Downloads />
+      <>
         <Hooks hooks={hooks.data} />
         <Tokens tokens={tokens.data} />
         <KnownCustomers identity={identity.data} />
-      </AfterChatForm>
+        <Downloads />
+      </>
     );
   const error = all.find((one) => one.error)?.error;
   if (!error) return <Spinner label="Loading integrations…" />;

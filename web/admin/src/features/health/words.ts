@@ -69,7 +69,7 @@ export interface Finding {
   /** For whoever runs the server. */
   technical: string;
   /** Where an administrator mends it. */
-  page?: "/connections";
+  page?: "/integrations";
 }
 
 /** The name of a setting, a command, a file of the documentation, or a program on the server. */
@@ -104,7 +104,7 @@ export function findingOf(part: string, said: Said): Finding {
     title: title || (standing === "good" ? "Working normally." : "There's a problem on the server."),
     remedy: remedy || (steps && "Contact your server administrator."),
     technical: `${cause} ${steps}`.trim(),
-    ...(part.toLowerCase() === "connections" && { page: "/connections" as const }),
+    ...(part.toLowerCase() === "connections" && { page: "/integrations" as const }),
   };
 }
 

@@ -22,7 +22,7 @@ import { headingOf, SLOW } from "./words.ts";
 
 const ROUND_UP_MS = 59_999;
 
-const route = getRouteApi("/shell/numbers/chats");
+const route = getRouteApi("/shell/reports/chats");
 
 /** The number may have stood far down, and pages share what scrolls. */
 const showTop = (page: HTMLElement | null) => void page?.scrollIntoView();
@@ -31,10 +31,10 @@ export function ChatsPage() {
   const search = route.useSearch();
   const days = daysOf(search);
   const counted = countedOf({ ...search });
-  if (!counted) return <Navigate to="/numbers" replace />;
+  if (!counted) return <Navigate to="/reports" replace />;
   const back = (
     <Link
-      to="/numbers"
+      to="/reports"
       search={{ days }}
       hash={anchorOf(counted)}
       activeOptions={{ exact: true }}
@@ -50,7 +50,7 @@ export function ChatsPage() {
     <main ref={showTop} className="page">
       <PageHeader title={headingOf(counted)} text={dates} back={back} />
       {next && (
-        <Link to="/numbers/chats" search={{ days, ...next.counted }} className={styles.next}>
+        <Link to="/reports/chats" search={{ days, ...next.counted }} className={styles.next}>
           {next.label}
         </Link>
       )}

@@ -87,7 +87,7 @@ function Texts({ numbers: { from, to, chats, texts } }: Props) {
   const each = cost && sum({ ...cost, amount: (Number(cost.amount) / chats).toFixed(4) });
   return (
     <li>
-      <Link to="/notifications" search={{ days: `${from}..${to}` }} hash="sent" className={styles.fact}>
+      <Link to="/notifications/log" search={{ days: `${from}..${to}` }} className={styles.fact}>
         <b>{cost ? sum(cost) : counted(segments, "text")}</b>{" "}
         {cost ? `for ${counted(segments, "text")}` : "sent"}
       </Link>

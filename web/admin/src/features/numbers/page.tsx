@@ -21,7 +21,7 @@ import { Unread } from "./unread.tsx";
 import { Week } from "./week.tsx";
 import { QUICK } from "./words.ts";
 
-const route = getRouteApi("/shell/numbers");
+const route = getRouteApi("/shell/reports");
 
 export function NumbersPage() {
   const days = daysOf(route.useSearch());

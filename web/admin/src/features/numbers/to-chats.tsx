@@ -22,7 +22,7 @@ export function ToChats({ count, which, className, label, children }: Props) {
   if (count === 0) return <span className={className}>{children}</span>;
   return (
     <Link
-      to="/numbers/chats"
+      to="/reports/chats"
       search={{ ...period, ...which }}
       className={className}
       aria-label={label}

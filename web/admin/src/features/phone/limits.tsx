@@ -43,7 +43,7 @@ export function Limits({ number }: { number: string | null | undefined }) {
         <SaveContact textNumber={number} />
         <p>
           A call is more likely to wake you than a text. Set up calls for urgent chats in{" "}
-          <Link to="/notifications/who-is-told" hash="emergency">
+          <Link to="/notifications/routing" hash="emergency">
             Routing
           </Link>
           .

@@ -8,7 +8,7 @@ import { Button, buttonClass, IconButton } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { MenuButton } from "../../ui/menu-button.tsx";
-import { PageHeader } from "../../ui/page-header.tsx";
+import { Section } from "../../ui/section.tsx";
 import { Sortable } from "../../ui/sortable.tsx";
 import { toast, toastError, toastSaved } from "../../ui/toast.tsx";
 import { intoView } from "../notifications/into-view.ts";
@@ -20,7 +20,7 @@ import styles from "./page.module.css";
 /** Whoever holds a wrench in the other hand needs a while to see what they did. */
 const UNDO_MS = 20_000;
 
-export function QuickRepliesPage() {
+export function QuickRepliesTab() {
   const { replies } = useSuspenseQuery(quickRepliesQuery).data;
   const readOnly = useMe().role !== "admin";
   const change = useChange();
@@ -52,14 +52,13 @@ export function QuickRepliesPage() {
     </Button>
   );
   return (
-    <main className="page">
-      <PageHeader
-        title="Quick replies"
-        text="Type / in a chat to insert a quick reply. You can edit it before sending."
-        actions={
-          readOnly ? <small>Only administrators can edit quick replies.</small> : replies.length > 0 && add
-        }
-      />
+    <Section
+      title="Quick replies"
+      text="Type / in a chat to insert a quick reply. You can edit it before sending."
+      actions={
+        readOnly ? <small>Only administrators can edit quick replies.</small> : replies.length > 0 && add
+      }
+    >
       {replies.length >= REPLIES_MAX && (
         <p className={styles.full}>
           You've reached the limit of {REPLIES_MAX} quick replies. Remove one to add another.
@@ -82,9 +81,9 @@ export function QuickRepliesPage() {
             {(reply, index) => (
               <div ref={reply.id === addedId ? intoView : undefined} className={styles.reply}>
                 <div className={styles.words}>
-                  <h2 className={styles.title}>
+                  <h3 className={styles.title}>
                     <bdi>{reply.title}</bdi>
-                  </h2>
+                  </h3>
                   <p className={styles.body}>
                     <bdi>{reply.body}</bdi>
                   </p>
@@ -130,6 +129,6 @@ export function QuickRepliesPage() {
         onAdded={setAddedId}
         onEdited={(before) => toastSaved(() => run(put(before)))}
       />
-    </main>
+    </Section>
   );
 }

@@ -33,7 +33,7 @@ export function TakingTurns(part: Part) {
         {!part.stored.time_zone && part.value.groups.some(({ turns }) => turns) && (
           <Notice kind="warning">
             Shift times are in UTC because your business doesn't have a time zone yet.{" "}
-            <Link to="/hours" hash="business">
+            <Link to="/business" hash="business">
               Set time zone
             </Link>
           </Notice>

@@ -10,7 +10,6 @@ const FIELDS: Readonly<Record<string, [string, (site: Site) => unknown]>> = {
   "widget/position": ["Position", ({ widget }) => widget.position],
   "widget/label": ["Button label", ({ widget }) => widget.label],
   "widget/greeting": ["Greeting", ({ widget }) => widget.greeting],
-  emergency_phone: ["Emergency phone number", (site) => site.emergency_phone],
   "widget/contact_first": ["Ask for name and number first", ({ widget }) => widget.contact_first ?? false],
   "widget/files_allowed": [
     "Let customers send photos, files, and voice messages",

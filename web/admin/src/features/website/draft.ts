@@ -42,7 +42,12 @@ export function useDraft(site: Site): Edited {
     const sent = tidied(draft);
     set(sent);
     saving.mutate(
-      { ...sent, version: over.version, business_name: over.business_name },
+      {
+        ...sent,
+        version: over.version,
+        business_name: over.business_name,
+        emergency_phone: over.emergency_phone ?? null,
+      },
       {
         onSuccess: (saved) => {
           setBase(saved);

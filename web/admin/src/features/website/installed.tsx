@@ -1,5 +1,7 @@
 /** Where the chat was seen, and how long ago. */
+
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
 import type { Site } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { Button } from "../../ui/button.tsx";
@@ -42,7 +44,9 @@ export function InstalledLine({ site }: { site: Site }) {
         ? `Live on ${working.name}.`
         : `Not detected on your website ${seen.length > 0 ? "recently" : "yet"}.`}{" "}
       {(refused || !working) && (
-        <a href="#install">{refused ? `Is ${refused.name} yours?` : "Install widget"}</a>
+        <Link to="/widget" hash="install">
+          {refused ? `Is ${refused.name} yours?` : "Install widget"}
+        </Link>
       )}
     </>
   );

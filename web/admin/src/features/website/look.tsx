@@ -63,7 +63,7 @@ export function Look({ draft, errors, onChange }: Props) {
   );
 }
 
-export function Beginning({ draft, errors, onChange, disabled }: Props & { disabled: boolean }) {
+export function Beginning({ draft, onChange, disabled }: Omit<Props, "errors"> & { disabled: boolean }) {
   return (
     <Section title="Pre-chat form" anchor="beginning">
       <div className={styles.fields}>
@@ -77,15 +77,6 @@ export function Beginning({ draft, errors, onChange, disabled }: Props & { disab
           checked={draft.widget.contact_first ?? false}
           disabled={disabled}
           onChange={(contact_first) => onChange(withWidget(draft, { contact_first }))}
-        />
-        <TextField
-          label="Emergency phone number"
-          hint="Shown to customers while they wait for a reply, when you're away, or if chat is unavailable."
-          type="tel"
-          autoComplete="tel"
-          value={draft.emergency_phone ?? ""}
-          error={errors.emergency_phone}
-          onChange={({ target }) => onChange({ ...draft, emergency_phone: target.value || null })}
         />
       </div>
     </Section>

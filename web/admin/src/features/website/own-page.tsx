@@ -62,10 +62,7 @@ function TextsUnanswered() {
     <Notice kind="warning">
       <p>
         <strong>You can't text customers back yet.</strong> Before you print the “Text us” code, set up{" "}
-        <Link to="/notifications" hash="customers">
-          Offline replies
-        </Link>
-        .
+        <Link to="/replies/offline">Offline replies</Link>.
       </p>
     </Notice>
   );

@@ -1,5 +1,6 @@
 /** The chat on the company's website: how it looks, where it may be, how it gets there, and whether it is there. */
 import { useSuspenseQuery } from "@tanstack/react-query";
+import { Outlet } from "@tanstack/react-router";
 import { type FormEvent, useEffect, useRef } from "react";
 import { Problem } from "../../api/problem.ts";
 import { useMe } from "../../app/session.ts";
@@ -7,6 +8,7 @@ import { showFault } from "../../ui/faults.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
+import { type Tab, Tabs } from "../../ui/tabs.tsx";
 import { faults, firstFault } from "./changes.ts";
 import { useDraft } from "./draft.ts";
 import { HiddenPages } from "./hidden-pages.tsx";
@@ -21,7 +23,28 @@ import { Preview } from "./preview.tsx";
 import { siteQuery } from "./queries.ts";
 import { Trouble } from "./trouble.tsx";
 
-export function WebsitePage() {
+const TABS: readonly Tab[] = [
+  ["/widget", "Setup"],
+  ["/widget/ratings", "Ratings and transcripts"],
+];
+
+export function WidgetPage() {
+  const { data: site } = useSuspenseQuery(siteQuery);
+  const isAdmin = useMe().role === "admin";
+  return (
+    <main className="page">
+      <PageHeader
+        title="Chat widget"
+        text={<InstalledLine site={site} />}
+        actions={!isAdmin && <small>Only administrators can edit these settings.</small>}
+      />
+      {isAdmin && <Tabs tabs={TABS} />}
+      <Outlet />
+    </main>
+  );
+}
+
+export function SetupTab() {
   const { data: site } = useSuspenseQuery(siteQuery);
   const locked = useMe().role !== "admin";
   const { draft, set, changed, start, save, allow, isSaving, error } = useDraft(site);
@@ -38,51 +61,44 @@ export function WebsitePage() {
   };
 
   return (
-    <main className="page">
-      <PageHeader
-        title="Chat widget"
-        text={<InstalledLine site={site} />}
-        actions={locked && <small>Only administrators can edit these settings.</small>}
-      />
-      <form ref={form} className={styles.form} onSubmit={submit} noValidate>
-        <div className="columns">
-          <fieldset className={styles.all} disabled={locked} aria-label="Widget design">
-            <Look draft={draft} errors={errors} onChange={set} />
+    <form ref={form} className={styles.form} onSubmit={submit} noValidate>
+      <div className="columns">
+        <Section title="Installation" anchor="install">
+          <Installed site={site} allow={allow} />
+          <InstallSteps />
+          <OwnButton />
+        </Section>
+        <OwnPage />
+        <fieldset className={styles.all} disabled={locked} aria-label="Widget design">
+          <Look draft={draft} errors={errors} onChange={set} />
+        </fieldset>
+        <Preview site={draft} />
+        <div>
+          <fieldset className={styles.all} disabled={locked} aria-label="Widget behavior">
+            <Beginning draft={draft} onChange={set} disabled={locked} />
+            <Files draft={draft} onChange={set} disabled={locked} />
           </fieldset>
-          <Preview site={draft} />
-          <div>
-            <fieldset className={styles.all} disabled={locked} aria-label="Widget behavior">
-              <Beginning draft={draft} errors={errors} onChange={set} disabled={locked} />
-              <Files draft={draft} onChange={set} disabled={locked} />
-            </fieldset>
-            <Section title="Installation" anchor="install">
-              <Installed site={site} allow={allow} />
-              <InstallSteps />
-              <OwnButton />
-            </Section>
-            <fieldset className={styles.all} disabled={locked} aria-label="Widget visibility">
-              <HiddenPages
-                pages={draft.widget.hidden_on ?? []}
-                errors={errors}
-                onChange={(hidden_on) => set(withWidget(draft, { hidden_on }))}
-              />
-              <Origins
-                origins={draft.allowed_origins}
-                errors={errors}
-                onChange={(allowed_origins) => set({ ...draft, allowed_origins })}
-              />
-            </fieldset>
-          </div>
-          <OwnPage />
+          <fieldset className={styles.all} disabled={locked} aria-label="Widget visibility">
+            <HiddenPages
+              pages={draft.widget.hidden_on ?? []}
+              errors={errors}
+              onChange={(hidden_on) => set(withWidget(draft, { hidden_on }))}
+            />
+            <Origins
+              origins={draft.allowed_origins}
+              errors={errors}
+              onChange={(allowed_origins) => set({ ...draft, allowed_origins })}
+            />
+          </fieldset>
         </div>
-        <SaveBar
-          changed={changed}
-          fault={fault}
-          saving={isSaving}
-          onUndo={() => start(site)}
-          trouble={error && !fault && <Trouble error={error} onTheirs={start} onMine={save} />}
-        />
-      </form>
-    </main>
+      </div>
+      <SaveBar
+        changed={changed}
+        fault={fault}
+        saving={isSaving}
+        onUndo={() => start(site)}
+        trouble={error && !fault && <Trouble error={error} onTheirs={start} onMine={save} />}
+      />
+    </form>
   );
 }

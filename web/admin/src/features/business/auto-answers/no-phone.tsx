@@ -12,7 +12,7 @@ export function NoPhone({ inNewTab = false }: { inNewTab?: boolean }) {
     <Notice>
       <p>
         You haven't set an emergency phone number, so sentences with {"{phone}"} are skipped.{" "}
-        <Link to="/website" hash="beginning" target={inNewTab ? "_blank" : "_self"}>
+        <Link to="/business" hash="business" target={inNewTab ? "_blank" : "_self"}>
           Add a number{inNewTab && " (new tab)"}
         </Link>
       </p>

@@ -44,7 +44,7 @@ export function QuickReplyList({
                 : "No quick replies yet."}
         </small>
         {isAdmin && (
-          <Link to="/quick-replies" aria-label="Edit quick replies">
+          <Link to="/replies" aria-label="Edit quick replies">
             Edit
           </Link>
         )}

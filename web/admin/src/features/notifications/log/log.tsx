@@ -11,7 +11,7 @@ import styles from "./log.module.css";
 import { EventRow } from "./row.tsx";
 import { useRows } from "./rows.ts";
 
-const route = getRouteApi("/shell/notifications");
+const route = getRouteApi("/shell/notifications/log");
 
 export function Log() {
   // The router hands it on unchecked.

@@ -55,7 +55,7 @@ export function Obstacle({ recipient, readOnly, onTest }: Props) {
       {!off && !verified && <small>This number only gets test texts. Confirm it once a test arrives.</small>}
       {!off && verified && (
         <small>
-          <Link to="/notifications" search={{ recipient_id: id }} hash="sent">
+          <Link to="/notifications/log" search={{ recipient_id: id }}>
             See why
           </Link>
           . This warning clears once a text is delivered.

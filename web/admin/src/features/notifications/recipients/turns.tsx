@@ -17,7 +17,7 @@ export function ToldFirst({ groups }: { groups: readonly Group[] }) {
   return (
     <>
       {" "}
-      For new chats, {who} notified first. <Link to="/notifications/who-is-told">View routing</Link>
+      For new chats, {who} notified first. <Link to="/notifications/routing">View routing</Link>
     </>
   );
 }

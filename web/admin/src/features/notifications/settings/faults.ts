@@ -34,7 +34,6 @@ export function faultsOf(settings: Settings): Faults {
       !(PRICE.test(amount) && Number(amount) <= 1_000) && {
         price_per_segment: "Enter a price like 0.0083, with up to six decimal places.",
       }),
-    ...(settings.business_name.trim() === "" && { business_name: "Enter your business name." }),
   };
 }
 

@@ -1,13 +1,17 @@
 /** All settings of the page as one draft, with one bar that saves it. */
-import { type FormEvent, useEffect, useRef, useState } from "react";
+import { useSuspenseQuery } from "@tanstack/react-query";
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { useMe } from "../../../app/session.ts";
 import { showFault } from "../../../ui/faults.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { SaveBar } from "../../../ui/save-bar.tsx";
 import { toastError, toastSaved } from "../../../ui/toast.tsx";
+import { settingsQuery } from "../data.ts";
 import type { Settings } from "../types.ts";
 import { useDraft } from "./draft.ts";
 import { type Faults, faultsOf } from "./faults.ts";
 import { nameOf } from "./field-words.ts";
+import styles from "./form.module.css";
 import type { Change, Field } from "./merge.ts";
 import { type Nights, wrong } from "./nights.ts";
 import { useSave } from "./save.ts";
@@ -28,7 +32,6 @@ export interface Part {
 
 /** Where the page calls a setting otherwise than a list of changes does. */
 const LABELS: Record<string, string> = {
-  business_name: "Business name",
   customer_reply_after_s: "Customer reply",
   unassigned_after_s: "Unanswered chat",
   daily_cap_segments: "Team texts per day",
@@ -39,7 +42,9 @@ function labelOf(path: string): string {
   return LABELS[field] ?? nameOf(field as Field) ?? "Settings";
 }
 
-export function useSettingsForm(stored: Settings, readOnly: boolean) {
+export function SettingsForm({ children }: { children: (part: Part) => ReactNode }) {
+  const { data: stored } = useSuspenseQuery(settingsQuery);
+  const readOnly = useMe().role !== "admin";
   const draft = useDraft(stored);
   const [unfinished, setUnfinished] = useState<Nights | null>(null);
   // What the server said is about the form as it was sent.
@@ -76,8 +81,9 @@ export function useSettingsForm(stored: Settings, readOnly: boolean) {
   };
   const changed = [...Object.keys(draft.change), ...(unfinished ? ["quiet_hours"] : [])];
   const part: Part = { stored, value: draft.value, set, faults, readOnly, unfinished, setUnfinished };
-  const bar = (
-    <>
+  return (
+    <form className={styles.form} noValidate onSubmit={submit}>
+      {children(part)}
       <SaveBar
         changed={[...new Set(changed.map(labelOf))]}
         fault={fault && `${labelOf(fault[0])}: ${fault[1]}`}
@@ -86,9 +92,8 @@ export function useSettingsForm(stored: Settings, readOnly: boolean) {
         trouble={isAsSent && saving.trouble && <Notice kind="bad">{saving.trouble}</Notice>}
       />
       {saving.dialog}
-    </>
+    </form>
   );
-  return { part, submit, bar };
 }
 
 function useSavingWithUndo(onSaved: (settled: Change, now: Settings) => void) {

@@ -29,16 +29,9 @@ const EXAMPLE: Example = {
   customer: "Maria",
   body: "My water heater is leaking. Can someone come out today?",
 };
-const NAME_CHARS_MAX = 60;
 const SETTLES_AFTER_MS = 250;
 
-export function Preview({
-  value,
-  set,
-  faults,
-  readOnly,
-  recipients,
-}: Part & { recipients: readonly Recipient[] }) {
+export function Preview({ value, set, readOnly, recipients }: Part & { recipients: readonly Recipient[] }) {
   const takesFiles = Boolean(useFileStorage());
   const [example, setExample] = useState(EXAMPLE);
   const { business_name, other_scripts = "as_written" } = value;
@@ -48,7 +41,6 @@ export function Preview({
     queryKey: ["preview", wish],
     queryFn: ({ signal }) => the<Shown>(api.POST("/api/v1/notifications/preview", { body: wish, signal })),
     placeholderData: keepPreviousData,
-    enabled: wish.business_name.trim() !== "",
     retry: false,
   });
   return (
@@ -61,14 +53,6 @@ export function Preview({
           <small role="status">{data && countWords(data, reached(recipients, [example.type]).length)}</small>
         </figure>
         {error && <Notice>{error.message}</Notice>}
-        <TextField
-          label="Business name"
-          maxLength={NAME_CHARS_MAX}
-          readOnly={readOnly}
-          value={business_name}
-          error={faults.business_name}
-          onChange={({ target }) => set({ business_name: target.value })}
-        />
         <Switch
           label="Include non-Latin text"
           hint="Messages in Arabic, Chinese, Cyrillic, and other scripts can count as two texts. Turn this off to get one text, like “New chat in Arabic.”"

@@ -31,7 +31,9 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
         <Wrong what={findingOf(trouble.part, trouble).title}>
           {/* Health would only send them back here. */}
           {trouble.remedy?.includes("Who gets a text") ? (
-            <a href="#people">How to fix</a>
+            <Link to="/notifications" hash="people">
+              How to fix
+            </Link>
           ) : (
             <Link to="/health" hash="what-to-do">
               How to fix

@@ -1,0 +1,38 @@
+/** Maps URLs from earlier releases, which live on in bookmarks and sent texts, to current pages. */
+import type { LinkProps } from "@tanstack/react-router";
+
+type Page = NonNullable<LinkProps["to"]>;
+
+const MOVED: Readonly<Record<string, Page>> = {
+  "/connections": "/integrations",
+  "/connections#after-chat": "/widget/ratings",
+  "/hours": "/business",
+  "/hours#automatic": "/replies/auto",
+  "/notifications#blocked": "/replies/blocked",
+  "/notifications#customers": "/replies/offline",
+  "/notifications#kinds": "/notifications/rules",
+  "/notifications#limits": "/notifications/usage",
+  "/notifications#preview": "/notifications/rules",
+  "/notifications#quiet-hours": "/notifications/rules",
+  "/notifications#sent": "/notifications/log",
+  "/notifications#urgent-words": "/notifications/rules",
+  "/notifications/who-is-told": "/notifications/routing",
+  "/numbers": "/reports",
+  "/numbers/chats": "/reports/chats",
+  "/quick-replies": "/replies",
+  "/website": "/widget",
+};
+
+const LOG_FILTERS = ["q", "days", "missed", "step", "kind", "recipient_id"];
+
+interface Address {
+  pathname: string;
+  search: object;
+  hash: string;
+}
+
+export function movedTo({ pathname, search, hash }: Address): Page | undefined {
+  const path = pathname.replace(/\/$/, "");
+  const isFilteredLog = path === "/notifications" && LOG_FILTERS.some((name) => name in search);
+  return MOVED[`${path}#${hash}`] ?? (isFilteredLog ? "/notifications/log" : MOVED[path]);
+}

@@ -1,0 +1,77 @@
+/** The emergency phone number on the Business page. The API stores it with the widget's settings. */
+import { useMutation, useSuspenseQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { api, the } from "../../api/client.ts";
+import { Problem } from "../../api/problem.ts";
+import { queries } from "../../app/queries.ts";
+import { toastError, toastSaved } from "../../ui/toast.tsx";
+import { siteQuery } from "../website/queries.ts";
+
+export const EMERGENCY_PHONE = "Emergency phone number";
+
+interface Edit {
+  from: string;
+  to: string;
+}
+
+class Conflict extends Error {
+  constructor(readonly theirs: string) {
+    super(
+      `A teammate just ${theirs ? `changed this to ${theirs}` : "removed this number"}. Save again to use yours.`,
+    );
+  }
+}
+
+/** Writes onto the latest settings, so a teammate's changes to other fields are kept. */
+async function store({ from, to }: Edit): Promise<string> {
+  const site = await the(api.GET("/api/v1/site"));
+  const current = site.emergency_phone ?? "";
+  if (current !== from && current !== to) {
+    queries.setQueryData(siteQuery.queryKey, site);
+    throw new Conflict(current);
+  }
+  const saved = await the(api.PUT("/api/v1/site", { body: { ...site, emergency_phone: to.trim() || null } }));
+  queries.setQueryData(siteQuery.queryKey, saved);
+  void queries.invalidateQueries({ queryKey: ["site"] });
+  return saved.emergency_phone ?? "";
+}
+
+export function useEmergencyPhone() {
+  const stored = useSuspenseQuery(siteQuery).data.emergency_phone ?? "";
+  const [edit, setEdit] = useState<Edit | null>(null);
+  const { mutate, reset, error, isPending } = useMutation({ mutationFn: store });
+  const isChanged = edit !== null && edit.to !== stored;
+  const change = (next: Edit | null) => {
+    if (error) reset();
+    setEdit(next);
+  };
+  /** Runs after the rest of the page is saved, because the number is validated against the country. */
+  const save = (undoRest?: () => Promise<unknown>) => {
+    const confirm = (reverse?: Edit) => {
+      const undo = async () => {
+        await undoRest?.();
+        if (reverse) await store(reverse);
+      };
+      toastSaved(() => undo().catch((error) => toastError("Couldn't undo", error)));
+    };
+    if (!isChanged) return confirm();
+    mutate(edit, {
+      onSuccess: (saved) => {
+        setEdit((latest) => (latest && latest !== edit ? { ...latest, from: saved } : null));
+        confirm({ from: saved, to: edit.from });
+      },
+      onError: (error) => {
+        if (error instanceof Conflict) setEdit((latest) => latest && { ...latest, from: error.theirs });
+      },
+    });
+  };
+  return {
+    value: edit?.to ?? stored,
+    error: (Problem.is(error) && error.fields.emergency_phone) || error?.message,
+    isChanged,
+    isPending,
+    set: (to: string) => change({ from: edit?.from ?? stored, to }),
+    discard: () => change(null),
+    save,
+  };
+}
