@@ -1,4 +1,4 @@
-# Deskbell as three services on PostgreSQL and RabbitMQ, behind Caddy. How to use it: deploy/README.md.
+# Runs Deskbell as three services with PostgreSQL and RabbitMQ, behind Caddy. See docs/scaling.md.
 #
 #   deploy/make-env.sh example.com
 #   docker compose up --detach --build --scale chat-api=2 --scale sms-notifier=2 --scale admin-api=2
@@ -17,8 +17,8 @@ x-deskbell: &deskbell
   <<: *hardened
   image: deskbell:${DESKBELL_VERSION:-local}
 
-# One of the services. A stopping one first finishes what is in flight. It takes as many open files as Docker allows, as Caddy
-# does: a fixed number would keep it from starting where the machine allows fewer.
+# Shared by the three services. Each finishes its work in progress before stopping. Like Caddy, they use Docker's open
+# file limit, because a fixed limit would prevent startup on hosts that allow fewer.
 x-service: &service
   <<: *deskbell
   networks: [edge, data]
@@ -32,9 +32,9 @@ x-service: &service
 x-settings: &settings
   DESKBELL_CONFIG: /etc/deskbell.toml
   DESKBELL__HTTP__TRUSTED_PROXIES: ${EDGE_SUBNET:-172.30.80.0/24},${EDGE_SUBNET_IPV6:-fd4e:9c1b:7a20::/64},${CDN_NETWORKS:-}
-  PUBLIC_CHAT_URL: ${PUBLIC_CHAT_URL:?where visitors reach the chat, such as https://chat.example.com}
-  PUBLIC_ADMIN_URL: ${PUBLIC_ADMIN_URL:?where the panel is, such as https://desk.example.com}
-  PUBLIC_NOTIFIER_URL: ${PUBLIC_NOTIFIER_URL:?where Twilio reaches the notifier, such as https://sms.example.com}
+  PUBLIC_CHAT_URL: ${PUBLIC_CHAT_URL:?set the public chat URL, such as https://chat.example.com}
+  PUBLIC_ADMIN_URL: ${PUBLIC_ADMIN_URL:?set the admin panel URL, such as https://desk.example.com}
+  PUBLIC_NOTIFIER_URL: ${PUBLIC_NOTIFIER_URL:?set the URL for Twilio callbacks, such as https://sms.example.com}
   BUSINESS_NAME: ${BUSINESS_NAME:-}
   DEFAULT_COUNTRY: ${DEFAULT_COUNTRY:-}
   TIME_ZONE: ${TIME_ZONE:-}
@@ -44,14 +44,14 @@ x-settings: &settings
   DESKBELL__FILES__S3_REGION: ${DESKBELL__FILES__S3_REGION:-us-east-1}
   DESKBELL__FILES__S3_ACCESS_KEY: ${DESKBELL__FILES__S3_ACCESS_KEY:-}
   DESKBELL__FILES__S3_SECRET_KEY: ${DESKBELL__FILES__S3_SECRET_KEY:-}
-  # Uploads for a bucket wait here, since /tmp is memory.
+  # S3 uploads are buffered here because /tmp is in memory.
   TMPDIR: /var/lib/deskbell
 
 services:
   caddy:
     <<: *hardened
     image: ${CADDY_IMAGE:-caddy:2.11}
-    # Its program carries this capability in its file and does not start without it.
+    # The Caddy binary has this file capability set and won't start without it.
     cap_add: [NET_BIND_SERVICE]
     networks: [edge]
     mem_limit: 256m
@@ -87,7 +87,7 @@ services:
       OWNER_PHONE_NUMBER: ${OWNER_PHONE_NUMBER:-}
       MANAGER_PHONE_NUMBERS: ${MANAGER_PHONE_NUMBERS:-}
       SMS_NOTIFICATION_TYPES: ${SMS_NOTIFICATION_TYPES:-}
-      # For transcripts. All other mail is sent by sms-notifier.
+      # Used for transcripts. All other email is sent by sms-notifier.
       MAIL_URL: ${MAIL_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_REPLY_TO: ${MAIL_REPLY_TO:-}
@@ -113,10 +113,10 @@ services:
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_REPLY_TO: ${MAIL_REPLY_TO:-}
 
-  # Brings the schema up to date, as the database's owner, and ends.
+  # Runs migrations as the database owner, then exits.
   migrate:
     <<: *deskbell
-    # The image of all services is built here only: several builds at once would fight for its name.
+    # Only this service builds the shared image, because parallel builds would conflict over the tag.
     build: &build
       context: .
       dockerfile: deploy/Dockerfile
@@ -132,7 +132,7 @@ services:
     depends_on:
       postgres: { condition: service_healthy }
 
-  # Gives each service a database user that may do what the service does, and no more; ends.
+  # Creates a least-privilege database role for each service, then exits.
   roles:
     <<: *hardened
     image: ${POSTGRES_IMAGE:-postgres:17-bookworm}
@@ -175,7 +175,7 @@ services:
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?run deploy/make-env.sh}
     volumes: ["postgres:/var/lib/postgresql/data"]
     healthcheck:
-      # By TCP: while the first start prepares the database, the server listens on its socket only.
+      # Check over TCP, because the server listens only on its Unix socket while it initializes the database.
       test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=deskbell, --dbname=deskbell]
       interval: 2s
       timeout: 5s
@@ -185,7 +185,7 @@ services:
     <<: *hardened
     image: ${RABBITMQ_IMAGE:-rabbitmq:4.1}
     user: "999:999"
-    # The data belong to this name.
+    # RabbitMQ stores its data under the hostname, so keep it fixed.
     hostname: rabbitmq
     networks: [data]
     mem_limit: 1g
@@ -213,7 +213,7 @@ services:
       start_period: 60s
       retries: 3
 
-  # --profile demo: the stand-in for Twilio. Its phones: http://127.0.0.1:8090
+  # --profile demo: the Twilio simulator, with simulated phones at http://127.0.0.1:8090
   twilio-sim:
     <<: *hardened
     image: deskbell-twilio-sim:${DESKBELL_VERSION:-local}
@@ -241,15 +241,15 @@ services:
       - prometheus:/prometheus
 
 networks:
-  # Caddy and the services, with a way out to Twilio. The services believe what comes from here about a client's address.
-  # With IPv6, so that visitors who come by it keep their own addresses; without it all of them would be the gateway.
+  # Connects Caddy to the services and allows outbound access to Twilio. The services trust client addresses forwarded
+  # from this network. Without IPv6 enabled, all IPv6 clients would appear to come from the gateway.
   edge:
     enable_ipv6: true
     ipam:
       config:
         - subnet: ${EDGE_SUBNET:-172.30.80.0/24}
         - subnet: ${EDGE_SUBNET_IPV6:-fd4e:9c1b:7a20::/64}
-  # The services and their servers; no way in or out.
+  # Connects the services to PostgreSQL and RabbitMQ, with no external access.
   data:
     internal: true
 

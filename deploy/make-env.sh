@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Writes the .env for docker-compose.yml: three host names below one domain, and new passwords.
+# Generates .env for docker-compose.yml, with three subdomains of your domain and random passwords.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "$1" >&2; exit 1; }
 
-# As it may be pasted from a browser.
+# Accept a URL pasted from a browser.
 domain=$(tr '[:upper:]' '[:lower:]' <<<"${1:-}" | sed -E 's|^https?://||; s|^www\.||; s|\.?/?$||')
 [[ $# -eq 1 && $domain =~ ^[a-z0-9-]+(\.[a-z0-9-]+)*$ && $domain != -* && $domain == *[a-z]* ]] ||
-  fail "Name your domain, in ASCII letters (xn--… for others): deploy/make-env.sh example.com"
-[ ! -e .env ] || fail ".env exists, and the database may know its passwords: edit it, or move it away first"
+  fail "Usage: deploy/make-env.sh example.com (for an internationalized domain, use its xn-- form)"
+[ ! -e .env ] || fail ".env already exists, and the database may be using its passwords. Edit it, or move it and try again."
 
 umask 077
 while IFS= read -r line; do
@@ -19,5 +19,5 @@ while IFS= read -r line; do
   esac
 done <deploy/compose.env.example >.env
 
-echo "Wrote .env. Point chat.$domain, desk.$domain and sms.$domain at this machine,"
-echo "and fill in OWNER_PHONE_NUMBER and Twilio's three fields."
+echo "Wrote .env. Point chat.$domain, desk.$domain, and sms.$domain to this machine,"
+echo "then fill in OWNER_PHONE_NUMBER and the three TWILIO_ settings."

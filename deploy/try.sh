@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# The whole of docker-compose.yml once for real: two of each service, a chat, its SMS on the stand-in's phones; then one
-# of each service is killed, and again a chat, its SMS. Everything it started is gone when it ends.
+# Smoke test for docker-compose.yml. Starts two replicas of each service, sends a chat, and waits for the text in the
+# Twilio simulator. Then kills one replica of each service and repeats the check. Cleans up on exit.
 #
-#   deploy/try.sh             with images that are there already
-#   deploy/try.sh --build     builds them first
+#   deploy/try.sh             uses existing images
+#   deploy/try.sh --build     builds the images first
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -20,7 +20,7 @@ clean_up() {
 }
 trap clean_up EXIT INT TERM
 
-within() { # within SECONDS WHAT COMMAND…: until the command succeeds
+within() { # within SECONDS WHAT COMMAND…: retries until the command succeeds
   local deadline=$((SECONDS + $1)) what=$2
   shift 2
   until "$@"; do
@@ -40,20 +40,20 @@ answers() { ask --output /dev/null "$1"; }
 sent() { curl --silent http://127.0.0.1:8090/control/messages | grep -c -- "$1" >/dev/null; }
 containers() { docker ps --quiet --filter label=com.docker.compose.project=deskbell-try --filter "label=com.docker.compose.service=$1"; }
 
-chat() { # chat NAME: a customer writes; ends when the SMS that tells of it is on the owner's phone
+chat() { # chat NAME: starts a chat and waits for the text to the owner
   local started
   started=$(date +%s%3N)
   ask --output /dev/null --header 'Content-Type: application/json' https://chat.localhost/api/v1/conversations \
     --data "{\"client_message_id\":\"$(cat /proc/sys/kernel/random/uuid)\",\"name\":\"$1\",\"body\":\"Hello, can you come today?\"}"
-  echo "$1: taken after $(($(date +%s%3N) - started)) ms"
-  within 30 "no SMS tells of $1" sent "$1"
-  echo "$1: SMS after $(($(date +%s%3N) - started)) ms"
+  echo "$1: chat accepted after $(($(date +%s%3N) - started)) ms"
+  within 30 "no text received about $1" sent "$1"
+  echo "$1: text received after $(($(date +%s%3N) - started)) ms"
 }
 
 "${compose[@]}" up --detach "$@" --scale chat-api=2 --scale admin-api=2 --scale sms-notifier=2
-within 120 "Caddy made no certificates" has_authority
+within 120 "Caddy didn't issue certificates" has_authority
 for address in https://chat.localhost/healthz https://desk.localhost/healthz; do
-  within 120 "$address does not answer" answers "$address"
+  within 120 "$address isn't responding" answers "$address"
 done
 
 chat Ada
@@ -61,7 +61,7 @@ docker stats --no-stream --format 'table {{.Name}}\t{{.MemUsage}}\t{{.CPUPerc}}'
 
 for service in "${services[@]}"; do
   docker kill "$(containers "$service" | head -n 1)" >/dev/null
-  echo "killed one of $(($(containers "$service" | wc -l) + 1)) $service"
+  echo "Killed one of $(($(containers "$service" | wc -l) + 1)) $service replicas."
 done
 chat Grace
-echo "both chats rang the owner's phone"
+echo "Passed: the owner got a text for both chats."

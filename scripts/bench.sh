@@ -10,7 +10,7 @@ cargo build --release --bin chat-api --bin sms-notifier --bin admin-api --bin de
 
 peer=()
 if [ -n "${SEED_STACK:-}" ]; then
-  command -v npm >/dev/null || { echo "the seed stack needs node and npm" >&2; exit 1; }
+  command -v npm >/dev/null || { echo "SEED_STACK requires Node.js and npm." >&2; exit 1; }
   copy=$(mktemp -d)
   trap 'rm -rf "$copy"' EXIT
   cp -R "$SEED_STACK/peer" "$copy/peer"

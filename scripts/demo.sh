@@ -42,7 +42,7 @@ children+=($!)
 deadline=$((SECONDS + 60))
 until curl --silent --fail --output /dev/null http://127.0.0.1:8081/readyz; do
   if [ $SECONDS -ge $deadline ] || ! kill -0 "${children[1]}" 2>/dev/null; then
-    echo "Deskbell did not become ready" >&2
+    echo "Deskbell didn't start. Check the log above." >&2
     exit 1
   fi
   sleep 0.2
@@ -50,10 +50,10 @@ done
 
 cat <<TEXT
 
-Bright Homes lives through its day in about a minute; chats come in while you look.
-The panel:             http://localhost:8081    $ADMIN_EMAIL, $ADMIN_PASSWORD
-Everybody's phones:    http://127.0.0.1:8090    (answer a text there: the customer reads it)
-The website's chat:    http://localhost:8080/demo
-Stop with Ctrl-C.
+A day of sample chats for Bright Homes will arrive over the next minute or so.
+Admin panel:       http://localhost:8081    $ADMIN_EMAIL, $ADMIN_PASSWORD
+Simulated phones:  http://127.0.0.1:8090    (reply to a text to message the customer)
+Chat widget:       http://localhost:8080/demo
+Press Ctrl+C to stop.
 TEXT
 wait -n "${children[@]}"

@@ -12,7 +12,7 @@ tool=$target/fuzz/bin/schemathesis
 version=4.32.5
 
 if ! "$tool" --version 2>/dev/null | grep -qF "$version"; then
-  python3 -m venv "$target/fuzz" || { echo "python3 with venv is needed: apt-get install python3-venv" >&2; exit 1; }
+  python3 -m venv "$target/fuzz" || { echo "Python 3 with venv is required. Run: apt-get install python3-venv" >&2; exit 1; }
   "$target/fuzz/bin/pip" install --quiet --disable-pip-version-check "schemathesis==$version"
 fi
 if [ -z "${DESKBELL_IS_BUILT:-}" ]; then cargo build --quiet --bin deskbell; fi
@@ -72,7 +72,7 @@ server=$!
 deadline=$((SECONDS + 60))
 until curl --silent --fail --output /dev/null "$chat/readyz" && curl --silent --fail --output /dev/null "$admin/readyz"; do
   if [ $SECONDS -ge $deadline ] || ! kill -0 "$server" 2>/dev/null; then
-    echo "Deskbell did not become ready:" >&2
+    echo "Deskbell didn't start:" >&2
     cat "$data/log" >&2
     exit 1
   fi
@@ -91,7 +91,7 @@ fuzz() {
 cookie=$(curl --silent --show-error --fail --output /dev/null --cookie-jar - "$admin/api/v1/session" \
   --header 'Content-Type: application/json' \
   --data '{"email":"fuzz@example.com","password":"correct-horse-battery"}' | awk '$6 == "deskbell" { print $6 "=" $7 }')
-[ -n "$cookie" ] || { echo "the log-in gave no cookie" >&2; exit 1; }
+[ -n "$cookie" ] || { echo "Login didn't return a session cookie." >&2; exit 1; }
 
 # Left out: what ends the session that the run needs, what opens a socket, and what would call made-up addresses.
 fuzz "$chat/openapi.json" --exclude-path-regex '/live$' "$@"
@@ -100,6 +100,6 @@ fuzz "$admin/openapi.json" --header "Cookie: $cookie" --exclude-path-regex '/liv
   --exclude-operation-id add_hook "$@"
 
 if grep -n "ERROR\|panicked" "$data/log"; then
-  echo "the server complained: see above" >&2
+  echo "The server logged errors. See above." >&2
   exit 1
 fi

@@ -10,15 +10,15 @@ base=target/package-test/$suite
 root=target/package-test/root
 
 if [ "${1:-}" != isolated ]; then
-  [ "$(id -u)" -eq 0 ] || fail "this needs root: run it with sudo"
-  compgen -G 'target/package/*.deb' >/dev/null || fail "there is no package: run make package"
+  [ "$(id -u)" -eq 0 ] || fail "This test requires root. Run it with sudo."
+  compgen -G 'target/package/*.deb' >/dev/null || fail "No package found. Run: make package"
   mkdir -p $root
   if [ ! -d "$base" ]; then
-    command -v debootstrap >/dev/null || fail "debootstrap is needed: apt-get install debootstrap"
+    command -v debootstrap >/dev/null || fail "debootstrap is required. Run: apt-get install debootstrap"
     # shellcheck disable=SC2016 # apt fills it in.
     mirror=${MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' "Codename: $suite" | sed -n 1p)}
-    [ -n "$mirror" ] || fail "apt knows no mirror of Debian $suite: run apt-get update, or set SUITE and MIRROR"
-    echo "making a minimal Debian $suite, which later runs use again"
+    [ -n "$mirror" ] || fail "No mirror found for Debian $suite. Run apt-get update, or set SUITE and MIRROR."
+    echo "Creating a minimal Debian $suite system. Later runs will reuse it."
     rm -rf "$base.new"
     unshare --mount debootstrap --variant=minbase --include=adduser,ca-certificates,iproute2,systemd \
       "$suite" "$base.new" "$mirror" >"$base.log" || fail "debootstrap failed: see $base.log"
@@ -58,9 +58,9 @@ inside ip link set lo up
 cp target/package/*.deb $root/tmp/deskbell.deb
 touch $root/tmp/deskbell.log
 
-check 'it installs' inside dpkg --install /tmp/deskbell.deb
-check 'systemd has no complaint' test -z "$(inside systemd-analyze verify deskbell.service 2>&1 | tee $root/tmp/verify.log)"
-check 'it is enabled' inside systemctl --quiet is-enabled deskbell
+check 'the package installs' inside dpkg --install /tmp/deskbell.deb
+check 'the systemd unit is valid' test -z "$(inside systemd-analyze verify deskbell.service 2>&1 | tee $root/tmp/verify.log)"
+check 'the service is enabled' inside systemctl --quiet is-enabled deskbell
 check 'settings and data are private' \
   test "$(inside stat --printf '%U:%G %a ' $settings /var/lib/deskbell)" = 'root:deskbell 640 deskbell:deskbell 700 '
 
@@ -76,25 +76,25 @@ inside start-stop-daemon --start --background --output /tmp/deskbell.log --make-
   --chuid "$(of_unit User)" --chdir "$(of_unit WorkingDirectory)" --startas "${command[0]}" -- "${command[@]:1}"
 
 for service in $chat $panel; do check "$service becomes ready" soon answers "$service/readyz" ok; done
-check 'the panel is the real one' answers $panel/ '<div id="root">'
+check 'the admin panel is not a placeholder' answers $panel/ '<div id="root">'
 check 'the widget is served' get --output /dev/null $chat/widget.js
-check 'the widget is the real one' not answers $chat/widget.js 'built without'
-check 'a chat is taken' answers $chat/api/v1/conversations visitor_token --header 'Content-Type: application/json' \
+check 'the widget is not a placeholder' not answers $chat/widget.js 'built without'
+check 'a new chat is accepted' answers $chat/api/v1/conversations visitor_token --header 'Content-Type: application/json' \
   --data '{"client_message_id": "7d0c1f0e-5b1a-4c56-9d3e-2f6a8b4c1e90", "name": "Ada", "body": "My sink drips."}'
-check 'its SMS arrives' soon answers $twilio/control/messages 'My sink drips'
-check 'it stops in time' inside start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(of_unit TimeoutStopSec)"
-check 'root can back it up' inside deskbell backup /tmp/copy.sqlite
-check 'root can restore it' inside deskbell restore /tmp/copy.sqlite
-check "the database is still the service's" test "$(inside stat --format %U /var/lib/deskbell/deskbell.sqlite)" = deskbell
+check 'the text arrives' soon answers $twilio/control/messages 'My sink drips'
+check 'the service stops in time' inside start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(of_unit TimeoutStopSec)"
+check 'root can create a backup' inside deskbell backup /tmp/copy.sqlite
+check 'root can restore the backup' inside deskbell restore /tmp/copy.sqlite
+check "the service still owns the database" test "$(inside stat --format %U /var/lib/deskbell/deskbell.sqlite)" = deskbell
 
 before=$(kept $settings)
 inside systemctl --quiet disable deskbell
-check 'it installs again' inside dpkg --install /tmp/deskbell.deb
-check 'settings and data are as they were' test "$(kept $settings)" = "$before"
-check 'what was disabled stays so' not inside systemctl --quiet is-enabled deskbell
+check 'the package reinstalls' inside dpkg --install /tmp/deskbell.deb
+check 'settings and data are unchanged' test "$(kept $settings)" = "$before"
+check 'a disabled service stays disabled' not inside systemctl --quiet is-enabled deskbell
 
 before=$(kept)
-check 'it is purged' inside dpkg --purge deskbell
-check 'the settings are gone' test ! -e $root/etc/deskbell
-check 'the data stay' test "$(kept)" = "$before"
+check 'the package is purged' inside dpkg --purge deskbell
+check 'the settings are removed' test ! -e $root/etc/deskbell
+check 'the data is kept' test "$(kept)" = "$before"
 echo "everything passed"

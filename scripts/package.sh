@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-command -v dpkg-shlibdeps >/dev/null || { echo "dpkg-shlibdeps is needed: apt-get install dpkg-dev" >&2; exit 1; }
+command -v dpkg-shlibdeps >/dev/null || { echo "dpkg-shlibdeps is required. Run: apt-get install dpkg-dev" >&2; exit 1; }
 if [ -z "${PROGRAMS:-}" ]; then
   # Web files that an earlier commit has left must not get in.
   scripts/web.sh
@@ -12,7 +12,7 @@ if [ -z "${PROGRAMS:-}" ]; then
 fi
 programs=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/release}
 program=$programs/deskbell
-[ -x "$program" ] || { echo "$program is no program: set PROGRAMS to the folder that holds deskbell, or unset it" >&2; exit 1; }
+[ -x "$program" ] || { echo "$program isn't executable. Set PROGRAMS to the directory that contains deskbell, or unset it." >&2; exit 1; }
 version=$("$program" --version | cut -d ' ' -f 2)
 arch=$(dpkg --print-architecture)
 

@@ -26,8 +26,8 @@ web_part() { # web_part NAME COMMAND…
   local name=$1 stamp=$logs/../passed/$1 state
   state=$(scripts/state-of-web.sh; node --version; "${CHROMIUM:-chromium}" --version 2>/dev/null || true)
   if [ -z "${ALL:-}" ] && [ "$(cat "$stamp" 2>/dev/null)" = "$state" ]; then
-    printf '\n== %s\nweb/ is as it was when this passed (ALL=1 runs it again)\n' "$name"
-    times+=("$(printf '     -  %-9s unchanged since it passed' "$name")")
+    printf '\n== %s\nSkipped: web/ is unchanged since this last passed. Set ALL=1 to run it anyway.\n' "$name"
+    times+=("$(printf '     -  %-9s skipped (unchanged)' "$name")")
   elif part "$@" && [ -z "$(named "$logs/$name")" ]; then
     mkdir -p "${stamp%/*}"
     echo "$state" >"$stamp"
@@ -45,7 +45,7 @@ named() {
 
 finish() {
   local log
-  printf '\n== where the time went (min:s)\n'
+  printf '\n== summary (min:sec)\n'
   printf '%s\n' "${times[@]}"
   for log in "$logs"/*; do named "$log"; done
   for name in "${failed[@]}"; do
@@ -53,7 +53,7 @@ finish() {
     if [ -z "$(named "$logs/$name")" ]; then tail -n 20 "$logs/$name"; fi
   done
   if [ ${#failed[@]} -gt 0 ]; then
-    echo "FAILED: ${failed[*]} (whole output: $logs)"
+    echo "FAILED: ${failed[*]} (full output: $logs)"
     exit 1
   fi
   echo "everything passed"

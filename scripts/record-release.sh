@@ -2,7 +2,7 @@
 # Keeps what this release stores and offers in tests/releases/VERSION, for later releases to be tested against.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-[ $# -eq 1 ] || { echo "Name the release: scripts/record-release.sh 0.2.0" >&2; exit 2; }
+[ $# -eq 1 ] || { echo "Usage: scripts/record-release.sh VERSION (for example, 0.2.0)" >&2; exit 2; }
 
 if [ -z "${DESKBELL_TEST_POSTGRES_URL:-}" ]; then
   scripts/setup.sh

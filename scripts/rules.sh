@@ -18,21 +18,21 @@ sources() {
     xargs -0 awk 'FNR == 1 { in_tests = 0 } /^#\[cfg\(test\)\]/ { in_tests = 1 } '"$1"
 }
 
-forbid 'Finish it or leave it out.' '\b(TODO|FIXME|XXX)\b' .
+forbid 'Finish the work or remove the marker.' '\b(TODO|FIXME|XXX)\b' .
 forbid 'Make the test run, or delete it.' '#\[ignore' '*.rs'
-forbid 'Write expect(…, reason = "…"), which tells when it is no longer needed.' '#!?\[allow\(' '*.rs'
-forbid 'A path of one machine: make it relative, or a setting.' '(?<![\w.}$])/(home|root|Users|work)/' . ':!deploy'
-forbid "Which package registry is used is each machine's own business." \
+forbid 'Use expect(…, reason = "…"), which warns when it is no longer needed.' '#!?\[allow\(' '*.rs'
+forbid 'This path is machine-specific. Make it relative or configurable.' '(?<![\w.}$])/(home|root|Users|work)/' . ':!deploy'
+forbid "Don't hard-code a package registry. Each machine configures its own." \
   'registry[.]npmjs|(index|static)[.]crates[.]io|pypi[.]org|python[h]osted|deb[.]debian[.]org|arti[f]actory' .
-forbid 'Versions stand in the root Cargo.toml: write `name.workspace = true`.' '^[\w-]+ = (\{ *version *= *)?"[\d.]+"' '*/Cargo.toml'
-forbid "The store's library is built without tests: put this into crates/store/tests." '#\[cfg\(test\)\]' crates/store/src
+forbid 'Versions belong in the root Cargo.toml. Use `name.workspace = true`.' '^[\w-]+ = (\{ *version *= *)?"[\d.]+"' '*/Cargo.toml'
+forbid "The store library is built without tests. Move this to crates/store/tests." '#\[cfg\(test\)\]' crates/store/src
 forbid 'Wait on a condition with a deadline.' '\bsleep\(' "${tests[@]}"
 report 'Wait on a condition with a deadline.' "$(sources 'in_tests && /[^_a-z]sleep\(/ { print FILENAME ":" FNR }')"
-report '400 lines without tests is the limit: split the file.' "$(sources '!in_tests && FNR == 401 { print FILENAME }')"
-report "A query's error is not an empty answer: handle it or pass it on." \
+report 'This file exceeds 400 lines, excluding tests. Split it.' "$(sources '!in_tests && FNR == 401 { print FILENAME }')"
+report "Don't treat a query error as an empty result. Handle or propagate it." \
   "$(grep -rlPz '\.await\??\s*\.unwrap_or_default\(\)' crates/store/src services/*/src)"
-report 'Both databases have the same migrations.' "$(cd crates/store/migrations && diff <(ls postgres) <(ls sqlite))"
-report '.config/nextest.toml names a test or module that is gone: rename it there too.' "$(
+report 'PostgreSQL and SQLite must have the same migrations.' "$(cd crates/store/migrations && diff <(ls postgres) <(ls sqlite))"
+report '.config/nextest.toml refers to a missing test or module. Update the name there.' "$(
   grep -oP '\btest\(\K[^ ]+' .config/nextest.toml | grep -oP '\b[a-z]\w*[a-z]\b' |
     while read -r name; do git grep --untracked -qP "(fn|mod|\\\$story,) $name\b" -- '*.rs' || echo "$name"; done
 )"

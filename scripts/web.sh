@@ -5,7 +5,7 @@ cd "$(dirname "$0")/.."
 
 if [ ! -f web/package.json ]; then exit 0; fi
 if ! command -v npm >/dev/null; then
-  echo "node and npm are not installed: the widget and the panel are not built" >&2
+  echo "Skipping the chat widget and admin panel. Install Node.js and npm to build them." >&2
   exit 0
 fi
 

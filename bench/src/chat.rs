@@ -32,7 +32,7 @@ pub async fn begin(stack: &Stack, server: SocketAddr, count: u64) -> Result<Vec<
                     let next = waiting.borrow_mut().pop();
                     let Some((number, request)) = next else { return anyhow::Ok(answers) };
                     let answer = connection.exchange(request.as_bytes()).await?;
-                    ensure!(answer.status == 201, "a first message is answered by {}", answer.head);
+                    ensure!(answer.status == 201, "starting a chat returned {}", answer.head);
                     answers.push((number, answer.body.to_vec()));
                 }
             })

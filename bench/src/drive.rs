@@ -35,7 +35,7 @@ impl Load {
         self.messages() / self.time.as_secs_f64()
     }
 
-    #[expect(clippy::cast_precision_loss, reason = "fewer messages are sent than a float counts exactly")]
+    #[expect(clippy::cast_precision_loss, reason = "message counts fit exactly in an f64")]
     pub fn messages(&self) -> f64 {
         self.latencies.count() as f64
     }
@@ -103,7 +103,7 @@ async fn send(connection: &mut Connection, request: &Request, number: u64) -> Re
     let answer = connection.exchange(request(number).as_bytes()).await?;
     ensure!(
         (200..300).contains(&answer.status),
-        "message {number} was answered by {} {}",
+        "message {number} returned {} {}",
         answer.head,
         String::from_utf8_lossy(answer.body)
     );

@@ -52,9 +52,9 @@ impl Holder {
         let mut child = command.spawn()?;
         let mut job = serde_json::to_vec(&Job { address, openings })?;
         job.push(b'\n');
-        child.stdin.as_mut().context("its input is piped")?.write_all(&job).await?;
-        let mut told = BufReader::new(child.stdout.take().context("its output is piped")?).lines();
-        let line = timeout(OPENED_WITHIN, told.next_line()).await??.context("the windows do not open")?;
+        child.stdin.as_mut().context("stdin is not piped")?.write_all(&job).await?;
+        let mut told = BufReader::new(child.stdout.take().context("stdout is not piped")?).lines();
+        let line = timeout(OPENED_WITHIN, told.next_line()).await??.context("widgets failed to connect")?;
         let Opened { seconds } = serde_json::from_str(&line)?;
         Ok(Self { child, told, took: Duration::from_secs_f64(seconds) })
     }
@@ -62,7 +62,7 @@ impl Holder {
     /// Returns how many windows were still open.
     pub async fn close(mut self) -> Result<usize> {
         drop(self.child.stdin.take());
-        let line = self.told.next_line().await?.context("it does not tell how many it held")?;
+        let line = self.told.next_line().await?.context("child process reported no connection count")?;
         self.child.wait().await?;
         let Held { windows } = serde_json::from_str(&line)?;
         Ok(windows)

@@ -49,7 +49,7 @@ impl Connection {
                 let (head, body) = self.received[..size.head + size.body].split_at(size.head);
                 let head = std::str::from_utf8(head)?;
                 let status = head.get(9..12).and_then(|status| status.parse().ok());
-                return Ok(Answer { status: status.context("not an HTTP/1.1 answer")?, head, body });
+                return Ok(Answer { status: status.context("not an HTTP/1.1 response")?, head, body });
             }
         }
     }
@@ -74,7 +74,7 @@ pub fn message_size(received: &[u8]) -> Result<Option<MessageSize>> {
         if name.eq_ignore_ascii_case(b"content-length") {
             body = std::str::from_utf8(value)?.parse()?;
         } else if name.eq_ignore_ascii_case(b"transfer-encoding") {
-            bail!("a chunked message is not understood here");
+            bail!("chunked encoding is not supported");
         }
     }
     Ok((received.len() >= head + body).then_some(MessageSize { head, body }))

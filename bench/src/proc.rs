@@ -40,7 +40,7 @@ pub fn peak_memory(pid: u32) -> Result<u64> {
 fn status(pid: u32, name: &str) -> Result<u64> {
     let text = fs::read_to_string(format!("/proc/{pid}/status"))?;
     let field = text.lines().find_map(|line| line.strip_prefix(name)?.split_whitespace().next());
-    Ok(field.with_context(|| format!("the status has no {name}"))?.parse()?)
+    Ok(field.with_context(|| format!("process status is missing {name}"))?.parse()?)
 }
 
 /// User and system time that a process and its living descendants have used.

@@ -63,7 +63,7 @@ impl Line {
 
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "| figure | unit | Deskbell | seed stack | ratio | bar | |")?;
+        writeln!(f, "| Measurement | Unit | Deskbell | Baseline | Ratio | Target | |")?;
         writeln!(f, "|---|---|---:|---:|---:|---|---|")?;
         for line in &self.lines {
             let (bar, cleared) = line.verdict();

@@ -10,37 +10,37 @@ use crate::scenario::{Bench, Scenario};
 use crate::servers::Servers;
 use crate::stack::{Deskbell, SeedStack, Stack};
 
-/// Measures Deskbell on PostgreSQL and RabbitMQ of its own, on loopback ports.
+/// Benchmarks Deskbell against temporary PostgreSQL and RabbitMQ servers on loopback ports.
 #[derive(Debug, Clone, Parser)]
 pub struct Options {
-    /// What to measure; everything when not given.
+    /// Scenarios to run, separated by commas. Defaults to all.
     #[arg(long, value_enum, value_delimiter = ',')]
     pub only: Vec<Scenario>,
-    /// How often each scenario is run for each stack, in turn.
+    /// Runs per scenario for each stack. The stacks alternate.
     #[arg(long, default_value_t = 3)]
     pub runs: usize,
-    /// How long each timed run takes, after its warm-up.
+    /// Duration of each timed run, excluding warm-up.
     #[arg(long, default_value_t = 10)]
     pub seconds: u64,
-    /// Connections that write at once.
+    /// Number of connections writing concurrently.
     #[arg(long, default_value_t = 64)]
     pub connections: usize,
-    /// Messages a second, when the way to the phone is timed.
+    /// Messages per second when measuring POST-to-SMS latency.
     #[arg(long, default_value_t = 50)]
     pub rate: u64,
-    /// SMS that wait when the notifier starts.
+    /// Number of texts queued when the notifier starts.
     #[arg(long, default_value_t = 10_000)]
     pub drain: u64,
-    /// Messages in the small and the large database whose pages are compared.
+    /// Number of messages in the small and large databases.
     #[arg(long, value_delimiter = ',', default_values_t = [1_800, 1_000_000])]
     pub sizes: Vec<u64>,
-    /// Idle windows whose memory is measured; both ends need a file each (`ulimit -n`).
+    /// Number of idle widget connections. Each needs a file descriptor at both ends (`ulimit -n`).
     #[arg(long, default_value_t = 10_000)]
     pub windows: u64,
-    /// Windows on one conversation that are told of a message.
+    /// Number of widgets that receive each broadcast.
     #[arg(long, default_value_t = 1_000)]
     pub audience: usize,
-    /// A folder with the server of the seed stack, ready to run with node.
+    /// Directory containing the Node.js baseline server, with its dependencies installed.
     #[arg(long)]
     pub seed_peer: Option<PathBuf>,
     /// See [`crate::holder`].

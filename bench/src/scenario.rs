@@ -28,34 +28,34 @@ pub struct Bench {
     pub options: Options,
 }
 
-/// A way to put a stack to work.
+/// A benchmark workload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Scenario {
-    /// Messages as fast as they are stored.
+    /// Maximum message throughput.
     Ingest,
-    /// One message after the other.
+    /// Acknowledgment latency on one connection.
     Acknowledge,
-    /// From the customer's POST to the SMS.
+    /// Latency from the customer's POST to the SMS.
     Sms,
-    /// The same beside a photo a second, and beside a flood of them.
+    /// POST-to-SMS latency under light and heavy upload load.
     Photos,
-    /// A queue full of events.
+    /// Throughput when sending a backlog of texts.
     Drain,
-    /// Memory with nothing to do.
+    /// Idle memory use.
     Idle,
-    /// A WebSocket without a chat, beside one of a library.
+    /// WebSocket memory and echo latency, compared with actix-ws.
     Sockets,
-    /// Many idle chat windows.
+    /// Memory use and connection rate with many idle widgets.
     Windows,
-    /// One message, many windows.
+    /// Latency of one message to many widgets.
     Broadcast,
-    /// From one chat window to another.
+    /// Latency from one widget to another.
     Across,
-    /// From nothing to the first answer.
+    /// Time from cold start to first response.
     Start,
-    /// Pages of a small and of a large database.
+    /// Pagination latency in a small and a large database.
     Pages,
-    /// The page Numbers, with a year of chats.
+    /// Report latency with a year of chats.
     Numbers,
 }
 

@@ -46,7 +46,7 @@ impl Socket {
             }
         };
         let head = String::from_utf8_lossy(&socket.received[..size.head]);
-        ensure!(head.starts_with("HTTP/1.1 101 "), "the handshake is answered by {head}");
+        ensure!(head.starts_with("HTTP/1.1 101 "), "handshake returned {head}");
         socket.received.drain(..size.head);
         Ok(socket)
     }
@@ -71,14 +71,14 @@ impl Socket {
                     let code = payload.first_chunk().map(|code| u16::from_be_bytes(*code));
                     bail!("the server closed the socket with {code:?}");
                 }
-                opcode => bail!("a frame of kind {opcode} is not understood here"),
+                opcode => bail!("unsupported frame opcode {opcode}"),
             }
         }
     }
 
     async fn read(&mut self) -> Result<()> {
         self.received.reserve(READ_BYTES);
-        ensure!(self.stream.read_buf(&mut self.received).await? > 0, "the server cut the socket off");
+        ensure!(self.stream.read_buf(&mut self.received).await? > 0, "the server disconnected");
         Ok(())
     }
 
@@ -88,7 +88,7 @@ impl Socket {
         match u8::try_from(payload.len()) {
             Ok(short @ ..126) => frame.push(0x80 | short),
             _ => {
-                let length = u16::try_from(payload.len()).context("so long a frame is not sent here")?;
+                let length = u16::try_from(payload.len()).context("frame is too long to send")?;
                 frame.push(0x80 | 126);
                 frame.extend(length.to_be_bytes());
             }
@@ -102,12 +102,12 @@ impl Socket {
 /// The first frame in the buffer; `None` until it is complete.
 fn head(received: &[u8]) -> Result<Option<Head>> {
     let [first, second, rest @ ..] = received else { return Ok(None) };
-    ensure!(first & 0xf0 == 0x80, "fragments and extensions are not understood here");
+    ensure!(first & 0xf0 == 0x80, "fragments and extensions are not supported");
     let (start, length) = match (second, rest) {
         (short @ 0..126, _) => (2, usize::from(*short)),
         (126, [high, low, ..]) => (4, usize::from(u16::from_be_bytes([*high, *low]))),
         (126, _) => return Ok(None),
-        _ => bail!("so long or masked a frame is not understood here"),
+        _ => bail!("oversized and masked frames are not supported"),
     };
     let head = Head { opcode: first & 0x0f, start, end: start + length };
     Ok((received.len() >= head.end).then_some(head))

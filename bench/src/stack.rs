@@ -17,7 +17,7 @@ use crate::drive::Request;
 use crate::servers::Site;
 use crate::window::Opening;
 
-/// The message body, after its tag. Contains no urgent word.
+/// The message body, after its tag. Contains no urgent keyword.
 const TEXT: &str = "Hello, my kitchen tap wants to be replaced, can someone come on Thursday?";
 
 /// An urgent message raises an event even in an existing conversation.
@@ -38,7 +38,7 @@ impl Stack {
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Deskbell(_) => "Deskbell",
-            Self::Seed(_) => "seed stack",
+            Self::Seed(_) => "baseline",
         }
     }
 

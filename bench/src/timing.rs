@@ -33,7 +33,7 @@ pub fn median(values: &[f64]) -> f64 {
     clippy::cast_possible_truncation,
     clippy::cast_precision_loss,
     clippy::cast_sign_loss,
-    reason = "a share of a count of measurements is a small positive number"
+    reason = "a percentile index is a small positive number"
 )]
 fn quantile<T: Copy>(sorted: &[T], share: f64) -> Option<T> {
     let index = (sorted.len() as f64 * share) as usize;

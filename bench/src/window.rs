@@ -46,7 +46,7 @@ impl Window {
                 let mut window = Self(Socket::open(address, SOCKET_IO_PATH).await?);
                 ensure!(window.receive().await?.starts_with(OPEN_PACKET), "no open packet");
                 window.say(&format!("{CONNECT_PACKET}{auth}")).await?;
-                ensure!(window.receive().await?.starts_with(CONNECT_PACKET), "not let in");
+                ensure!(window.receive().await?.starts_with(CONNECT_PACKET), "connection rejected");
                 Ok(window)
             }
         }

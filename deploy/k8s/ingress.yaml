@@ -1,4 +1,4 @@
-# For any ingress controller with cert-manager beside it.
+# Works with any ingress controller. Requires cert-manager.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -20,8 +20,9 @@ spec:
         paths:
           - { path: /twilio/, pathType: Prefix, backend: { service: { name: sms-notifier, port: { name: http } } } }
 ---
-# The panel by itself, without an access log: who has the address that stands in an SMS can read the chat. The annotation is
-# ingress-nginx's; other controllers have their own. Its error log still names the addresses of requests that failed.
+# The admin panel has its own Ingress with the access log off, because anyone with the link from a text can read the
+# chat. The annotation is specific to ingress-nginx, whose error log still includes the URLs of failed requests. For
+# other controllers, use the equivalent setting.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

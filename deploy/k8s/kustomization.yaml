@@ -1,4 +1,4 @@
-# kubectl apply --kustomize deploy/k8s, after the secrets and the migration.
+# Create the secrets and run the migration first, then run: kubectl apply --kustomize deploy/k8s
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: deskbell

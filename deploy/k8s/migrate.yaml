@@ -1,4 +1,4 @@
-# Brings the schema up to date. The last two releases run on one schema, so this goes first and the services follow:
+# Migrates the database. The previous release works with the new schema, so run this before updating the services:
 #   kubectl --namespace deskbell delete job/migrate --ignore-not-found
 #   kubectl apply --filename deploy/k8s/migrate.yaml && kubectl --namespace deskbell wait --for=condition=complete job/migrate
 apiVersion: batch/v1

@@ -1,10 +1,11 @@
-# Copy it, fill it in, keep it out of the repository. One secret each, so that no service holds another's.
+# Copy this file, fill it in, and keep the copy out of version control. Each service has its own Secret, so it can't
+# read another service's credentials.
 apiVersion: v1
 kind: Secret
 metadata:
   name: deskbell-owner
 stringData:
-  # The database's owner, for the migration.
+  # The database owner, used for migrations.
   DATABASE_URL: postgres://deskbell:PASSWORD@postgres.example.internal/deskbell
 ---
 apiVersion: v1
@@ -22,7 +23,7 @@ metadata:
 stringData:
   DATABASE_URL: postgres://admin_api:PASSWORD@postgres.example.internal/deskbell
   AMQP_URL: amqps://admin-api:PASSWORD@rabbitmq.example.internal/deskbell
-  # The first start's content of the database; afterwards the panel rules.
+  # Used on the first start. After that, change these in the admin panel.
   ADMIN_EMAIL: owner@example.com
   ADMIN_PASSWORD: PASSWORD
   OWNER_PHONE_NUMBER: "+14155552671"
@@ -40,7 +41,7 @@ stringData:
   MAIL_URL: ""
   MAIL_FROM: ""
 ---
-# For all three. Without it, chats are text only.
+# Shared by all three services. Without this Secret, attachments are off.
 apiVersion: v1
 kind: Secret
 metadata:

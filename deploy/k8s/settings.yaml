@@ -1,4 +1,4 @@
-# Settings that are no secrets, for all services. What there is: crates/runtime/src/settings/defaults.toml.
+# Non-secret settings shared by all services. The keys are listed in crates/runtime/src/settings/defaults.toml.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -16,11 +16,11 @@ data:
     [chat_api]
     allowed_origins = ["https://www.example.com"]
 
-    # The network of the ingress controller's pods: what it says about a client's address is believed.
+    # The ingress controller's pod network, which is trusted to report client addresses.
     [http]
     trusted_proxies = ["10.0.0.0/8"]
 
-    # For Prometheus, in the pods' network; no service and no ingress leads there.
+    # Used by Prometheus on the pod network. No Service or Ingress exposes this port.
     [monitoring]
     bind = "[::]:9000"
 

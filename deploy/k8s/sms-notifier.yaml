@@ -1,4 +1,5 @@
-# What sends SMS. Replicas share the work; more than two are for staying up, not for speed: the sender's rate is the limit.
+# Sends notifications. Replicas share the work. More than two improve availability but not throughput, which is limited
+# by the sender's rate.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -18,7 +19,7 @@ spec:
         prometheus.io/port: "9000"
     spec:
       automountServiceAccountToken: false
-      # Longer than process.shutdown_timeout_ms and the pause before it.
+      # Must exceed process.shutdown_timeout_ms plus the preStop delay.
       terminationGracePeriodSeconds: 40
       securityContext:
         runAsNonRoot: true
@@ -52,7 +53,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
           lifecycle:
-            # Time for the ingress to hear that this pod is going.
+            # Give the ingress time to stop routing to this pod.
             preStop: { sleep: { seconds: 5 } }
           resources:
             requests: { cpu: 50m, memory: 48Mi }

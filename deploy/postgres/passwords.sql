@@ -1,4 +1,4 @@
--- For psql: gives the roles of roles.sql the passwords that stand in the environment, and lets them log in.
+-- Run with psql. Enables login for the roles in roles.sql, using passwords from the environment.
 \getenv chat_api_password POSTGRES_CHAT_API_PASSWORD
 \getenv admin_api_password POSTGRES_ADMIN_API_PASSWORD
 \getenv sms_notifier_password POSTGRES_SMS_NOTIFIER_PASSWORD

@@ -1,11 +1,12 @@
--- The database's users: one for each service, with what that service does and no more. Applied by the owner after every
--- migration, as often as one likes. The roles cannot log in until they are given passwords (passwords.sql).
+-- Creates a least-privilege role for each service. Run this as the database owner after every migration. It's safe to
+-- run repeatedly. The roles can't log in until passwords.sql sets their passwords.
 --
--- chat-api, which everybody can reach, sees neither who is told nor their numbers, and of the panel's users no more than
--- the names that visitors are shown. sms-notifier, which strangers' events reach, sees of conversations only whether
--- their customers still wait and where they are texted,
--- and of the panel's users only their devices. Tables and columns stand here by name: what is not here
--- is not granted, so a new column that a service reads or writes is added here with its migration.
+-- chat-api is public, so it can't read recipients or their phone numbers, and sees only the display names of users.
+-- sms-notifier handles untrusted events, so it sees only whether a chat's customer is still waiting, where to reach
+-- them, and users' devices.
+--
+-- Only the tables and columns listed here are granted. When a migration adds a column that a service uses, add it here
+-- too.
 
 DO $$
 DECLARE
@@ -16,7 +17,7 @@ BEGIN
             BEGIN
                 EXECUTE format('CREATE ROLE %I NOLOGIN NOINHERIT', wanted);
             EXCEPTION
-                -- Roles belong to the whole server; somebody has made it at the same time for another database.
+                -- Roles are server-wide, so a concurrent run for another database may have just created this one.
                 WHEN duplicate_object OR unique_violation THEN NULL;
             END;
         END IF;
@@ -26,17 +27,17 @@ BEGIN
 END
 $$;
 
--- Nobody makes tables but the owner.
+-- Only the owner can create tables.
 REVOKE CREATE ON SCHEMA public FROM PUBLIC;
 GRANT USAGE ON SCHEMA public TO chat_api, admin_api, sms_notifier;
 
--- What an earlier release was granted goes first, columns included.
+-- First revoke the grants from earlier releases, including column grants.
 REVOKE ALL ON ALL TABLES IN SCHEMA public FROM chat_api, admin_api, sms_notifier;
 GRANT SELECT ON __diesel_schema_migrations TO chat_api, admin_api, sms_notifier;
 GRANT SELECT, INSERT, UPDATE (beat_at) ON heartbeats TO chat_api, admin_api, sms_notifier;
 
--- chat-api: visitors' conversations, and the relay of their events. It cannot give a conversation to anyone, nor write
--- in an agent's name, nor change a visitor's token.
+-- chat-api: stores customer chats and relays their events. It can't assign a chat, write as a teammate, or change a
+-- visitor token.
 GRANT SELECT, INSERT, UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, closed_at, unassigned_due_at, unassigned_repeat,
     seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone, auto_due_at
@@ -69,8 +70,8 @@ GRANT SELECT (id, events, off_reason) ON hooks TO chat_api, sms_notifier;
 GRANT INSERT (id, hook_id, address, event, conversation_id, next_at, created_at) ON outgoing TO chat_api, sms_notifier;
 GRANT SELECT (id, hook_id, address, event, conversation_id, created_at) ON outgoing TO chat_api;
 
--- sms-notifier: what is to be sent, and to whom. Of the outbox it sees only how much waits there, of the links only that
--- it has written them, and of what recipients answer nothing that came before.
+-- sms-notifier: manages deliveries and reads recipients. It can count the outbox backlog and check that a link exists,
+-- but it can't read outbox events, link tokens, or recipients' earlier replies.
 GRANT SELECT, INSERT ON inbox TO sms_notifier;
 GRANT SELECT (published_at) ON outbox TO sms_notifier;
 GRANT INSERT, SELECT (replayed_at) ON dead_letters TO sms_notifier;
@@ -96,9 +97,9 @@ GRANT INSERT, SELECT (key, conversation_id, seq, position, kind, media_type, byt
 GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
 GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 
--- admin-api: what people see and change, the relay of their events, and forgetting what is old or whom a customer asked to
--- forget: events about them then count as recorded, and texts that they shared become those of the others. It never sees a
--- visitor's token, not even its hash.
+-- admin-api: serves the admin panel, relays its events, and deletes data on expiry or at a customer's request. Deleting
+-- a customer marks their events as recorded and reassigns combined texts to the remaining chats. It can't read visitor
+-- tokens or their hashes.
 GRANT DELETE, SELECT (
     id, status, name, email, phone, page_url, locale, created_at, last_seq, last_message_at, waiting_since, urgent_since,
     assignee_id, taker_id, first_reply_at, closed_at, unassigned_repeat, seen_by_visitor, seen_by_agent, known_email,

@@ -3,7 +3,7 @@ rule_files: [alerts.yml]
 evaluation_interval: 5s
 
 tests:
-  - name: what sms-notifier measures
+  - name: notification and event alerts
     interval: 5s
     input_series:
       - { series: 'notices_oldest_due_seconds{job="sms-notifier", instance="a"}', values: "0x5 6x20" }
@@ -24,74 +24,74 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: An SMS has been due for 6s and was not sent
-              action: Is sms-notifier up, is its circuit open (the panel says why), does Twilio answer?
+              summary: A text is overdue by 6s
+              action: Check that sms-notifier is running and can reach Twilio. If sending is paused, the admin panel shows why.
       - { eval_time: 20s, alertname: MailIsLate, exp_alerts: [] }
       - eval_time: 50s
         alertname: MailIsLate
         exp_alerts:
           - exp_labels: { severity: ticket }
             exp_annotations:
-              summary: A mail has been due for 16m 0s and was not sent
-              action: Health in the panel has the mail server's words; deskbell doctor tries its login.
+              summary: An email is overdue by 16m 0s
+              action: See the SMTP error under Settings > Health. Run `deskbell doctor` to test the login.
       - { eval_time: 30s, alertname: SmsCircuitIsOpen, exp_alerts: [] }
       - eval_time: 50s
         alertname: SmsCircuitIsOpen
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: Twilio refuses this account or sender, so no SMS goes out
-              action: Read the reason in the panel; mend the credentials, the number or the account's balance.
+              summary: Texts are paused because Twilio rejected the account or sender
+              action: See the reason in the admin panel, then fix the credentials, phone number, or account balance.
       - { eval_time: 30s, alertname: DailyLimitIsReached, exp_alerts: [] }
       - eval_time: 50s
         alertname: DailyLimitIsReached
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: 7 SMS wait for tomorrow, as the company's daily limit is reached
-              action: Answer the chats in the panel, or raise the limit there under Mobile Notifications.
+              summary: Daily text limit reached (7 on hold until tomorrow)
+              action: Reply to the chats in Live Chat, or raise the limit under Mobile Notifications > Usage.
       - { eval_time: 30s, alertname: NobodyIsReachable, exp_alerts: [] }
       - eval_time: 50s
         alertname: NobodyIsReachable
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: Nobody can be texted, so nobody hears of customers
-              action: Add a number in the panel under Mobile Notifications; it also says what is wrong with those it has.
+              summary: No recipient can receive texts
+              action: Add a phone number or fix the problems shown under Mobile Notifications > Recipients.
       - { eval_time: 20s, alertname: SendsAreUnknown, exp_alerts: [] }
       - eval_time: 50s
         alertname: SendsAreUnknown
         exp_alerts:
           - exp_labels: { severity: ticket }
             exp_annotations:
-              summary: Of 2 SMS nobody can say whether Twilio took them
-              action: Look them up in Twilio's console by the time in the panel's log, and tell the recipients yourself. "Mark as settled" there ends this.
+              summary: Texts have an unknown status (2 unresolved)
+              action: Find them under Mobile Notifications > Log and compare with the Twilio Console. Contact the recipients, then select "Mark as resolved".
       - { eval_time: 20s, alertname: DeadLettersToReplay, exp_alerts: [] }
       - eval_time: 50s
         alertname: DeadLettersToReplay
         exp_alerts:
           - exp_labels: { severity: ticket }
             exp_annotations:
-              summary: 1 events could not be read and were put aside
-              action: deskbell dead-letters list, mend the cause, deskbell dead-letters replay
+              summary: Events couldn't be processed (1 waiting for replay)
+              action: Run `deskbell dead-letters list`, fix the cause, then run `deskbell dead-letters replay`.
       - { eval_time: 50s, alertname: EventsAreUnpublished, exp_alerts: [] }
       - eval_time: 70s
         alertname: EventsAreUnpublished
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: 3 events wait for the broker
-              action: Is RabbitMQ up, and has it disk and memory left? Nothing is lost; they go out when it is back.
+              summary: Events aren't reaching the broker (3 waiting)
+              action: Check that RabbitMQ is running and has free disk space and memory. The events are saved and will be published when it recovers.
       - { eval_time: 50s, alertname: EventsAreNotTakenUp, exp_alerts: [] }
       - eval_time: 70s
         alertname: EventsAreNotTakenUp
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: A customer wrote 1m 15s ago and sms-notifier does not know of it
-              action: Is sms-notifier up, and does its log say that it takes up events? If the broker is away, that comes first.
+              summary: sms-notifier hasn't consumed an event from 1m 15s ago
+              action: Fix any broker outage first. Then check that sms-notifier is running, and look for errors in its log.
 
-  - name: a service that is down, one that is missing, one that fails, a broker that is away
+  - name: service and broker alerts
     interval: 5s
     input_series:
       - { series: 'up{job="chat-api", instance="a"}', values: "1x60" }
@@ -112,43 +112,43 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, job: chat-api, instance: b }
             exp_annotations:
-              summary: chat-api at b does not answer
-              action: Read its log.
+              summary: chat-api at b isn't responding
+              action: Check the service's log.
       - { eval_time: 50s, alertname: ServiceIsMissing, exp_alerts: [] }
       - eval_time: 70s
         alertname: ServiceIsMissing
         exp_alerts:
           - exp_labels: { severity: page, job: admin-api }
             exp_annotations:
-              summary: There is no admin-api at all
-              action: Start it.
+              summary: No admin-api instances are running
+              action: Start the service.
       - eval_time: 70s
         alertname: BrokerIsAway
         exp_alerts:
           - exp_labels: { severity: page, job: chat-api, instance: a }
             exp_annotations:
-              summary: chat-api at a has no connection to the broker
-              action: Is RabbitMQ up, and are the user's name and password right?
+              summary: chat-api at a is disconnected from the broker
+              action: Check that RabbitMQ is running and AMQP_URL is correct.
       - { eval_time: 20s, alertname: DeadLettersWait, exp_alerts: [] }
       - eval_time: 40s
         alertname: DeadLettersWait
         exp_alerts:
           - exp_labels: { severity: ticket, vhost: deskbell, queue: sms-notifier.dead }
             exp_annotations:
-              summary: 1 events were given up on
-              action: deskbell dead-letters list, mend the cause, deskbell dead-letters replay
+              summary: The broker's dead-letter queue isn't empty (1 waiting)
+              action: Run `deskbell dead-letters list`, fix the cause, then run `deskbell dead-letters replay`.
       - eval_time: 2m
         alertname: RequestsFail
         exp_alerts:
           - exp_labels: { severity: page, job: chat-api }
             exp_annotations:
-              summary: 0.40 answers a second of chat-api are errors of its own
-              action: Read its log for error lines; the database is the usual cause.
+              summary: 0.40 requests per second to chat-api are failing with server errors
+              action: Check the service's log for errors. The database is the most common cause.
       - { eval_time: 90s, alertname: CallbacksAreRefused, exp_alerts: [] }
       - eval_time: 2m
         alertname: CallbacksAreRefused
         exp_alerts:
           - exp_labels: { severity: ticket }
             exp_annotations:
-              summary: Callbacks arrive with a wrong signature
-              action: Does PUBLIC_NOTIFIER_URL say what Twilio calls, and TWILIO_AUTH_TOKEN what it signs with? Else somebody forges them.
+              summary: Twilio callbacks have invalid signatures
+              action: Check that PUBLIC_NOTIFIER_URL and TWILIO_AUTH_TOKEN match your Twilio settings. If they do, the requests may be forged.

@@ -1,6 +1,6 @@
-# When a person must look. Each rule is tried out in alerts.test.yml.
+# Alerting rules, documented in docs/metrics.md and tested in alerts.test.yml.
 #
-# What sms-notifier says about notices is read from the database and the same on every replica, hence max().
+# Notification gauges come from the database and are the same on every replica, so the rules use max().
 groups:
   - name: notices
     rules:
@@ -9,54 +9,54 @@ groups:
         for: 10s
         labels: { severity: page }
         annotations:
-          summary: An SMS has been due for {{ $value | humanizeDuration }} and was not sent
-          action: Is sms-notifier up, is its circuit open (the panel says why), does Twilio answer?
+          summary: A text is overdue by {{ $value | humanizeDuration }}
+          action: Check that sms-notifier is running and can reach Twilio. If sending is paused, the admin panel shows why.
 
-      # Greylisting holds a first mail back for some minutes.
+      # Greylisting can delay the first email by several minutes.
       - alert: MailIsLate
         expr: max(mails_oldest_due_seconds) > 900
         labels: { severity: ticket }
         annotations:
-          summary: A mail has been due for {{ $value | humanizeDuration }} and was not sent
-          action: Health in the panel has the mail server's words; deskbell doctor tries its login.
+          summary: An email is overdue by {{ $value | humanizeDuration }}
+          action: See the SMTP error under Settings > Health. Run `deskbell doctor` to test the login.
 
       - alert: SmsCircuitIsOpen
         expr: max(sms_circuit_open) == 1
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: Twilio refuses this account or sender, so no SMS goes out
-          action: Read the reason in the panel; mend the credentials, the number or the account's balance.
+          summary: Texts are paused because Twilio rejected the account or sender
+          action: See the reason in the admin panel, then fix the credentials, phone number, or account balance.
 
       - alert: DailyLimitIsReached
         expr: max(notices_over_cap) > 0
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: "{{ $value }} SMS wait for tomorrow, as the company's daily limit is reached"
-          action: Answer the chats in the panel, or raise the limit there under Mobile Notifications.
+          summary: Daily text limit reached ({{ $value }} on hold until tomorrow)
+          action: Reply to the chats in Live Chat, or raise the limit under Mobile Notifications > Usage.
 
       - alert: NobodyIsReachable
         expr: max(recipients_none_reachable) == 1
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: Nobody can be texted, so nobody hears of customers
-          action: Add a number in the panel under Mobile Notifications; it also says what is wrong with those it has.
+          summary: No recipient can receive texts
+          action: Add a phone number or fix the problems shown under Mobile Notifications > Recipients.
 
       - alert: SendsAreUnknown
         expr: max(notices_unknown) > 0
         labels: { severity: ticket }
         annotations:
-          summary: Of {{ $value }} SMS nobody can say whether Twilio took them
-          action: Look them up in Twilio's console by the time in the panel's log, and tell the recipients yourself. "Mark as settled" there ends this.
+          summary: Texts have an unknown status ({{ $value }} unresolved)
+          action: Find them under Mobile Notifications > Log and compare with the Twilio Console. Contact the recipients, then select "Mark as resolved".
 
       - alert: CallbacksAreRefused
         expr: sum(increase(twilio_callbacks_refused_total[5m])) > 10
         labels: { severity: ticket }
         annotations:
-          summary: Callbacks arrive with a wrong signature
-          action: Does PUBLIC_NOTIFIER_URL say what Twilio calls, and TWILIO_AUTH_TOKEN what it signs with? Else somebody forges them.
+          summary: Twilio callbacks have invalid signatures
+          action: Check that PUBLIC_NOTIFIER_URL and TWILIO_AUTH_TOKEN match your Twilio settings. If they do, the requests may be forged.
 
   - name: events
     rules:
@@ -65,38 +65,38 @@ groups:
         for: 30s
         labels: { severity: page }
         annotations:
-          summary: "{{ $value }} events wait for the broker"
-          action: Is RabbitMQ up, and has it disk and memory left? Nothing is lost; they go out when it is back.
+          summary: Events aren't reaching the broker ({{ $value }} waiting)
+          action: Check that RabbitMQ is running and has free disk space and memory. The events are saved and will be published when it recovers.
 
       - alert: EventsAreNotTakenUp
         expr: max(events_oldest_unrecorded_seconds) > 0
         for: 30s
         labels: { severity: page }
         annotations:
-          summary: A customer wrote {{ $value | humanizeDuration }} ago and sms-notifier does not know of it
-          action: Is sms-notifier up, and does its log say that it takes up events? If the broker is away, that comes first.
+          summary: sms-notifier hasn't consumed an event from {{ $value | humanizeDuration }} ago
+          action: Fix any broker outage first. Then check that sms-notifier is running, and look for errors in its log.
 
       - alert: DeadLettersToReplay
         expr: max(dead_letters) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value }} events could not be read and were put aside"
-          action: deskbell dead-letters list, mend the cause, deskbell dead-letters replay
+          summary: Events couldn't be processed ({{ $value }} waiting for replay)
+          action: Run `deskbell dead-letters list`, fix the cause, then run `deskbell dead-letters replay`.
 
       - alert: DeadLettersWait
         expr: rabbitmq_detailed_queue_messages{queue="sms-notifier.dead"} > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value }} events were given up on"
-          action: deskbell dead-letters list, mend the cause, deskbell dead-letters replay
+          summary: The broker's dead-letter queue isn't empty ({{ $value }} waiting)
+          action: Run `deskbell dead-letters list`, fix the cause, then run `deskbell dead-letters replay`.
 
       - alert: BrokerIsAway
         expr: bus_connected == 0
         for: 30s
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} has no connection to the broker"
-          action: Is RabbitMQ up, and are the user's name and password right?
+          summary: "{{ $labels.job }} at {{ $labels.instance }} is disconnected from the broker"
+          action: Check that RabbitMQ is running and AMQP_URL is correct.
 
   - name: services
     rules:
@@ -105,18 +105,18 @@ groups:
         for: 30s
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} does not answer"
-          action: Read its log.
+          summary: "{{ $labels.job }} at {{ $labels.instance }} isn't responding"
+          action: Check the service's log.
 
-      # A replica that is gone leaves no `up` behind; this sees when none is left.
+      # A removed replica has no `up` series, so this rule detects when none are left.
       - alert: ServiceIsMissing
         expr: |
           absent(up{job="chat-api"}) or absent(up{job="admin-api"}) or absent(up{job="sms-notifier"})
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: There is no {{ $labels.job }} at all
-          action: Start it.
+          summary: No {{ $labels.job }} instances are running
+          action: Start the service.
 
       - alert: RequestsFail
         expr: |
@@ -125,5 +125,5 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value | printf `%.2f` }} answers a second of {{ $labels.job }} are errors of its own"
-          action: Read its log for error lines; the database is the usual cause.
+          summary: "{{ $value | printf `%.2f` }} requests per second to {{ $labels.job }} are failing with server errors"
+          action: Check the service's log for errors. The database is the most common cause.

@@ -1,4 +1,4 @@
-# Scrapes every replica that the names resolve to; written for docker-compose.yml and the address in ../deskbell.toml.
+# Discovers and scrapes every replica through DNS. Matches docker-compose.yml and the port in ../deskbell.toml.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
@@ -15,7 +15,7 @@ scrape_configs:
   - job_name: sms-notifier
     dns_sd_configs: [{ names: [sms-notifier], type: A, port: 9000, refresh_interval: 5s }]
 
-  # Of the broker, how many messages wait in which queue.
+  # The number of messages in each RabbitMQ queue.
   - job_name: rabbitmq
     metrics_path: /metrics/detailed
     params: { vhost: [deskbell], family: [queue_coarse_metrics] }

@@ -38,7 +38,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let site = bench.servers.site()?;
     stack.prepare_site(&site).await?;
     let server = stack.chat(&site).start().await?;
-    let chat = chat::begin(stack, server.address, 1).await?.pop().context("one chat was begun")?;
+    let chat = chat::begin(stack, server.address, 1).await?.pop().context("no chat was created")?;
     let audience = Rc::new(Audience { size: bench.options.audience, ..Audience::default() });
     for _ in 0..audience.size {
         let window = Window::open(server.address, &stack.opening(&chat)).await?;
@@ -89,7 +89,7 @@ impl Audience {
         author.say(text).await?;
         let heard = timeout(HEARD_WITHIN, self.all_heard.notified()).await;
         let took = start.elapsed();
-        heard.with_context(|| format!("{} of {} windows have heard it", self.heard.get(), self.size))?;
+        heard.with_context(|| format!("{} of {} widgets received it", self.heard.get(), self.size))?;
         author.acknowledged().await?;
         Ok(took)
     }

@@ -34,7 +34,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let mut sink = Sink::listen().await?;
     let notifier = stack.notifier(&site, sink.address).start_unready();
     let rate = timeout(DRAINED_WITHIN, drained(&mut sink, bench.options.drain)).await;
-    let rate = rate.ok().flatten().with_context(|| format!("not drained; {}", notifier.log()))?;
+    let rate = rate.ok().flatten().with_context(|| format!("backlog not drained; {}", notifier.log()))?;
     notifier.stop();
     Ok(vec![(&figures::DRAIN_RATE, rate)])
 }

@@ -73,7 +73,7 @@ async fn measure(launch: Launch, chats: u64) -> Result<[f64; 2]> {
             times.push(start.elapsed().as_secs_f64() * 1_000.0);
             ensure!(
                 days == 30 || (numbers["chats"] == chats && numbers["texts"]["segments"] == chats),
-                "not all were counted: {numbers}"
+                "report totals are incorrect: {numbers}"
             );
         }
         *figure = median(&times);

@@ -70,5 +70,5 @@ async fn rate(bench: &Bench, stack: &Stack, site: &Site) -> Result<f64> {
     let (samples, server) = super::ingest::measure(bench, stack, site).await?;
     server.stop();
     let rate = samples.iter().find(|(figure, _)| **figure == figures::INGEST_RATE);
-    rate.map(|(_, rate)| *rate).context("the load has a rate")
+    rate.map(|(_, rate)| *rate).context("no throughput was measured")
 }

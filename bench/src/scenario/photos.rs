@@ -42,7 +42,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         let (first, count) = (last, seconds * rate);
         last += count;
         let came = time(&mut sink, &server, &request, first..last, rate).await?;
-        ensure!(came.count() as u64 == count, "{} of {count} SMS came", came.count());
+        ensure!(came.count() as u64 == count, "{} of {count} texts arrived", came.count());
         Ok(came)
     };
 
@@ -119,6 +119,6 @@ async fn send(server: SocketAddr, File { kind, bytes, answered_by }: &File) -> R
     );
     connection.begin(head.as_bytes()).await?;
     let answer = connection.exchange(bytes).await?;
-    ensure!(answer.status == *answered_by, "a {kind} is answered by {}", answer.head);
+    ensure!(answer.status == *answered_by, "{kind} upload returned {}", answer.head);
     Ok(())
 }

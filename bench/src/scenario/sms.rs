@@ -72,6 +72,6 @@ pub(super) async fn time(
 
 fn complain_if_some_are_missing(came: &Latencies, count: u64, notifier: &Service) {
     if (came.count() as u64) < count {
-        eprintln!("{} of {count} SMS came; the notifier's log:\n{}", came.count(), notifier.log());
+        eprintln!("{} of {count} texts arrived; notifier log:\n{}", came.count(), notifier.log());
     }
 }

@@ -35,7 +35,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     sleep(HOLD).await;
     let after = anonymous_memory(server.pid())?;
     let held = u64::try_from(holder.close().await?)?;
-    ensure!(held == count, "{held} of {count} windows stayed open:\n{}", server.log());
+    ensure!(held == count, "{held} of {count} widgets stayed connected:\n{}", server.log());
     server.stop();
     let count = f64::from(u32::try_from(count)?);
     let grown = f64::from(u32::try_from(after.saturating_sub(before))?);

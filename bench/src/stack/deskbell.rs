@@ -43,7 +43,7 @@ impl Deskbell {
     /// Uses the binaries next to the running program; panics if they have not been built.
     pub fn built() -> Self {
         let programs = ["chat-api", "sms-notifier", "admin-api"].map(workspace_binary);
-        Self { folder: programs[0].parent().expect("a file lies in a folder").to_owned() }
+        Self { folder: programs[0].parent().expect("a binary has a parent directory").to_owned() }
     }
 
     pub(super) fn chat(&self, site: &Site) -> Launch {

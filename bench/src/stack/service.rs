@@ -57,13 +57,13 @@ impl Launch {
     /// Measures the time from start to first response, then kills the process.
     pub async fn time_start(self) -> Result<Duration> {
         let (address, alive) = (self.address, self.alive);
-        ensure!(!answers(address, alive).await, "something answers at {address} already");
+        ensure!(!answers(address, alive).await, "{address} is already in use");
         let mut command = tokio::process::Command::from(self.command);
         command.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::null()).kill_on_drop(true);
         let start = Instant::now();
         let mut child = command.spawn().with_context(|| format!("cannot start {}", self.name))?;
         while !answers(address, alive).await {
-            ensure!(start.elapsed() < READY_WITHIN, "{} does not answer", self.name);
+            ensure!(start.elapsed() < READY_WITHIN, "{} is not responding", self.name);
             tokio::time::sleep(LOOK_EVERY).await;
         }
         let took = start.elapsed();

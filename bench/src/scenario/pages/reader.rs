@@ -67,7 +67,7 @@ impl Reader {
         let start = Instant::now();
         let answer = connection.exchange(request.as_bytes()).await?;
         let took = start.elapsed();
-        ensure!(answer.status == 200, "{page:?} is answered by {}", answer.head);
+        ensure!(answer.status == 200, "{page:?} returned {}", answer.head);
         Ok(took)
     }
 
@@ -107,7 +107,7 @@ impl Reader {
             query = format!("?limit=20&cursor={next}");
             cursors.push(next.to_owned());
         }
-        self.middle = cursors.get(cursors.len() / 2).context("the inbox has more than a page")?.clone();
+        self.middle = cursors.get(cursors.len() / 2).context("the inbox has only one page")?.clone();
         let path = format!("/api/v1/conversations/{LONG_CONVERSATION}");
         let request = get(&path, self.admin.0.address, &format!("Cookie: {}\r\n", self.cookie));
         let long: Value = serde_json::from_slice(self.admin.1.exchange(request.as_bytes()).await?.body)?;
@@ -121,10 +121,10 @@ pub(in crate::scenario) async fn log_in(admin: &mut (Service, Connection)) -> Re
     let json = format!(r#"{{"email":"{ADMIN_EMAIL}","password":"{ADMIN_PASSWORD}"}}"#);
     let request = post_json("/api/v1/session", admin.0.address, &json);
     let answer = admin.1.exchange(request.as_bytes()).await?;
-    ensure!(answer.status == 204, "logging in is answered by {}", answer.head);
+    ensure!(answer.status == 204, "login returned {}", answer.head);
     let cookie = answer.head.lines().find_map(|line| {
         let (name, value) = line.split_once(": ")?;
         name.eq_ignore_ascii_case("set-cookie").then(|| value.split(';').next().unwrap_or(value).to_owned())
     });
-    cookie.context("logging in sets a cookie")
+    cookie.context("login returned no cookie")
 }
