@@ -1,19 +1,19 @@
-/** The examples of web/README.md, run as they stand there. */
+/** Runs the examples in docs/chat-widget.md exactly as written. */
 import { readFileSync } from "node:fs";
 import { test as base, expect } from "../fixtures.ts";
 import { plain, tokenOf } from "../website.ts";
 
-const README = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
+const GUIDE = readFileSync(new URL("../../../docs/chat-widget.md", import.meta.url), "utf8");
 
 /** The first block of code under a heading. */
 function example(heading: string): string {
-  const section = README.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`));
+  const section = GUIDE.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`));
   const code = /```\w+\n(.*?)```/s.exec(section ?? "")?.[1];
-  if (!code) throw new Error(`README.md has no example under "${heading}".`);
+  if (!code) throw new Error(`docs/chat-widget.md has no example under "${heading}".`);
   return code;
 }
 
-const LINE = example("On a website");
+const LINE = example("Installation");
 const script = (heading: string) => `<script>${example(heading)}</script>`;
 
 const test = base.extend<{ visit(html: string): Promise<void> }>({
@@ -33,7 +33,7 @@ test("every call has an example", async ({ page, visit }) => {
 });
 
 test("a link, and close", async ({ page, visit, visitor }) => {
-  await visit(example("A link that opens the chat") + LINE);
+  await visit(example("Chat links") + LINE);
   await page.getByRole("link", { name: "Chat with us" }).click();
   await expect(visitor.panel).toBeVisible();
   await page.evaluate(example("`close`"));
@@ -48,11 +48,11 @@ test("push", async ({ page, visit }) => {
 test("open", async ({ page, visit }) => {
   await visit(example("`open`") + LINE);
   await page.getByRole("button", { name: "Ask about this service" }).click();
-  await expect(page.locator("#body")).toHaveValue("What does a boiler service cost?");
+  await expect(page.locator("#body")).toHaveValue("How much is a furnace tune-up?");
 });
 
-for (const heading of ["`open`", "A launcher of your own"]) {
-  test(`${heading}: pressed before the script is there`, async ({ page, server, visit, visitor }) => {
+for (const heading of ["`open`", "Custom chat button"]) {
+  test(`${heading}: clicked before the script loads`, async ({ page, server, visit, visitor }) => {
     await visit(example(heading).replace(/<script src.*/, ""));
     await page.getByRole("button", { name: "Ask" }).click();
     await page.addScriptTag({ url: `${server.url}/widget.js` });
@@ -84,8 +84,8 @@ test("removing a listener", async ({ page, visit, visitor }) => {
   await expect.poll(() => logged).toEqual(["Opened for the first time", "closed", "closed"]);
 });
 
-test("a launcher of your own", async ({ page, server, visit, visitor }) => {
-  await visit(example("A launcher of your own"));
+test("custom chat button", async ({ page, server, visit, visitor }) => {
+  await visit(example("Custom chat button"));
   server.chat.info.contact_first = false;
   const launcher = page.getByRole("button", { name: "Ask us" });
   await launcher.click();
@@ -135,7 +135,7 @@ test("identify and reset", async ({ page, visit, visitor }) => {
 test("identify with a token", async ({ page, server, visit, visitor }) => {
   const token = tokenOf({ sub: "7", name: "Maria Lopez", email: "maria@example.com" });
   await visit(`<script>var tokenFromYourServer = "${token}";</script>${LINE}`);
-  await page.evaluate(example("With a token"));
+  await page.evaluate(example("Identity verification"));
   await visitor.open();
   await expect(page.locator("#name")).toHaveValue("Maria Lopez");
   await visitor.writeFirst();
