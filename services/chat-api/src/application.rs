@@ -47,7 +47,7 @@ impl Application {
         let origins = Origins::new(&[settings.chat_api.allowed_origins(), vec![own.clone()]].concat());
         let (watch, refresher) = SettingsWatch::load(store.clone(), &bus, origins.clone())
             .await
-            .context("the notification settings cannot be read from the database")?;
+            .context("couldn't load notification settings from the database")?;
         let probes = probes(&store, &bus);
         let (mut background, ingest) =
             Background::spawn(settings, &store, &bus, &clock, (&watch, refresher), &shutdown);
@@ -55,7 +55,7 @@ impl Application {
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, follower) = Live::open(&settings.chat_api, &store, &bus, hours.clone(), &files)
             .await
-            .context("the epoch cannot be read from the database")?;
+            .context("couldn't load the epoch from the database")?;
         // WebSockets are closed first: the HTTP server does not track them and would drop them.
         let drained = CancellationToken::new();
         tokio::spawn(Arc::clone(&live.registry).drain_after(shutdown.clone(), drained.clone()));
@@ -99,7 +99,7 @@ impl Application {
             base_path: BasePath(settings.public.chat_url.path().trim_end_matches('/').to_owned()),
         };
         let server = bind(&listener(settings), drained, move |config| routes.configure(config))?;
-        tracing::info!(address = %server.addr(), "the chat API listens");
+        tracing::info!(address = %server.addr(), "chat API listening");
         Ok(Self { server, probes, background, shutdown })
     }
 
@@ -117,7 +117,7 @@ impl Application {
         let served = self.server.run_until_stopped().await;
         self.shutdown.cancel();
         let finished = self.background.finish().await;
-        served.context("the chat API's server failed").and(finished)
+        served.context("chat API server failed").and(finished)
     }
 }
 

@@ -60,20 +60,20 @@ impl Background {
         };
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.watch("storing messages", writer);
-        tasks.spawn("reading the settings", refresher.run(shutdown.clone()));
-        tasks.spawn("trying to write", beat(store.clone(), Arc::clone(clock), "chat-api", shutdown.clone()));
-        tasks.spawn("watching over customers who wait", waits.run(shutdown.clone()));
+        tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
+        tasks.spawn("heartbeat", beat(store.clone(), Arc::clone(clock), "chat-api", shutdown.clone()));
+        tasks.spawn("monitoring unanswered chats", waits.run(shutdown.clone()));
         let mut relaying = Tasks::new(shutdown.clone());
         relaying.watch("publishing events", relay);
         (Self { tasks, relay: relaying, relay_stop }, ingest)
     }
 
     pub(crate) fn record(&mut self, recorder: Recorder, stop: &CancellationToken) {
-        self.tasks.spawn("noting websites", recorder.run(stop.clone()));
+        self.tasks.spawn("recording widget installations", recorder.run(stop.clone()));
     }
 
     pub(crate) fn take_texts(&mut self, state: Arc<AppState>, stop: &CancellationToken) {
-        self.tasks.spawn("taking customers' texts", customer_texts::run(state, stop.clone()));
+        self.tasks.spawn("processing customer texts", customer_texts::run(state, stop.clone()));
     }
 
     pub(crate) fn spawn_live_tasks(
@@ -88,14 +88,15 @@ impl Background {
         let registry_stop = stop.clone();
         self.tasks.spawn("updating open chats", updater.run(stop.clone()));
         self.tasks.spawn("announcing business hours", hours.announce(Arc::clone(&live.rooms), stop.clone()));
-        self.tasks.spawn("noting who is there", presence.run(stop.clone()));
-        self.tasks.spawn("keeping connections", async move { registry.run_keepalive(registry_stop).await });
+        self.tasks.spawn("recording presence", presence.run(stop.clone()));
+        self.tasks
+            .spawn("maintaining connections", async move { registry.run_keepalive(registry_stop).await });
     }
 
     /// Waits up to `DRAIN_TIMEOUT` for accepted messages to be stored and published. Fails if a task failed.
     pub(crate) async fn finish(self) -> anyhow::Result<()> {
         let mut ended = Ok(());
-        drain("what was accepted before the stop", DRAIN_TIMEOUT, async {
+        drain("in-flight work", DRAIN_TIMEOUT, async {
             ended = self.tasks.finish().await;
             self.relay_stop.cancel();
             let relayed = self.relay.finish().await;

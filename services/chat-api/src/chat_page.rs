@@ -27,7 +27,7 @@ pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpR
         ("{{phone}}", phone),
         ("{{name}}", &settings.business_name),
     ];
-    let template = FILES.find("/chat/index.html").expect("the build has made sure of it").plain;
+    let template = FILES.find("/chat/index.html").expect("the build embeds the chat page").plain;
     let page =
         values.into_iter().fold(String::from_utf8_lossy(template).into_owned(), |page, (place, value)| {
             page.replace(place, &value.render().into_string())

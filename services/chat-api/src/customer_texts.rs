@@ -27,7 +27,7 @@ use crate::store_message::{FurtherMessage, append};
 const BATCH: i64 = 100;
 
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("texts of customers", &stop, || take_all(&state)).await;
+    poll("customer texts", &stop, || take_all(&state)).await;
 }
 
 /// A failed text blocks only later texts from the same sender.

@@ -15,7 +15,7 @@ impl FieldReader {
     }
 
     pub(crate) fn into_problem(self) -> Problem {
-        let problem = Problem::invalid("some fields are not valid");
+        let problem = Problem::invalid("one or more fields are invalid");
         self.refused
             .into_iter()
             .fold(problem, |problem, (pointer, message)| problem.with_field(pointer, message))

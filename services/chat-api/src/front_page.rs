@@ -29,9 +29,9 @@ pub(crate) async fn handle(base: Data<BasePath>, panel: Data<PanelUrl>) -> HttpR
                 main.front {
                     h1 { "Deskbell is running" }
                     a href={ (base) "/demo" } { "Open the demo website" }
-                    p { "Write in its chat, as a customer would." }
-                    a href=(panel.0) { "Open the panel" }
-                    p { "Answer there, and choose whose phones are texted." }
+                    p { "Start a chat to see what your customers see." }
+                    a href=(panel.0) { "Open the admin panel" }
+                    p { "Reply to chats and set up text notifications." }
                 }
             }
         }

@@ -73,8 +73,8 @@ impl Installations {
             if !allowed {
                 tracing::warn!(
                     %origin,
-                    "{origin} has the chat on its pages but may not use it: if it is yours, allow it in the panel, under \
-                     Chat window, or in ALLOWED_ORIGINS"
+                    "chat widget blocked on {origin}; if this is your website, add it under Settings > \
+                     Chat widget > Allowed websites, or to ALLOWED_ORIGINS"
                 );
             }
             // Dropped if the database is slow; the website is recorded again a minute later.
@@ -108,7 +108,7 @@ impl Recorder {
     pub(crate) async fn run(mut self, stop: CancellationToken) {
         while let Some(Some(sighting)) = stop.run_until_cancelled(self.sightings.recv()).await {
             if let Err(error) = self.store.note_installation(&sighting).await {
-                tracing::warn!(error = %error, "a website that has loaded the chat could not be noted");
+                tracing::warn!(error = %error, "failed to record widget installation");
             }
         }
     }

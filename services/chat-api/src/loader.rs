@@ -73,7 +73,7 @@ pub(crate) async fn handle(
 }
 
 fn filled_in(served: &str) -> WebFile<Bytes, u64> {
-    let built = FILES.find("/widget.js").expect("the build has made sure of it");
+    let built = FILES.find("/widget.js").expect("the build embeds the loader");
     let script = String::from_utf8_lossy(built.plain).replacen(PLACEHOLDER, served, 1);
     let mut hasher = DefaultHasher::new();
     script.hash(&mut hasher);

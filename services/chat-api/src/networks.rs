@@ -75,9 +75,7 @@ impl Networks {
         let share = read(self.store.count_emergency(&emergency)).await?;
         let is_admitted = urgency == Urgency::Word || share != EmergencyShare::UsedUp;
         if !is_admitted {
-            tracing::info!(
-                "a network has marked many messages as urgent: this one is treated as an ordinary one"
-            );
+            tracing::info!("too many urgent messages from one network; treating message as non-urgent");
         }
         Ok(is_admitted.then_some(share))
     }

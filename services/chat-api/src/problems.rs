@@ -15,14 +15,14 @@ const RETRY_AFTER: Duration = Duration::from_secs(2);
 
 /// The same 404 for an unknown conversation and for a wrong token.
 pub(crate) fn conversation_not_found() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "No such conversation")
-        .with_detail("there is no conversation with this id and visitor token")
+    Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "Chat not found")
+        .with_detail("no chat matches this ID and visitor token")
 }
 
 /// The same 404 for an expired, truncated, revoked or unknown link.
 pub(crate) fn link_not_found() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "link_not_found", "This link opens no chat")
-        .with_detail("use the link in the latest text message, or begin a new chat")
+    Problem::new(StatusCode::NOT_FOUND, "link_not_found", "Invalid or expired link")
+        .with_detail("use the link in your most recent text, or start a new chat")
 }
 
 pub(crate) fn not_stored(error: IngestError) -> Problem {
@@ -30,20 +30,18 @@ pub(crate) fn not_stored(error: IngestError) -> Problem {
         IngestError::NotFound => conversation_not_found(),
         IngestError::Conflict => Problem::conflict(
             "client_message_id_conflict",
-            "this client_message_id was used for something else, or without a visitor_token of one's own, which whoever may have to \
-             repeat a request chooses",
+            "this client_message_id was already used for a different message or visitor token; to retry \
+             safely, generate your own visitor_token and send it with every attempt",
         ),
-        IngestError::Overloaded => {
-            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "overloaded", "Too many messages at once")
-                .with_detail("send the same message again in a moment")
-                .with_retry_after(RETRY_AFTER)
-        }
+        IngestError::Overloaded => Problem::new(StatusCode::SERVICE_UNAVAILABLE, "overloaded", "Server busy")
+            .with_detail("resend the same message in a moment")
+            .with_retry_after(RETRY_AFTER),
         IngestError::Unavailable(cause) => storage_unavailable(cause),
     }
 }
 
 pub(crate) fn storage_timeout() -> Problem {
-    storage_unavailable(format!("no answer within {} s", STORAGE_TIMEOUT.as_secs()))
+    storage_unavailable(format!("timed out after {} s", STORAGE_TIMEOUT.as_secs()))
 }
 
 /// Runs a query with [`STORAGE_TIMEOUT`]: 503 if the database is unavailable, a bare 500 for other errors.
@@ -60,8 +58,8 @@ pub(crate) fn unreadable(error: StoreError) -> Problem {
 }
 
 fn storage_unavailable(cause: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Problem {
-    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "storage_unavailable", "The database is not available")
-        .with_detail("send the same request again in a moment")
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "storage_unavailable", "Database unavailable")
+        .with_detail("retry the same request in a moment")
         .with_retry_after(RETRY_AFTER)
         .with_cause(cause)
 }

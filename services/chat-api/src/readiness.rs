@@ -20,14 +20,16 @@ fn database(store: Store) -> Dependency {
 }
 
 fn broker(bus: Bus) -> Dependency {
-    let remedy = "start RabbitMQ, free its memory and disk, or correct AMQP_URL; until then messages are taken and their events wait in the outbox";
+    let remedy = "check that RabbitMQ is running with enough memory and disk space, and that AMQP_URL is \
+                  correct; messages are still accepted, and their events are queued in the outbox";
     Dependency::new("broker", remedy, move || {
         let health = bus.health();
         async move {
             if health.is_ready() {
                 return Ok(());
             }
-            let blocked = health.blocked.map(|reason| format!("the broker takes no messages: {reason}"));
+            let blocked =
+                health.blocked.map(|reason| format!("the broker isn't accepting messages: {reason}"));
             Err(blocked.or(health.last_error).unwrap_or_else(|| "not connected yet".to_owned()))
         }
     })

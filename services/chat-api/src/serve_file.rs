@@ -53,8 +53,8 @@ async fn serve(
     };
     let size = grant.check(stored, state.clock.now()).map_err(|error| match error {
         GrantError::Forged => gone(),
-        GrantError::Expired => Problem::new(StatusCode::GONE, "address_expired", "This address has run out")
-            .with_detail("go back to the chat, load it again, and open the file from there"),
+        GrantError::Expired => Problem::new(StatusCode::GONE, "address_expired", "Link expired")
+            .with_detail("reload the chat and open the file again"),
     })?;
     let storage = state.files.storage().map_err(|_| misplaced("DESKBELL__FILES__STORE isn't set"))?;
     let length = if size == Size::Small { stored.small_bytes } else { stored.bytes }.unsigned_abs();
@@ -74,7 +74,7 @@ async fn serve(
     let pieces =
         storage.read(&size.name_of(key), range.clone()).await.map_err(|error| match error.kind() {
             ErrorKind::NotFound => misplaced(&format!("{key} isn't in {storage}")),
-            _ => Problem::unavailable("files cannot be read right now, try again in a moment", error),
+            _ => Problem::unavailable("couldn't load the file; try again in a moment", error),
         })?;
     Ok(response
         .content_type(stored.media_type.as_str())
@@ -95,8 +95,8 @@ fn misplaced(cause: &str) -> Problem {
 }
 
 fn gone() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "file_not_found", "No such file")
-        .with_detail("it was deleted, or the address is cut off")
+    Problem::new(StatusCode::NOT_FOUND, "file_not_found", "File not found")
+        .with_detail("the file was deleted, or the link is incomplete")
 }
 
 /// Safari plays no sound without ranges. `Some(None)` lies outside the file; several ranges get the whole.

@@ -125,7 +125,7 @@ impl Refresher {
             Ok(()) => self.failing = false,
             Err(error) if !self.failing => {
                 self.failing = true;
-                tracing::warn!(error = %error, "the settings cannot be read, the last ones stay in force");
+                tracing::warn!(error = %error, "failed to reload settings; keeping previous values");
             }
             Err(_logged_before) => {}
         }
@@ -134,14 +134,14 @@ impl Refresher {
     async fn read(&mut self) -> StoreResult<()> {
         let stored = self.store.settings().await?;
         if stored.version != self.version {
-            tracing::info!(settings.version = stored.version, "the notification settings have changed");
+            tracing::info!(settings.version = stored.version, "notification settings changed");
             self.version = stored.version;
             self.settings.send_replace(Arc::new(stored.settings));
         }
         self.sender.send_replace(senders(&self.store).await?);
         let (site, version) = self.store.site_section().await?;
         if version != self.site_version {
-            tracing::info!(settings.version = version, "the settings of the websites have changed");
+            tracing::info!(settings.version = version, "website settings changed");
             self.site_version = version;
             self.origins.set_additional_origins(names(&site));
             self.site.send_replace(Arc::new(site));

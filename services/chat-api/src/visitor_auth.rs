@@ -30,7 +30,7 @@ impl FromRequest for VisitorAuth {
         let token = header.and_then(bearer).and_then(|token| VisitorToken::parse(token).ok());
         ready(match token {
             Some(token) => Ok(Self(token.hash())),
-            None => Err(Problem::unauthorized("send Authorization: Bearer with the visitor_token")),
+            None => Err(Problem::unauthorized("send the visitor_token in an Authorization: Bearer header")),
         })
     }
 }

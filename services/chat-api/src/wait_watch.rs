@@ -44,7 +44,7 @@ impl WaitWatch {
                 Ok(()) => failing = false,
                 Err(error) if !failing => {
                     failing = true;
-                    tracing::warn!(error = %error, "unanswered chats cannot be looked for, trying again");
+                    tracing::warn!(error = %error, "failed to check for unanswered chats; retrying");
                 }
                 Err(_logged_before) => {}
             }

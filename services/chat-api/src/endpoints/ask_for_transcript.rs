@@ -44,13 +44,16 @@ pub(crate) async fn handle(
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
     let address = mailable(&body.address).ok_or_else(|| {
-        Problem::invalid_field("/address", "must be a mail address such as maria@example.com")
+        Problem::invalid_field("/address", "must be an email address, such as maria@example.com")
     })?;
     match read(state.store.ask_for_transcript(*id, &address, state.clock.now())).await? {
         TranscriptAsked::OnItsWay => Ok(HttpResponse::Accepted().json(Transcript { address })),
-        TranscriptAsked::NotOffered => Err(Problem::conflict("not_offered", "ask for it in the chat")),
-        TranscriptAsked::TooOften => {
-            Err(Problem::conflict("too_many_transcripts", "try again later, or ask for it in the chat"))
+        TranscriptAsked::NotOffered => {
+            Err(Problem::conflict("not_offered", "a transcript isn't available; ask for one in the chat"))
         }
+        TranscriptAsked::TooOften => Err(Problem::conflict(
+            "too_many_transcripts",
+            "too many transcript requests; try again later or ask for one in the chat",
+        )),
     }
 }

@@ -70,9 +70,10 @@ pub(crate) async fn handle(
             contact.customer_token_problem = customer_token_problem;
             Ok(Json(contact))
         }
-        ContactChanged::TooOften => {
-            Err(Problem::conflict("too_many_corrections", "write the number or the address into the chat"))
-        }
+        ContactChanged::TooOften => Err(Problem::conflict(
+            "too_many_corrections",
+            "contact details can no longer be changed; send them in a message instead",
+        )),
         ContactChanged::NotFound => Err(conversation_not_found()),
     }
 }
@@ -89,7 +90,7 @@ impl ChangeContact {
             if !read(state.store.know_customer(id, &customer)).await? {
                 (self.name, self.email, self.phone) = (None, None, None);
                 return Ok(Some(
-                    "this chat is another customer's: call reset() when somebody logs out".to_owned(),
+                    "this chat belongs to another customer; call reset() when a customer logs out".to_owned(),
                 ));
             }
             let chat = read(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;

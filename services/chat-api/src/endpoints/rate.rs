@@ -49,10 +49,16 @@ pub(crate) async fn handle(
     match read(state.store.rate(*id, body.rating, words.as_deref(), state.clock.now())).await? {
         Rated::Done => hint::publish_activity(&state.bus, *id, ConversationActivity::Changed),
         Rated::NotAsked => {
-            return Err(Problem::conflict("not_asked", "nobody has asked: write it into the chat"));
+            return Err(Problem::conflict(
+                "not_asked",
+                "this chat can't be rated right now; send your feedback in a message instead",
+            ));
         }
         Rated::TooOften => {
-            return Err(Problem::conflict("too_many_corrections", "write the rest into the chat"));
+            return Err(Problem::conflict(
+                "too_many_corrections",
+                "this rating can no longer be changed; send more feedback in a message",
+            ));
         }
     }
     AfterChat::of(&state, *id).await.map(Json)

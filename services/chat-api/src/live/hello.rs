@@ -41,7 +41,7 @@ pub(super) async fn greeted(
     let hello = match connection.next().await {
         Event::Text(text) => Hello::parse(&text).map_err(End::Close),
         Event::End(end) => Err(end),
-        Event::Mail(_) => unreachable!("nobody writes to a connection that follows nothing"),
+        Event::Mail(_) => unreachable!("connections receive no updates before subscribing"),
     };
     let hello = match hello {
         Ok(hello) => hello,

@@ -142,7 +142,7 @@ impl Session {
             Ok(ClientFrame::Typing {}) => self.pass_on_typing(),
             Ok(ClientFrame::Seen { seq }) => self.note_seen(seq).await,
             Ok(ClientFrame::Hello { .. }) => {
-                self.refuse("unexpected_frame", "hello is said once, at the beginning");
+                self.refuse("unexpected_frame", "hello is only allowed as the first frame");
             }
             Err(error) => self.refuse("invalid_frame", &error.to_string()),
         }
