@@ -6,20 +6,20 @@ import { Uploads } from "../files/uploads.js";
 
 /** @typedef {import("../files/prepare.js").Draft} Draft */
 
-const SCREENSHOT = "Take a screenshot of it and send that.";
+const SCREENSHOT = "Send a screenshot of it instead.";
 const RED_AFTER_MS = RECORDING_MAX_MS - 10_000;
 const THINGS = { photo: "photo", document: "PDF", voice: "voice message" };
 /** By the browser's or the server's code. @type {Record<string, string>} */
 const REASONS = {
-  not_a_file: "This is not a photo or a PDF.",
-  unreadable_file: "It cannot be read. Choose or record it again.",
-  too_large: "It has more than 25 MB.",
-  body_too_large: "It is too large for the server.",
-  too_many_pixels: `It is too large. ${SCREENSHOT}`,
-  heic: `This photo's format (HEIC) cannot be read here. ${SCREENSHOT}`,
-  heic_unreadable: `Its format (HEIC) cannot be read here. ${SCREENSHOT}`,
-  files_full: "The server has no room for more files. See Health in the inbox.",
-  chat_files_full: "This chat has as many files as it can hold.",
+  not_a_file: "This file type isn't supported. Choose a photo or PDF.",
+  unreadable_file: "The file may be damaged. Attach or record it again.",
+  too_large: "This file is over 25 MB. Choose a smaller one.",
+  body_too_large: "It's over the server's size limit.",
+  too_many_pixels: `The resolution is too high. ${SCREENSHOT}`,
+  heic: `This browser can't open this HEIC photo. ${SCREENSHOT}`,
+  heic_unreadable: `The server can't open this HEIC photo. ${SCREENSHOT}`,
+  files_full: "File storage is full. Log in and check Settings > Health.",
+  chat_files_full: "This chat has reached its attachment limit.",
 };
 
 /** @type {<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, fields?: Partial<HTMLElementTagNameMap[Tag]>, ...children: (Node | string)[]) => HTMLElementTagNameMap[Tag]} */
@@ -79,19 +79,19 @@ export class Files {
       const thing = THINGS[upload.draft.kind];
       if (upload.state !== "failed") {
         place.textContent = navigator.onLine
-          ? `Sending ${thing} …`
-          : `The ${thing} goes when you are online again.`;
+          ? `Sending ${thing}…`
+          : `We'll send this ${thing} when you're back online.`;
         continue;
       }
       const remove = () => {
         this.#uploads.remove(id);
-        place.textContent = `The ${thing} was not sent.`;
+        place.textContent = `The ${thing} wasn't sent.`;
       };
       place.replaceChildren(
         make(
           "span",
           { className: "urgent", role: "alert" },
-          `This ${thing} could not be sent. ${REASONS[upload.code ?? ""] ?? ""} `,
+          `Couldn't send this ${thing}. ${REASONS[upload.code ?? ""] ?? ""} `,
         ),
         button("Try again", () => this.#uploads.retry(id)),
         button("Remove", remove),
@@ -105,7 +105,7 @@ export class Files {
     this.#preparing = this.#preparing.then(async () => {
       say("");
       for (const file of files) {
-        if (this.#chosen.size === FILES_MAX) return say("Ten at a time, please.", true);
+        if (this.#chosen.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
         const draft = await prepare(file, "readsHeic" in chooser.dataset).catch(() => "not_a_file");
         if (typeof draft === "string") say(REASONS[draft] ?? "", true);
         else await this.#keep(draft).then(changed);
@@ -115,7 +115,7 @@ export class Files {
 
   async #record() {
     const { say, changed } = this.#page;
-    if (this.#chosen.size === FILES_MAX) return say("Ten at a time, please.", true);
+    if (this.#chosen.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
     const form = this.#tray.closest("form");
     if (form?.querySelector(".recording")) return;
     const time = make("span", { role: "timer" }, "● 0:00 of 2:00");
@@ -135,7 +135,7 @@ export class Files {
     try {
       const recording = await record(tick, (draft, why) => {
         end();
-        if (!draft) return say("Nothing was recorded. Try again, or write.", true);
+        if (!draft) return say("Nothing was recorded. Try again or type your reply.", true);
         if (why !== "stopped") say(`Recording ended at ${minutes(draft.duration_ms ?? 0)}. Send it?`);
         void this.#keep(draft).then(changed);
       });
@@ -148,10 +148,7 @@ export class Files {
       stop.focus();
     } catch {
       bar.remove();
-      say(
-        "Your browser does not let this page use the microphone. You can allow it in the browser's settings, or write.",
-        true,
-      );
+      say("Couldn't use your microphone. Allow access in your browser settings, or type your reply.", true);
       form?.querySelector("textarea")?.focus();
     }
   }
@@ -179,7 +176,7 @@ export class Files {
       "div",
       { className: draft.kind },
       shown[draft.kind](),
-      button("×", remove, `Remove the ${THINGS[draft.kind]}`),
+      button("×", remove, `Remove ${THINGS[draft.kind]}`),
     );
     this.#chosen.set(draft, item);
     this.#tray.append(item);

@@ -16,14 +16,14 @@ const WATCHED_MS = 20_000;
 const TYPING_EVERY_MS = 3_000;
 const TYPING_LASTS_MS = 5_000;
 
-const UNSENT = "Not sent: no connection. It goes out as soon as there is one.";
-const CHANGED = "Not sent yet. Tap Send when you are done.";
+const UNSENT = "Not sent yet. We'll send it when the connection is back.";
+const CHANGED = "Not sent yet. Tap Send when you're ready.";
 
 /** @type {<E extends Element>(selector: string, kind: new () => E) => E} */
 function find(selector, kind) {
   const found = document.querySelector(selector);
   if (found instanceof kind) return found;
-  throw new Error(`the page has no ${selector}`);
+  throw new Error(`element not found: ${selector}`);
 }
 
 const form = find("#answer", HTMLFormElement);
@@ -67,7 +67,7 @@ function read(method, address, body) {
     request.onloadend = () =>
       request.status >= 200 && request.status < 500 && request.response
         ? resolve(request.response)
-        : reject(new Error("the server did not answer"));
+        : reject(new Error("request failed"));
     request.send(body);
   });
 }
@@ -145,7 +145,7 @@ function connect() {
     if (notice.classList.contains("wrong") || isSending) return;
     if (type === "message") say("");
     else if (type === "typing" && author === "visitor") {
-      say(`${thread.dataset.customer} is writing…`);
+      say(`${thread.dataset.customer} is typing…`);
       typingEnds = setTimeout(() => say(""), TYPING_LASTS_MS);
     }
   };

@@ -146,7 +146,7 @@ impl Chat<'_> {
                     (self.facts())
                     p {
                         a href=(format_args!("/inbox/{}", self.conversation.id)) { "Open full inbox" }
-                        " (asks for your login)"
+                        " (login required)"
                     }
                 }
             }
@@ -155,7 +155,7 @@ impl Chat<'_> {
                 p id="refresh" { a href=(address(self.holder.conversation_id)) { "Show new messages" } }
                 ol.messages id="messages" data-live {
                     @if self.messages.first().is_some_and(|message| message.seq > 1) {
-                        li { "Earlier messages are in the inbox." }
+                        li { "Open the full inbox to see earlier messages." }
                     }
                     @for (place, message) in self.messages.iter().enumerate() {
                         (self.message(message, self.messages.get(place + 1)))
@@ -178,9 +178,9 @@ impl Chat<'_> {
                     }
                 }
                 div {
-                    h1 { bdi { (chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("Visitor")) } }
+                    h1 { bdi { (chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("Customer")) } }
                     @if chat.status == ConversationStatus::Waiting && chat.assignee().is_none() {
-                        (self.action("take", "I look after it"))
+                        (self.action("take", "Claim chat"))
                     }
                     @if let Some(number) = self.number() {
                         a.sign href=(format_args!("tel:{number}")) aria-label="Call" { (icon(PHONE)) }
@@ -212,7 +212,7 @@ impl Chat<'_> {
                     }
                 }
                 @if let Some(email) = &chat.email {
-                    dt { "Mail" }
+                    dt { "Email" }
                     dd {
                         @match mailto_uri(email) {
                             Some(uri) => a href=(uri) { (email) },
@@ -228,14 +228,14 @@ impl Chat<'_> {
     /// Author and time are shown once per group of messages.
     fn message(&self, message: &Message, next: Option<&Message>) -> Markup {
         if message.auto.is_some() {
-            return html! { li.told { span { "Automatic: " bdi { (message.body) } } } };
+            return html! { li.told { span { "Auto-reply: " bdi { (message.body) } } } };
         }
         let by = match (message.author, message.author_id, message.recipient_id) {
             (Author::Visitor, ..) => self.customer(),
             (Author::Agent, Some(user), _) => self.names.of(user),
             (Author::Agent, None, Some(recipient)) if recipient == self.holder.recipient_id => "You",
             (Author::Agent, None, Some(recipient)) => self.names.recipient(recipient),
-            (Author::Agent, None, None) => "By SMS link",
+            (Author::Agent, None, None) => "Teammate",
         };
         let author = |message: &Message| (message.author, message.author_id, message.recipient_id);
         let goes_on = next.is_some_and(|next| {
@@ -285,8 +285,8 @@ impl Chat<'_> {
                 div.write {
                     @if has_files { (files::camera()) }
                     // No `maxlength`: it would silently truncate pasted text.
-                    textarea id="body" name="body" rows="2" required[!has_files] aria-label="Your answer"
-                        placeholder=(with_name("Answer {name}", name))
+                    textarea id="body" name="body" rows="2" required[!has_files] aria-label="Your reply"
+                        placeholder=(with_name("Message {name}", name))
                         aria-invalid=[draft.wrong.map(|_| "true")] aria-describedby="notice" {
                         // A browser drops the first line break of a text area.
                         "\n" (draft.text)
@@ -312,23 +312,25 @@ impl Chat<'_> {
         let chat = &self.conversation;
         html! {
             div.actions {
-                @if is_waiting(chat) { (self.action("end-wait", "No answer needed")) }
+                @if is_waiting(chat) { (self.action("end-wait", "No reply needed")) }
                 @if chat.status != ConversationStatus::Closed && !is_waiting(chat) {
-                    (self.action("close", "Close the chat"))
+                    (self.action("close", "Close chat"))
                 }
             }
             @if is_waiting(chat) {
                 details id="unanswered" {
-                    summary { "Close without an answer?" }
-                    p { "They still wait. They will read “This chat was ended”, and nobody is reminded of them any more." }
-                    (self.action("close", "Close the chat"))
+                    summary { "Close without replying?" }
+                    p { "The customer is still waiting. They'll see “This chat has ended,” and your team \
+                         won't get more reminders." }
+                    (self.action("close", "Close chat"))
                 }
             }
             @if !chat.is_blocked {
                 details id="spam" {
                     summary { "Spam?" }
-                    p { "A blocked chat rings nobody, not even in an emergency. If it began by text, its number is blocked too." }
-                    (self.action("block", "Block this chat"))
+                    p { "Blocking stops all notifications for this chat, even urgent ones. If it started \
+                         by text, the number is blocked too." }
+                    (self.action("block", "Block chat"))
                 }
             }
         }

@@ -20,7 +20,7 @@ pub(super) fn file(file: &FileView, from: &str, is_awaited: bool) -> Markup {
         @match (&file.url, file.kind) {
             (None, _) if file.state == FileState::Removed => p.absent { (title) " removed" },
             (None, _) => p.absent data-coming=(file.id) data-moving[is_awaited] {
-                @if is_awaited { "A " (thing) " is on its way." } @else { "The " (thing) " did not arrive." }
+                @if is_awaited { "A " (thing) " is on its way." } @else { "The " (thing) " didn't upload." }
             },
             (Some(url), FileKind::Photo) => a.photo href=(url) target="_blank" {
                 img src=[&file.small_url] width=[file.width] height=[file.height] alt=(label) loading="lazy";

@@ -6,7 +6,7 @@ pub(super) fn read<T: DeserializeOwned>(body: &BoundedBody) -> Result<T, Problem
 }
 
 pub(super) fn foreign() -> Problem {
-    Problem::bad_request("invalid_form", "this is not a form of this site")
+    Problem::bad_request("invalid_form", "The form data is invalid. Reload the page and try again.")
 }
 
 /// Browsers submit line breaks as CR LF.

@@ -75,7 +75,7 @@ pub(super) fn error_page(status: StatusCode, title: &str, why: &str, what_to_do:
             h1 { (title) }
             p { (why) }
             p { (what_to_do) }
-            p { a href="/" { "Open full inbox" } " (asks for your login)" }
+            p { a href="/" { "Open full inbox" } " (login required)" }
         },
     )
 }
@@ -84,33 +84,34 @@ pub(crate) fn refusal(problem: &Problem) -> HttpResponse {
     let status = problem.status_code();
     let (title, why, what_to_do) = match problem.code() {
         "unauthorized" => (
-            "This chat is not open here",
-            "The link in the SMS opens it, in this browser, for as long as the link is good.",
-            "Tap the link in the latest SMS, or log in to the inbox.",
+            "You don't have access to this chat",
+            "Chat links only work in the browser that opened them, and only for a limited time.",
+            "Tap the link in your most recent text, or log in.",
         ),
         "too_many_requests" => (
             "Too many requests",
-            "This address has asked for a lot in a short time.",
+            "We've received too many requests from your network.",
             "Wait a minute and try again.",
         ),
         "cross_site" => (
-            "This came from another website",
-            "For your safety, changes are taken from this site's own pages only.",
-            "Go back to the chat and try again. If it happens again, PUBLIC_ADMIN_URL is not the address of this site.",
+            "Request blocked",
+            "For your security, we don't accept changes from other websites.",
+            "Go back to the chat and try again. If this keeps happening, ask your server administrator to \
+             check that PUBLIC_ADMIN_URL matches this site.",
         ),
         _ if status.is_server_error() => (
-            "Something went wrong here",
-            "Nothing was lost: what you wrote was not sent.",
+            "Something went wrong",
+            "If you were sending a reply, it may not have gone through.",
             "Go back and try again in a moment.",
         ),
-        _ => ("This cannot be done", "The request was not understood.", "Go back and try again."),
+        _ => ("Invalid request", "We couldn't process your request.", "Go back and try again."),
     };
     let mut page = error_page(status, title, why, what_to_do);
     if let Some(retry_after) = problem.error_response().headers().get(header::RETRY_AFTER) {
         page.headers_mut().insert(header::RETRY_AFTER, retry_after.clone());
     }
     if let Some(cause) = problem.cause() {
-        tracing::error!(error = deskbell_runtime::exit::chain(cause), "a page could not be made");
+        tracing::error!(error = deskbell_runtime::exit::chain(cause), "failed to render link page");
     }
     page
 }

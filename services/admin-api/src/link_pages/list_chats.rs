@@ -42,9 +42,9 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     let reader_of = |chat: &Conversation| opened.iter().find(|opened| opened.conversation_id == chat.id);
     let waiting = chats.iter().filter(|chat| is_waiting(chat)).count();
     let title = match waiting {
-        0 => "Nobody is waiting here".to_owned(),
-        1 => "One customer is waiting here".to_owned(),
-        several => format!("{several} customers are waiting here"),
+        0 => "No customers waiting".to_owned(),
+        1 => "1 customer waiting".to_owned(),
+        several => format!("{several} customers waiting"),
     };
     let content = html! {
         h1 { (title) }
@@ -61,8 +61,8 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
                 }
             }
         }
-        p { "These are the chats that links in texts have opened in this browser." }
-        p { a href="/" { "Open full inbox" } " (asks for your login)" }
+        p { "This list only shows chats you've opened from notification links in this browser." }
+        p { a href="/" { "Open full inbox" } " (login required)" }
     };
     Ok(list_page(&title, &content))
 }

@@ -76,10 +76,11 @@ fn on_its_way(recipient: &Recipient) -> HttpResponse {
         &html! {
             h1 { "A new link is on its way" }
             p {
-                "It comes by text to " span.number { (recipient.phone.masked()) }
-                @if recipient.mailed_at().is_some() { " or by mail" } " within a few seconds. You can close this page."
+                "We'll send it by text to " span.number { (recipient.phone.masked()) }
+                @if recipient.mailed_at().is_some() { " or by email" }
+                " in a few seconds. You can close this page."
             }
-            p { a href="/" { "Open full inbox" } " (asks for your login)" }
+            p { a href="/" { "Open full inbox" } " (login required)" }
         },
     )
 }
@@ -87,17 +88,17 @@ fn on_its_way(recipient: &Recipient) -> HttpResponse {
 fn not_texted() -> HttpResponse {
     error_page(
         StatusCode::CONFLICT,
-        "This number gets no texts",
-        "It has answered STOP, or cannot be texted.",
-        "Log in to the inbox; Mobile Notifications says how the number gets texts again.",
+        "We can't text your number",
+        "This number has opted out or can't receive texts.",
+        "Log in and go to Mobile Notifications to see how to resume texts.",
     )
 }
 
 fn too_many() -> HttpResponse {
     error_page(
         StatusCode::TOO_MANY_REQUESTS,
-        "Three new links were sent in the last hour",
-        "There are no more for now.",
-        "Tap the link in the latest text, or log in to the inbox.",
+        "Too many link requests",
+        "You can request up to 3 new links per hour.",
+        "Tap the link in your most recent text, or log in.",
     )
 }

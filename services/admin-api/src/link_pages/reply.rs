@@ -61,8 +61,7 @@ pub(super) async fn submit(
     match answer::answer(state, by, &reply).await? {
         Replied::Created(_) | Replied::Repeated(_) => Ok(see_other(&format!("{}#body", address(id)))),
         Replied::Conflict | Replied::Overtaken => {
-            let wrong =
-                "This form has sent another text already. If this is to be sent as well, send it now.";
+            let wrong = "You already sent a different reply from this page. Tap Send to send this one too.";
             show(state, holder, StatusCode::CONFLICT, Draft { text: &text, wrong: Some(wrong) }, true).await
         }
         Replied::NotFound => Err(no_such_conversation()),

@@ -47,7 +47,7 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
         Err(problem) => problem,
     };
     if let Some(cause) = problem.cause() {
-        tracing::error!(error = deskbell_runtime::exit::chain(cause), "a file could not be kept");
+        tracing::error!(error = deskbell_runtime::exit::chain(cause), "failed to store file");
     }
     let (text, wrong) =
         (form::lines(&form.body.unwrap_or_default()), format!("Not sent. {}", problem.detail()));
@@ -71,7 +71,7 @@ impl Form {
                 Some("body") => &mut self.body,
                 Some("quick_reply") => &mut self.quick_reply,
                 _ if self.files.len() == FILES_PER_MESSAGE => {
-                    return Err(Problem::invalid("Ten at a time, please."));
+                    return Err(Problem::invalid("You can attach up to 10 files at a time."));
                 }
                 _ => {
                     let name = field.content_disposition().and_then(|about| about.get_filename());

@@ -94,10 +94,9 @@ pub(super) fn destination(chats: &[ConversationId]) -> String {
 
 /// `open` says how many of the link's chats are open here already, `closed` how many it would open.
 fn invitation(business_name: &str, since: Option<Markup>, open: usize, closed: usize) -> HttpResponse {
-    let (what, button) =
-        if closed == 1 { ("one chat", "Open the chat") } else { ("their chats", "Open the chats") };
+    let (what, button) = if closed == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
     let title = match (open, closed) {
-        _ if since.is_none() => "Nobody is waiting just now".to_owned(),
+        _ if since.is_none() => "No one is waiting right now".to_owned(),
         (0, 1) => "A customer is waiting".to_owned(),
         (0, several) => format!("{several} customers are waiting"),
         (_, 1) => "1 more customer is waiting".to_owned(),
@@ -109,13 +108,13 @@ fn invitation(business_name: &str, since: Option<Markup>, open: usize, closed: u
         &html! {
             p.business { (icon(BELL)) (business_name) }
             h1 { (title) }
-            p { (since.unwrap_or_else(|| html! { "You can read what was said, and write." })) }
+            p { (since.unwrap_or_else(|| html! { "You can still read the messages and reply." })) }
             // Without an action, the form posts to the link itself.
             form method="post" {
                 input type="hidden" name="session" value=(SessionToken::generate(&mut rand::rng()).reveal());
                 button.big type="submit" { (button) }
             }
-            p { "This link opens " (what) ", once, in this browser." }
+            p { "This single-use link opens " (what) " in this browser only." }
         },
     )
 }
@@ -123,9 +122,9 @@ fn invitation(business_name: &str, since: Option<Markup>, open: usize, closed: u
 pub(crate) fn unknown() -> HttpResponse {
     error_page(
         StatusCode::NOT_FOUND,
-        "This link is not known",
-        "Perhaps a part of it was cut off, or the chat was deleted.",
-        "Tap the link in the SMS itself, or log in to the inbox.",
+        "Link not found",
+        "The link may be incomplete, or the chat may have been deleted.",
+        "Tap the link in the original text, or log in.",
     )
 }
 
@@ -133,21 +132,27 @@ pub(super) fn spent(state: &AppState, token: &LinkToken) -> HttpResponse {
     renewable(
         state,
         token,
-        "This link has been used",
-        "It opens its chat once, in one browser. If that was not you, withdraw the links of this chat in the inbox.",
+        "This link has already been used",
+        "Each link works once, in one browser. If you didn't open it, log in and revoke this chat's links \
+         in Live Chat.",
     )
 }
 
 pub(super) fn expired(state: &AppState, token: &LinkToken) -> HttpResponse {
-    renewable(state, token, "This link is too old", "Links open their chat for a limited time.")
+    renewable(
+        state,
+        token,
+        "This link has expired",
+        "For your security, chat links only work for a limited time.",
+    )
 }
 
 pub(super) fn revoked() -> HttpResponse {
     error_page(
         StatusCode::GONE,
-        "This link was withdrawn",
-        "Somebody of the company has withdrawn it, or the number or address it was sent to has changed.",
-        "Tap the link in the latest text, or log in to the inbox.",
+        "This link was revoked",
+        "Someone on your team revoked it, or your phone number or email address changed.",
+        "Tap the link in your most recent text, or log in.",
     )
 }
 
@@ -162,7 +167,7 @@ fn renewable(state: &AppState, token: &LinkToken, title: &str, why: &str) -> Htt
                 input type="hidden" name="request_id" value=(EventId::mint(&*state.clock));
                 button.big type="submit" { "Send me a new link" }
             }
-            p { a href="/" { "Open full inbox" } " (asks for your login)" }
+            p { a href="/" { "Open full inbox" } " (login required)" }
         },
     )
 }

@@ -19,7 +19,7 @@ pub(super) fn is_waiting(chat: &Conversation) -> bool {
     chat.needs_answer_since().is_some()
 }
 
-/// For example "Urgent · Sam has it, waiting since 14:02".
+/// For example "Urgent · assigned to Sam, waiting since 2:02 PM".
 pub(super) fn status_line(
     chat: &Conversation,
     reader: RecipientId,
@@ -27,20 +27,20 @@ pub(super) fn status_line(
     clock: &CompanyClock,
 ) -> Markup {
     let keeper = chat.assignee().map(|assignee| match assignee {
-        Assignee::Recipient(id) if id == reader => "you have it".to_owned(),
-        Assignee::User(id) if names.user_of(reader) == Some(id) => "you have it".to_owned(),
-        assignee => format!("{} has it", names.assignee(assignee)),
+        Assignee::Recipient(id) if id == reader => "assigned to you".to_owned(),
+        Assignee::User(id) if names.user_of(reader) == Some(id) => "assigned to you".to_owned(),
+        assignee => format!("assigned to {}", names.assignee(assignee)),
     });
     let since = chat.waiting_since.filter(|_| is_waiting(chat));
     let wait = since.map(|since| format!("waiting since {}", clock.show(since)));
-    let wait = wait.or(chat.is_unreached().then(|| "not reached".to_owned()));
+    let wait = wait.or(chat.is_unreached().then(|| "reply not delivered".to_owned()));
     let known: Vec<String> = keeper.into_iter().chain(wait).collect();
     html! {
         @if chat.urgent_since.is_some() && is_waiting(chat) { strong.urgent { "Urgent" } " · " }
         @if chat.is_blocked {
-            "blocked: rings nobody until you unblock or answer it"
+            "blocked: no notifications until you unblock or reply"
         } @else if chat.status == ConversationStatus::Closed {
-            "closed; an answer opens it again"
+            "closed: reply to reopen"
         } @else if known.is_empty() {
             "open"
         } @else {

@@ -24,21 +24,22 @@ impl Chat<'_> {
                     None => (self.left()),
                     Some(ReachState::Follows) if next.by.is_none() || next.text_only => (self.left()),
                     Some(ReachState::Follows) if self.presence.online => {},
-                    Some(ReachState::Follows) => { "A " (self.way()) " follows." },
+                    Some(ReachState::Follows) => { "We'll send your reply by " (self.way()) " shortly." },
                     Some(ReachState::Night) => {
-                        "It is night there: the text goes at " (morning) ". " (self.action("send-now", "Send now"))
+                        "It's nighttime for the customer, so we'll text them at " (morning) ". "
+                        (self.action("send-now", "Send now"))
                     },
                     Some(ReachState::Sending) => { "Sending by " (self.way()) "…" },
                     Some(ReachState::Sent) => { "Sent by " (self.way()) " " (at) },
                     Some(ReachState::Delivered) => { "Delivered by text " (at) },
-                    Some(ReachState::Simulated) => "The text was only shown in the log: there is no Twilio account.",
+                    Some(ReachState::Simulated) => "Logged only, not sent. Texting isn't set up.",
                     Some(ReachState::NotReached) => {
-                        strong.urgent { "Not reached." } " " (why.unwrap_or_default())
+                        strong.urgent { "Not delivered." } " " (why.unwrap_or_default())
                         div.actions {
                             @if let Some(number) = self.number() {
                                 a.button href=(format_args!("tel:{number}")) { "Call" }
                             } @else if let Some(uri) = self.conversation.email.as_deref().and_then(mailto_uri) {
-                                a.button href=(uri) { "Write a mail" }
+                                a.button href=(uri) { "Send email" }
                             }
                             (self.action("end-wait", "Done"))
                         }
@@ -50,29 +51,29 @@ impl Chat<'_> {
     }
 
     fn way(&self) -> &str {
-        if self.reach.by == Some(Via::Mail) { "mail" } else { "text" }
+        if self.reach.by == Some(Via::Mail) { "email" } else { "text" }
     }
 
     fn left(&self) -> Markup {
         let next = self.reach.next;
         html! {
             @if next.text_only {
-                "Replies go by text only. "
+                "Replies are sent by text only. "
             } @else if let Some(left_at) = self.presence.left_at {
-                bdi { (self.customer()) } " left the website, " (self.clock.show(left_at)) ". "
+                bdi { (self.customer()) } " left the website (" (self.clock.show(left_at)) "). "
             }
             @if next.text_only || self.presence.left_at.is_some() {
                 @match (next.by, self.number()) {
                     (Some(_), _) if next.text_only => {},
-                    (Some(Via::Text), _) => "Your answer follows by text.",
-                    (Some(Via::Mail), _) => "Your answer follows by mail.",
+                    (Some(Via::Text), _) => "We'll text them your reply.",
+                    (Some(Via::Mail), _) => "We'll email them your reply.",
                     (None, Some(number)) => {
                         (next.why.unwrap_or_default()) " " a href=(format_args!("tel:{number}")) { "Call them" } "."
                         @if next.allows_manual_text() {
                             " " a href=(format_args!("sms:{number}")) { "Send a text" } " from this phone instead."
                         }
                     },
-                    (None, None) => "They see an answer when they come back.",
+                    (None, None) => "They'll see your reply if they come back.",
                 }
             }
         }
