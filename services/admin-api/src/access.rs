@@ -61,8 +61,9 @@ pub(crate) async fn gate(
 }
 
 async fn admit(access: Access, request: &ServiceRequest) -> Result<(), Problem> {
-    let state =
-        request.app_data::<Data<AppState>>().ok_or_else(|| Problem::internal("the routes have no state"))?;
+    let state = request
+        .app_data::<Data<AppState>>()
+        .ok_or_else(|| Problem::internal("application state is missing"))?;
     let Ok(client) = ClientIp::extract(request.request()).await;
     state.limits.requests.check(client.network())?;
     if !request.method().is_safe() {
@@ -73,13 +74,15 @@ async fn admit(access: Access, request: &ServiceRequest) -> Result<(), Problem> 
         Access::User | Access::Admin | Access::UserInPerson | Access::AdminInPerson => {
             let user = match token::given(request.headers()) {
                 Some(_) if matches!(access, Access::UserInPerson | Access::AdminInPerson) => {
-                    return Err(Problem::forbidden("no token may do this: log in to the panel"));
+                    return Err(Problem::forbidden(
+                        "API tokens can't perform this action. Log in to the admin panel.",
+                    ));
                 }
                 Some(given) => token::holder(state, given).await?,
                 None => logged_in(state, request).await?,
             };
             if matches!(access, Access::Admin | Access::AdminInPerson) && user.role != UserRole::Admin {
-                return Err(Problem::forbidden("only an admin may do this"));
+                return Err(Problem::forbidden("only admins can do this"));
             }
             request.extensions_mut().insert(user);
             Ok(())
@@ -115,13 +118,13 @@ async fn prolong(state: &AppState, token: TokenHash, session: &Session) {
     if left < ttl - PROLONG_EVERY.min(ttl / PROLONG_SHARE)
         && let Err(error) = state.store.extend_session(token, state.now().plus(ttl)).await
     {
-        tracing::debug!(error = %error, "a session could not be prolonged, trying again at the next request");
+        tracing::debug!(error = %error, "failed to extend session; retrying on the next request");
     }
 }
 
 /// Uses the chat in the path, or the browser's latest chat if the path names none.
 async fn opened_by_link(state: &AppState, request: &ServiceRequest) -> Result<LinkHolder, Problem> {
-    let not_open = || Problem::unauthorized("open the link in the SMS first");
+    let not_open = || Problem::unauthorized("open the link in your text first");
     let browser = SessionCookie::Chats.token(&state.site, request.request()).ok_or_else(not_open)?.hash();
     let id = match request.match_info().get("id") {
         Some(id) => id.parse().ok(),

@@ -65,15 +65,14 @@ impl Application {
         let sweeper = RetentionSweeper::new(store.clone(), Arc::clone(&clock), settings);
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.watch("publishing events", relay.task);
-        tasks.spawn("forgetting what is old", sweeper.run(shutdown.clone()));
-        tasks
-            .spawn("trying to write", beat(store.clone(), Arc::clone(&clock), "admin-api", shutdown.clone()));
+        tasks.spawn("data retention", sweeper.run(shutdown.clone()));
+        tasks.spawn("heartbeat", beat(store.clone(), Arc::clone(&clock), "admin-api", shutdown.clone()));
 
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, live_tasks) =
             Live::open(&store, &bus, &files.addresses, settings.notifications.default_country())
                 .await
-                .context("names and the epoch cannot be read from the database")?;
+                .context("couldn't load names and the epoch from the database")?;
         // WebSockets are closed first: the HTTP server does not track them and would drop them.
         let drained = CancellationToken::new();
         tokio::spawn(Arc::clone(&live.registry).drain_after(shutdown.clone(), drained.clone()));
@@ -101,7 +100,7 @@ impl Application {
             public_probes.configure(config);
             routes::configure(config);
         })?;
-        tracing::info!(address = %server.addr(), "the admin API listens");
+        tracing::info!(address = %server.addr(), "admin API listening");
         Ok(Self { server, probes, tasks, relay_stop, shutdown })
     }
 
@@ -120,23 +119,23 @@ impl Application {
         self.shutdown.cancel();
         self.relay_stop.cancel();
         let mut finished = Ok(());
-        drain("what was accepted before the stop", DRAIN_TIMEOUT, async {
+        drain("in-flight work", DRAIN_TIMEOUT, async {
             finished = self.tasks.finish().await;
         })
         .await;
-        served.context("the admin API's server failed").and(finished)
+        served.context("admin API server failed").and(finished)
     }
 }
 
 fn start_background(tasks: &mut Tasks, state: &Arc<AppState>, stop: &CancellationToken) {
-    tasks.spawn("answers by SMS", sms_answers::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("reaching customers", reaching::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("looking after files", files::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("SMS replies", sms_answers::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("offline replies", reaching::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("file maintenance", files::run(Arc::clone(state), stop.clone()));
     tasks.spawn("notification status", staff_reach::run(Arc::clone(state), stop.clone()));
     tasks.spawn("follow-ups", follow_ups::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("telling of turns", duty::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("handing out chats", sharing::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("automatic answers", auto_answers::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("shift notifications", duty::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("auto-assignment", sharing::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("auto-replies", auto_answers::run(Arc::clone(state), stop.clone()));
     tasks.spawn("webhooks and transcripts", outgoing::run(Arc::clone(state), stop.clone()));
 }
 

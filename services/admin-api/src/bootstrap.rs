@@ -40,11 +40,11 @@ pub(crate) async fn run(
     first_content(settings, store, clock).await?;
     if !store.recipients().await?.iter().any(Recipient::is_texted) {
         tracing::warn!(
-            "nobody is texted when a customer writes: add a number in the panel, under Mobile Notifications, or set \
-             OWNER_PHONE_NUMBER and start again"
+            "no one will be texted about new chats; add a number in Mobile Notifications > Recipients, or \
+             set OWNER_PHONE_NUMBER and restart"
         );
     }
-    first_user(settings, store, clock, passwords).await.context("the first user cannot be added")
+    first_user(settings, store, clock, passwords).await.context("couldn't create the first user")
 }
 
 /// Adds an admin from the command line. Fails if the address or password is invalid, or the address is taken.
@@ -54,14 +54,15 @@ pub async fn create_admin(
     email: &str,
     password: SecretString,
 ) -> anyhow::Result<()> {
-    let email = MailAddress::parse(email).with_context(|| format!("{email:?} is not a mail address"))?;
+    let email =
+        MailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
     let password = NewPassword::try_from(password).context("the password")?;
     if add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password"))
         .await?
         .is_none()
     {
         bail!(
-            "there is a user {0} already: `deskbell admin reset {0}` gives them a new password",
+            "user {0} already exists; run `deskbell admin reset {0}` to reset their password",
             email.as_str()
         );
     }
@@ -90,7 +91,7 @@ async fn first_user(
         link_owner_phone(store, clock, admin).await?;
         tracing::info!(
             user.email = email.as_str(),
-            "the first user was added, with the password in ADMIN_PASSWORD"
+            "created the first user with the password from ADMIN_PASSWORD"
         );
     }
     Ok(())
@@ -124,9 +125,9 @@ async fn show_setup_code(settings: &Settings, store: &Store, clock: &dyn Clock) 
     store.add_setup_code(code.hash(), clock.now()).await?;
     let panel = settings.public.admin_url.as_str().trim_end_matches('/');
     tracing::warn!(
-        "there is no user yet. Whoever opens this address makes the first one:\n\
+        "no users yet. Anyone with this link can create the first admin account:\n\
          \n    {panel}/setup#{}\n\
-         \n    It is shown at each start until then. Or set ADMIN_EMAIL and ADMIN_PASSWORD.\n",
+         \n    A link is logged on every start until then. Or set ADMIN_EMAIL and ADMIN_PASSWORD.\n",
         code.reveal()
     );
     Ok(())
@@ -175,7 +176,7 @@ async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) ->
     if store.seed(&content, &people, clock.now()).await? {
         tracing::info!(
             recipients = people.len(),
-            "the settings of the first start were stored; from now on the panel's count"
+            "saved initial settings; make future changes in the admin panel"
         );
     }
     Ok(())

@@ -96,6 +96,6 @@ impl BackgroundTasks {
         let registry_stop = stop.clone();
         tasks.spawn("updating open chats", updater.run(stop.clone()));
         tasks.spawn("updating panels", panel_notifier.run(stop.clone()));
-        tasks.spawn("keeping connections", async move { registry.run_keepalive(registry_stop).await });
+        tasks.spawn("maintaining connections", async move { registry.run_keepalive(registry_stop).await });
     }
 }

@@ -66,5 +66,5 @@ fn given_up(error: impl Into<String>) -> Tried {
 }
 
 fn chat_is_gone() -> Tried {
-    given_up("The chat is not here any more.")
+    given_up("This chat no longer exists.")
 }

@@ -60,15 +60,16 @@ pub(crate) fn read_id<T: std::str::FromStr>(cursor: Option<&str>) -> Result<Opti
 }
 
 fn bad_cursor() -> Problem {
-    Problem::bad_request("invalid_query", "the cursor is not one that this API gave out")
-        .with_field("cursor", "use next_cursor of the page before")
+    Problem::bad_request("invalid_query", "the cursor is invalid")
+        .with_field("cursor", "use next_cursor from the previous page")
 }
 
 /// The parameter `q`, trimmed; `None` if nothing is left.
 pub(crate) fn search_text(q: Option<&str>) -> Result<Option<String>, Problem> {
     match q.map(str::trim) {
         Some(text) if text.contains('\0') => {
-            Err(Problem::bad_request("invalid_query", "q contains NUL").with_field("q", "contains NUL"))
+            Err(Problem::bad_request("invalid_query", "q must not contain NUL characters")
+                .with_field("q", "must not contain NUL characters"))
         }
         text => Ok(text.filter(|text| !text.is_empty()).map(str::to_owned)),
     }
@@ -86,7 +87,7 @@ pub(crate) async fn counted_between(
     let zone = state.store.settings().await.map_err(store_problem)?.settings.local_time_zone();
     let period = from.zip(to).and_then(|(from, to)| Period::new(from, to, zone));
     let period = period.ok_or_else(|| {
-        bad("from", "and to go together: two days from 2000 to 2099, the earlier one first")
+        bad("from", "and to must both be dates between 2000 and 2099, with the earlier date first")
     })?;
     Ok(Some(Counted::all(period, state.now())))
 }

@@ -60,21 +60,19 @@ pub(crate) async fn place(state: Data<AppState>, request: HttpRequest) -> HttpRe
         return link_pages::unknown();
     }
     if RESERVED_PREFIXES.iter().any(|root| is_below(path, root)) || !wants_page(&request) {
-        return Problem::not_found("there is nothing at this address").error_response();
+        return Problem::not_found("no resource exists at this URL").error_response();
     }
     page(&state, &request)
 }
 
 pub(crate) fn warn_unless_built() {
     if !FILES.is_built {
-        tracing::warn!(
-            "this program was built without the panel: run `make web`, build it again and start it"
-        );
+        tracing::warn!("built without the admin panel; run `make web`, then rebuild and restart");
     }
 }
 
 fn page(state: &AppState, request: &HttpRequest) -> HttpResponse {
-    let page: &WebFile = FILES.find(PAGE).expect("the build embeds a page, be it the placeholder");
+    let page: &WebFile = FILES.find(PAGE).expect("the build embeds the admin panel or its placeholder");
     let mut response = page.answer(request, NAMED_CACHED);
     let headers = response.headers_mut();
     let policy = HeaderValue::try_from(format!("{POLICY}; {}", state.site.policy_for_files()));

@@ -6,45 +6,45 @@ use deskbell_store::StoreError;
 
 pub(crate) fn store_problem(error: StoreError) -> Problem {
     if error.is_transient() {
-        return Problem::unavailable("the database is not available, try again in a moment", error);
+        return Problem::unavailable("the database is unavailable; try again in a moment", error);
     }
     Problem::internal(error)
 }
 
 pub(crate) fn no_such_conversation() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "No such conversation")
+    Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "Chat not found")
 }
 
 pub(crate) fn no_such_user() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "user_not_found", "No such user")
+    Problem::new(StatusCode::NOT_FOUND, "user_not_found", "User not found")
 }
 
 pub(crate) fn email_taken() -> Problem {
-    Problem::conflict("email_taken", "there is a user with this mail address already")
+    Problem::conflict("email_taken", "a user with this email address already exists")
         .with_field("/email", "belongs to another user")
 }
 
 /// The challenge was already used, has expired, or belongs to another user.
 pub(crate) fn challenge_gone() -> Problem {
-    Problem::conflict("challenge_gone", "this has taken too long, or was answered before: begin again")
+    Problem::conflict("challenge_gone", "This request has expired or was already completed. Try again.")
 }
 
 pub(crate) fn no_such_recipient() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "recipient_not_found", "No such recipient")
+    Problem::new(StatusCode::NOT_FOUND, "recipient_not_found", "Recipient not found")
 }
 
 pub(crate) fn number_taken() -> Problem {
-    Problem::conflict("number_taken", "another recipient has this number already")
+    Problem::conflict("number_taken", "another recipient already uses this number")
         .with_field("/phone", "belongs to another recipient")
 }
 
 pub(crate) fn no_such_hook() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "hook_not_found", "No such webhook")
+    Problem::new(StatusCode::NOT_FOUND, "hook_not_found", "Webhook not found")
 }
 
 pub(crate) fn no_mail() -> Problem {
     Problem::conflict(
         "mail_not_set_up",
-        "mail is not set up: whoever runs the server gives admin-api MAIL_URL and MAIL_FROM",
+        "Email isn't set up. Ask your server administrator to set MAIL_URL and MAIL_FROM for admin-api.",
     )
 }

@@ -19,13 +19,14 @@ pub(crate) fn probes(store: &Store, bus: &Bus) -> Probes {
     let bus = bus.clone();
     let broker = Dependency::new(
         "broker",
-        "start RabbitMQ, free its memory and disk, or set AMQP_URL to where it is; events wait meanwhile",
+        "check that RabbitMQ is running with enough memory and disk space, and that AMQP_URL is correct; \
+         events are queued in the meantime",
         move || {
             let health = bus.health();
             async move {
                 match (health.connected, health.blocked, health.last_error) {
                     (true, None, _) => Ok(()),
-                    (true, Some(reason), _) => Err(format!("takes no messages: {reason}")),
+                    (true, Some(reason), _) => Err(format!("not accepting messages: {reason}")),
                     (false, _, error) => Err(error.unwrap_or_else(|| "not connected yet".to_owned())),
                 }
             }

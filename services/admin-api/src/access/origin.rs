@@ -24,7 +24,7 @@ pub(crate) fn check(headers: &HeaderMap, site: &Site) -> Result<(), Problem> {
     if ours {
         return Ok(());
     }
-    Err(cross_site("Changes are taken from the panel's own pages only", site))
+    Err(cross_site("Cross-site request blocked", site))
 }
 
 /// Rejects cross-origin WebSockets. Browsers let any page open one, but always send `Origin` (RFC 6455 §10.2).
@@ -33,11 +33,13 @@ pub(crate) fn same_origin(request: &HttpRequest, site: &Site) -> Result<(), Prob
     let ours = Origins::new(std::slice::from_ref(&site.origin));
     match headers.get(header::ORIGIN) {
         Some(origin) if ours.allow(origin, headers.get(header::HOST)) => Ok(()),
-        _ => Err(cross_site("Live connections are for the panel's own pages only", site)),
+        _ => Err(cross_site("Cross-site connection blocked", site)),
     }
 }
 
 fn cross_site(title: &'static str, site: &Site) -> Problem {
-    Problem::new(StatusCode::FORBIDDEN, "cross_site", title)
-        .with_detail(format!("this page is not of {}; if it is, correct PUBLIC_ADMIN_URL", site.origin))
+    Problem::new(StatusCode::FORBIDDEN, "cross_site", title).with_detail(format!(
+        "Requests must come from {}. If that isn't the admin panel's URL, update PUBLIC_ADMIN_URL.",
+        site.origin
+    ))
 }

@@ -77,7 +77,7 @@ impl CurrentUser {
         if now.since(self.shown_at) <= PRESENT_FOR {
             return Ok(());
         }
-        let problem = Problem::new(StatusCode::FORBIDDEN, "confirm_first", "Show first who you are");
+        let problem = Problem::new(StatusCode::FORBIDDEN, "confirm_first", "Confirm your identity");
         Err(problem.with_detail(
             "log in again, or confirm with your password or a passkey: POST /api/v1/session/confirm",
         ))
@@ -118,7 +118,7 @@ impl FromRequest for AdminUser {
         let user = CurrentUser::from_request(request, payload).into_inner();
         ready(match user {
             Ok(user) if user.is_admin() => Ok(Self(user)),
-            Ok(_) => Err(Problem::forbidden("only an admin may do this")),
+            Ok(_) => Err(Problem::forbidden("only admins can do this")),
             Err(problem) => Err(problem),
         })
     }
@@ -130,6 +130,6 @@ impl FromRequest for LinkHolder {
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         let holder = request.extensions().get::<Self>().copied();
-        ready(holder.ok_or_else(|| Problem::unauthorized("open the link in the SMS first")))
+        ready(holder.ok_or_else(|| Problem::unauthorized("open the link in your text first")))
     }
 }

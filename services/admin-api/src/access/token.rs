@@ -20,22 +20,23 @@ pub(super) fn given(headers: &HeaderMap) -> Option<&str> {
 }
 
 pub(super) async fn holder(state: &AppState, given: &str) -> Result<CurrentUser, Problem> {
-    let refuse =
-        |why| Problem::unauthorized(format!("{why}: make a new one in the panel, under Connections"));
-    let unknown = || refuse("this token is incomplete, or was removed");
+    let refuse = |why| {
+        Problem::unauthorized(format!("{why}; create a new token in Settings > Integrations > API tokens"))
+    };
+    let unknown = || refuse("this token is invalid or was revoked");
     let (hash, now) = (ApiSecret::parse(given).map_err(|_| unknown())?.hash(), state.now());
     let token = state.store.api_token(hash).await.map_err(store_problem)?.ok_or_else(unknown)?;
     if now >= token.expires_at {
-        return Err(refuse("this token has ended"));
+        return Err(refuse("this token has expired"));
     }
     let user = state.store.user(token.user_id).await.map_err(store_problem)?;
     let user = user
         .filter(|user| user.disabled_at.is_none())
-        .ok_or_else(|| refuse("whoever made this token was switched off"))?;
+        .ok_or_else(|| refuse("the user who created this token was deactivated"))?;
     if token.last_used_at.is_none_or(|at| now.since(at) >= USE_NOTED_EVERY)
         && let Err(error) = state.store.note_api_token_use(token.id, now).await
     {
-        tracing::debug!(error = %error, "a token's use could not be noted, trying again at the next request");
+        tracing::debug!(error = %error, "failed to record API token use; retrying on the next request");
     }
     Ok(CurrentUser::by_token(user, token, hash, now))
 }

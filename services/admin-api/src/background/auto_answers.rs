@@ -12,7 +12,7 @@ use crate::state::AppState;
 const BATCH: i64 = 100;
 
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("automatic answers", &stop, || look(&state)).await;
+    poll("auto-replies", &stop, || look(&state)).await;
 }
 
 /// A failure in one chat does not block the others.

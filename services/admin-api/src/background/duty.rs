@@ -11,13 +11,13 @@ use deskbell_store::StoreResult;
 use crate::state::AppState;
 
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("texts about turns", &stop, || look(&state)).await;
+    poll("shift notifications", &stop, || look(&state)).await;
 }
 
 /// After a change, so that two changes in a row are both told of.
 pub(crate) async fn look_now(state: &AppState) {
     if let Err(error) = look(state).await {
-        tracing::warn!(error = %error, "the text about a turn is planned in a moment");
+        tracing::warn!(error = %error, "failed to schedule shift notification; deferring to the next poll");
     }
 }
 
@@ -26,7 +26,7 @@ pub(crate) async fn tell_of_absence(state: &AppState, before: &[Recipient], auth
     look_now(state).await;
     let told = state.store.tell_stand_ins(before, author, &*state.clock, state.site.default_country).await;
     if let Err(error) = told {
-        tracing::warn!(error = %error, "a stand-in only hears of their turn when it begins");
+        tracing::warn!(error = %error, "failed to notify covering recipient; deferring to shift start");
     }
 }
 

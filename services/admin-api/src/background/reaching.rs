@@ -16,7 +16,7 @@ const BATCH: i64 = 100;
 
 /// Safe to run in several processes at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("answers to customers who have left", &stop, || look(&state)).await;
+    poll("offline replies", &stop, || look(&state)).await;
 }
 
 /// A failure in one chat does not block the others.

@@ -46,10 +46,10 @@ impl RetentionSweeper {
                 None => return,
                 Some(Ok(0)) => {}
                 Some(Ok(forgotten)) => {
-                    tracing::info!(forgotten, "old data was deleted, as the retention settings say");
+                    tracing::info!(forgotten, "deleted data past its retention period");
                 }
                 Some(Err(error)) => {
-                    tracing::warn!(error = %error, "old data could not be deleted, trying again later");
+                    tracing::warn!(error = %error, "failed to delete expired data; retrying later");
                 }
             }
         }

@@ -23,7 +23,7 @@ type Desks = Mutex<HashMap<UserId, Timestamp>>;
 
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     let (started_at, desks) = (state.now(), Desks::default());
-    poll("chats to hand out", &stop, || look(&state, started_at, &desks)).await;
+    poll("auto-assignments", &stop, || look(&state, started_at, &desks)).await;
 }
 
 async fn look(state: &AppState, started_at: Timestamp, desks: &Desks) -> StoreResult<()> {

@@ -30,7 +30,7 @@ const BATCH: i64 = 100;
 
 /// Safe to run in several processes at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("answers by SMS", &stop, || settle_all(&state)).await;
+    poll("SMS replies", &stop, || settle_all(&state)).await;
 }
 
 /// A failure in one answer does not block the others.
@@ -49,7 +49,7 @@ async fn tell_of_missed_picture(state: &AppState) -> StoreResult<()> {
     if let Some(sender) = message.and_then(|message| message.recipient_id) {
         let name = state.store.conversation(id).await?.and_then(|chat| chat.name);
         let receipt = format!(
-            "a picture did not reach {}. Send it in the chat:",
+            "photo not delivered to {}. Send it in the chat:",
             name.as_deref().unwrap_or("the customer")
         );
         // With the file's key as its id, it is written once however often this runs.

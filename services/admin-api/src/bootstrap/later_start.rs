@@ -26,7 +26,7 @@ pub(super) async fn run(
         Ok(numbers) => without_repeats(numbers, clock),
         Err(error) => {
             // Not fatal: earlier releases ignored a bad number, and there may be other recipients.
-            tracing::warn!(error = %error, "a number in the settings cannot be texted");
+            tracing::warn!(error = %error, "a configured phone number can't receive texts");
             Vec::new()
         }
     };
@@ -39,9 +39,7 @@ pub(super) async fn run(
     let passed_over = passed_over(first, &stored.settings, &listed, &people);
     if !passed_over.is_empty() {
         let names = passed_over.join(", ");
-        tracing::info!(
-            "{names} counted at the first start only: the panel says something else by now, and rules"
-        );
+        tracing::info!("ignoring {names}: admin panel settings take precedence after the first start");
     }
     Ok(())
 }
@@ -83,10 +81,7 @@ async fn add(people: &[Recipient], store: &Store, clock: &dyn Clock) -> anyhow::
             audit::entry(clock, &Actor::system("start"), "recipient.create", target, audit::about(person));
         store.add_recipient(person, &entry).await?;
     }
-    tracing::info!(
-        recipients = people.len(),
-        "nobody was on the list, so the numbers in the settings were put there"
-    );
+    tracing::info!(recipients = people.len(), "no recipients found; added the configured phone numbers");
     Ok(())
 }
 

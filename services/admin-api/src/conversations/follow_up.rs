@@ -11,6 +11,6 @@ pub(super) async fn settle(state: &AppState, id: ConversationId, by: Assignee) {
     match state.store.settle_follow_up(id, by, state.now()).await {
         Ok(0) => {}
         Ok(_) => hint::publish_activity(&state.bus, id, ConversationActivity::Changed),
-        Err(error) => tracing::warn!(error = %error, "a follow-up stays although it was seen to"),
+        Err(error) => tracing::warn!(error = %error, "failed to clear completed follow-up"),
     }
 }

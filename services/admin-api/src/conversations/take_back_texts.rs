@@ -18,6 +18,6 @@ pub(super) async fn after_taking(state: &AppState, id: ConversationId, by: Assig
 
 fn log(result: StoreResult<()>) {
     if let Err(error) = result {
-        tracing::warn!(error = %error, "a text is sent although somebody has seen to its chat");
+        tracing::warn!(error = %error, "failed to cancel pending texts for a handled chat");
     }
 }

@@ -18,7 +18,7 @@ const RUNG_WITHIN: Duration = Duration::from_secs(60 * 60);
 /// The change is already committed, so a failure is only logged.
 pub(super) async fn tell_others(state: &AppState, id: ConversationId, taker: Assignee) {
     if let Err(problem) = tell(state, id, taker).await {
-        tracing::warn!(error = %problem, "the others are not told who has the urgent chat");
+        tracing::warn!(error = %problem, "failed to notify teammates that an urgent chat was claimed");
     }
 }
 

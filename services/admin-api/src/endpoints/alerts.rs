@@ -20,7 +20,9 @@ use crate::state::AppState;
 
 async fn own_recipient(state: &AppState, user: &CurrentUser) -> Result<Recipient, Problem> {
     let own = state.store.recipient_of(user.id).await.map_err(store_problem)?;
-    own.ok_or_else(|| Problem::conflict("no_recipient", "ask an administrator to link your number to you"))
+    own.ok_or_else(|| {
+        Problem::conflict("no_recipient", "ask an admin to link your phone number to your account")
+    })
 }
 
 fn about_device(state: &AppState, user: &CurrentUser, action: &'static str, device: &Device) -> AuditEntry {

@@ -20,6 +20,8 @@ async fn number(state: &AppState, typed: &str) -> Result<PhoneNumber, Problem> {
     let number =
         dialled(typed, state.country().await?).and_then(|number| PhoneNumber::from_e164_stored(&number).ok());
     number.ok_or_else(|| {
-        Problem::invalid("enter the whole number, with + and the country code if it is abroad")
+        Problem::invalid(
+            "Enter the full phone number. For international numbers, include + and the country code.",
+        )
     })
 }

@@ -33,7 +33,7 @@ async fn find(state: &AppState, id: HookId) -> Result<Hook, Problem> {
 
 async fn allowed(state: &AppState, typed: &str) -> Result<String, Problem> {
     state.courier.guard.check(typed.trim()).await.map(String::from).map_err(|refusal| {
-        Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "address_not_allowed", "This address cannot be called")
+        Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "address_not_allowed", "Invalid webhook URL")
             .with_detail(refusal.to_string())
             .with_field("/url", refusal.to_string())
     })

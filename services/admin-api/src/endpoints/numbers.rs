@@ -121,7 +121,8 @@ pub(crate) async fn handle(
     let (store, _turn) = (&state.store, turn.map_err(|_| Problem::too_many_requests(TURN_WITHIN))?);
     let settings = store.settings().await.map_err(store_problem)?.settings;
     let period = Period::last_days(days.unwrap_or(30), settings.local_time_zone(), state.now());
-    let counted = Counted::all(period.ok_or_else(|| Problem::internal("the clock is far off"))?, state.now());
+    let counted =
+        Counted::all(period.ok_or_else(|| Problem::internal("system time is out of range"))?, state.now());
     let first_day = settings.day_at(Timestamp::from_micros(counted.period.seconds.0 * 1_000_000)).number;
     let (tally, pages, by_day) = tokio::try_join!(
         store.tally(&counted),

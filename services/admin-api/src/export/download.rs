@@ -78,13 +78,13 @@ pub(crate) async fn start(
 ) -> Result<HttpResponse, Problem> {
     let turn = tokio::time::timeout(TURN_WITHIN, state.limits.exporting.clone().lock_owned()).await;
     let turn = turn.map_err(|_| {
-        Problem::conflict("export_running", "another export is running: try again when it has ended")
+        Problem::conflict("export_running", "Another export is in progress. Try again when it finishes.")
     })?;
     let days = counted.as_ref().map(|counted| (counted.period.from, counted.period.to));
     let detail = json!({ "file": file, "from": days.map(|days| days.0), "to": days.map(|days| days.1) });
     let entry = audit::entry(&*state.clock, &admin.actor(), "export.download", "export", detail);
     state.store.write_audit(&entry).await.map_err(store_problem)?;
-    let (what, ending) = file.split_once('.').expect("it has an ending");
+    let (what, ending) = file.split_once('.').expect("the file name has an extension");
     let days =
         days.map_or_else(|| entry.at.to_string()[..10].to_owned(), |(from, to)| format!("{from}-to-{to}"));
 
@@ -99,11 +99,11 @@ pub(crate) async fn start(
         drop(turn);
         match written {
             Ok(()) => drop(download.pieces.send_timeout(None, STALLED_AFTER).await),
-            Err(error) => tracing::warn!(error = %error, "an export broke off"),
+            Err(error) => tracing::warn!(error = %error, "export interrupted"),
         }
     });
     let body = futures_util::stream::try_unfold(received, async |mut received| {
-        let piece = received.recv().await.ok_or_else(|| io::Error::other("the export broke off"))?;
+        let piece = received.recv().await.ok_or_else(|| io::Error::other("the export was interrupted"))?;
         io::Result::Ok(piece.map(|piece| (piece, received)))
     });
     let media_type = match ending {

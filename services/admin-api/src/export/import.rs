@@ -50,7 +50,7 @@ pub async fn import(
     path: &Path,
     options: ImportOptions,
 ) -> anyhow::Result<Imported> {
-    ensure!(store.count_users().await? > 0, "set Deskbell up first: start it, and make its first user");
+    ensure!(store.count_users().await? > 0, "start Deskbell and create the first user before importing");
     let checked = run(store, clock, path, ImportOptions { is_dry_run: true, ..options })
         .await
         .context("nothing was imported")?;
@@ -59,7 +59,7 @@ pub async fn import(
     }
     let done = run(store, clock, path, options)
         .await
-        .context("the import broke off; run it again, which doubles nothing")?;
+        .context("the import was interrupted; you can run it again without creating duplicates")?;
     if done.chats + done.users + done.recipients + done.sections > 0 {
         let detail = json!({ "chats": done.chats, "users": done.users, "recipients": done.recipients, "settings": done.sections });
         store
@@ -111,7 +111,7 @@ async fn run(
 }
 
 fn check_times(times: impl IntoIterator<Item = Timestamp>) -> anyhow::Result<()> {
-    ensure!(times.into_iter().all(|at| at >= Timestamp::default()), "a time is before 1970");
+    ensure!(times.into_iter().all(|at| at >= Timestamp::default()), "timestamps can't be earlier than 1970");
     Ok(())
 }
 

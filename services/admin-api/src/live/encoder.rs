@@ -24,7 +24,7 @@ pub(super) fn agent_encoder(people: People, addresses: FileAddresses) -> Box<Fra
         // State changes are sent to every panel, not only to followers.
         RoomEvent::State(_) => None,
         RoomEvent::Gone => {
-            Some(error_frame("conversation_not_found", "the conversation is no more", Some(conversation_id)))
+            Some(error_frame("conversation_not_found", "this chat no longer exists", Some(conversation_id)))
         }
     })
 }

@@ -108,7 +108,7 @@ impl Panels {
     }
 
     fn lock(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().expect("nothing panics while it holds the panels")
+        self.inner.lock().expect("the panels lock is not poisoned")
     }
 }
 

@@ -19,11 +19,11 @@ impl People {
 
     pub(super) async fn refresh(&self) -> StoreResult<()> {
         let names = Names::look_up(&self.store).await?;
-        *self.names.lock().expect("nothing panics while it holds the names") = Arc::new(names);
+        *self.names.lock().expect("the names lock is not poisoned") = Arc::new(names);
         Ok(())
     }
 
     pub(super) fn names(&self) -> Arc<Names> {
-        Arc::clone(&self.names.lock().expect("nothing panics while it holds the names"))
+        Arc::clone(&self.names.lock().expect("the names lock is not poisoned"))
     }
 }

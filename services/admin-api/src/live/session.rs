@@ -64,7 +64,7 @@ async fn greeting(connection: &mut Connection<TcpStream>) -> Result<(), End> {
             _ => Err(End::Close(CloseCode::POLICY)),
         },
         Event::End(end) => Err(end),
-        Event::Mail(_) => unreachable!("nobody writes to a panel that is not among the open ones"),
+        Event::Mail(_) => unreachable!("panels receive no updates before registering"),
     }
 }
 
@@ -75,7 +75,7 @@ impl Session {
         if !live.people.names().knows(me.id) {
             // A new user: reload the names so that colleagues see theirs.
             if let Err(error) = live.people.refresh().await {
-                tracing::warn!(error = %error, "names cannot be read, trying again soon");
+                tracing::warn!(error = %error, "failed to load names; retrying");
             }
             hint::publish_people_changed(&visit.state.bus);
         }
@@ -119,7 +119,7 @@ impl Session {
             Ok(ClientFrame::Seen { conversation_id, seq }) => self.note_seen(conversation_id, seq).await,
             Ok(ClientFrame::Looking { conversation_id }) => self.entry.look_at(conversation_id),
             Ok(ClientFrame::Hello {}) => {
-                self.refuse("unexpected_frame", "hello is said once, at the beginning", None);
+                self.refuse("unexpected_frame", "hello is only allowed as the first frame", None);
             }
             Err(error) => self.refuse("invalid_frame", &error.to_string(), None),
         }

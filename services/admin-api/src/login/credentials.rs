@@ -32,7 +32,7 @@ pub(crate) async fn confirm(
     state.limits.confirmations.check(&user.id)?;
     let known = state.store.user(user.id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
     if !state.credentials.passwords.fits(password, Some(&known.password_hash), Asker::Known).await? {
-        return Err(Problem::invalid_field(field, "is not your password"));
+        return Err(Problem::invalid_field(field, "must match your current password"));
     }
     Ok(known)
 }

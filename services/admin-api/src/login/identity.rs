@@ -41,7 +41,7 @@ impl MailAddress {
         if text.len() <= ADDRESS_MAX_BYTES && shaped && plain {
             return Ok(Self(readable(text)));
         }
-        Err(IdentityError("must be a mail address"))
+        Err(IdentityError("must be an email address"))
     }
 
     /// The forms that may be in the database: earlier releases stored the host in Punycode, as sent.
@@ -96,7 +96,7 @@ impl TryFrom<String> for PersonName {
     fn try_from(text: String) -> Result<Self, IdentityError> {
         let text = text.trim();
         if text.is_empty() || text.chars().count() > NAME_MAX_CHARS || text.chars().any(char::is_control) {
-            return Err(IdentityError("must have 1 to 100 characters on one line"));
+            return Err(IdentityError("must be 1 to 100 characters on one line"));
         }
         Ok(Self(text.to_owned()))
     }

@@ -43,7 +43,7 @@ pub(crate) async fn recognise(
 
 async fn mac(state: &AppState, user: UserId, nonce: &Nonce) -> Result<Hmac<Sha256>, Problem> {
     let key = state.store.browser_key(user).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
-    let mut mac = Hmac::<Sha256>::new_from_slice(key.as_bytes()).expect("HMAC takes keys of every length");
+    let mut mac = Hmac::<Sha256>::new_from_slice(key.as_bytes()).expect("HMAC accepts keys of any length");
     mac.update(b"known browser");
     mac.update(nonce);
     Ok(mac)

@@ -58,8 +58,7 @@ impl Passkeys {
 
     fn webauthn(&self) -> Result<&Webauthn, Problem> {
         self.0.as_deref().ok_or_else(|| {
-            let detail =
-                "passkeys are bound to a host name: set PUBLIC_ADMIN_URL to one that is no IP address";
+            let detail = "passkeys require PUBLIC_ADMIN_URL to use a hostname, not an IP address";
             Problem::conflict("passkeys_unavailable", detail)
         })
     }
@@ -89,8 +88,8 @@ impl Passkeys {
     ) -> Result<NewPasskey, Problem> {
         let state: PasskeyRegistration = from_json(state)?;
         let passkey = self.webauthn()?.finish_passkey_registration(answer, &state).map_err(|error| {
-            tracing::info!(error = %error, "a new passkey was refused");
-            Problem::invalid_field("/credential", format!("cannot be used: {error}"))
+            tracing::info!(error = %error, "passkey registration rejected");
+            Problem::invalid_field("/credential", format!("couldn't be verified: {error}"))
         })?;
         let credential_id: &[u8] = passkey.cred_id().as_ref();
         Ok(NewPasskey { credential_id: credential_id.to_vec(), credential: to_json(&passkey)? })
@@ -120,7 +119,7 @@ impl Passkeys {
         let mut passkey: Passkey = from_json(stored.credential.clone())?;
         let checked = self.webauthn()?.finish_discoverable_authentication_v2(answer, state, &passkey);
         let result = checked.map_err(|error| {
-            tracing::info!(error = %error, passkey.id = %stored.id, "a passkey was refused");
+            tracing::info!(error = %error, passkey.id = %stored.id, "passkey authentication failed");
             wrong_passkey()
         })?;
         if !result.user_verified() {
@@ -133,7 +132,7 @@ impl Passkeys {
 
 /// The same 401 for every cause.
 pub(crate) fn wrong_passkey() -> Problem {
-    Problem::new(StatusCode::UNAUTHORIZED, "wrong_passkey", "This passkey opens nothing here")
+    Problem::new(StatusCode::UNAUTHORIZED, "wrong_passkey", "Couldn't verify this passkey")
 }
 
 fn to_json(value: &impl Serialize) -> Result<Value, Problem> {

@@ -52,8 +52,8 @@ pub(crate) enum PasswordError {
 impl fmt::Display for PasswordError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Length => write!(f, "must have 1 to {PASSWORD_MAX_BYTES} bytes"),
-            Self::Short => write!(f, "must have {NEW_PASSWORD_MIN_CHARS} characters or more"),
+            Self::Length => write!(f, "must be 1 to {PASSWORD_MAX_BYTES} bytes long"),
+            Self::Short => write!(f, "must be at least {NEW_PASSWORD_MIN_CHARS} characters"),
         }
     }
 }
@@ -113,10 +113,7 @@ impl Passwords {
     ) -> Result<String, Problem> {
         let work = move || if is_common(&password) { Ok(None) } else { hash(&password).map(Some) };
         self.run_limited(Asker::Known, work).await?.ok_or_else(|| {
-            Problem::invalid_field(
-                field,
-                "is one of the first that are guessed, a few words in a row are better",
-            )
+            Problem::invalid_field(field, "must be harder to guess; try a few unrelated words")
         })
     }
 
@@ -151,7 +148,7 @@ impl Passwords {
         };
         let turn = tokio::time::timeout(WAIT_MAX, Arc::clone(turns).acquire_owned())
             .await
-            .map_err(|waited| Problem::unavailable("too many people are logging in, try again", waited))?
+            .map_err(|waited| Problem::unavailable("too many logins in progress; try again", waited))?
             .map_err(Problem::internal)?;
         let done = tokio::task::spawn_blocking(move || {
             let _turn = turn;
@@ -164,7 +161,7 @@ impl Passwords {
 
 fn hash(password: &SecretString) -> anyhow::Result<String> {
     let hash = Argon2::default().hash_password(password.expose_secret().as_bytes());
-    Ok(hash.map_err(|error| anyhow!("the password could not be hashed: {error}"))?.to_string())
+    Ok(hash.map_err(|error| anyhow!("couldn't hash the password: {error}"))?.to_string())
 }
 
 fn is_common(password: &SecretString) -> bool {
@@ -173,15 +170,17 @@ fn is_common(password: &SecretString) -> bool {
 }
 
 fn fits(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> anyhow::Result<bool> {
-    let hash = PasswordHash::new(hash).map_err(|error| anyhow!("the stored hash cannot be read: {error}"))?;
-    let (Some(salt), Some(expected)) = (&hash.salt, &hash.hash) else { bail!("the stored hash is none") };
+    let hash = PasswordHash::new(hash).map_err(|error| anyhow!("couldn't parse the stored hash: {error}"))?;
+    let (Some(salt), Some(expected)) = (&hash.salt, &hash.hash) else {
+        bail!("the stored hash is incomplete")
+    };
     let work = || {
         let version = hash.version.map(Version::try_from).transpose()?.unwrap_or_default();
         let params = Params::try_from(&hash)?;
         Ok(Argon2::new(Algorithm::try_from(hash.algorithm.as_str())?, version, params))
     };
     let work = work()
-        .map_err(|error: argon2::password_hash::Error| anyhow!("the stored hash is unknown: {error}"))?;
+        .map_err(|error: argon2::password_hash::Error| anyhow!("the stored hash is unsupported: {error}"))?;
     memory.resize(work.params().block_count(), Block::new());
     let mut found = vec![0; expected.len()];
     work.hash_password_into_with_memory(
@@ -190,7 +189,7 @@ fn fits(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> anyhow:
         &mut found,
         &mut memory[..],
     )
-    .map_err(|error| anyhow!("the password could not be checked: {error}"))?;
+    .map_err(|error| anyhow!("couldn't verify the password: {error}"))?;
     Ok(Output::new(&found).is_ok_and(|found| found == *expected))
 }
 

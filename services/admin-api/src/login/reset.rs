@@ -53,19 +53,20 @@ pub async fn reset_link(
     clock: &dyn Clock,
     email: &str,
 ) -> anyhow::Result<String> {
-    let address = MailAddress::parse(email).with_context(|| format!("{email:?} is not a mail address"))?;
+    let address =
+        MailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
     let Some(user) = store.user_by_email(address.as_str()).await? else {
         let users = store.users(USERS_LOOKED_AT).await?.into_iter();
         let admins: Vec<String> = users
             .filter(|user| user.role == UserRole::Admin && user.disabled_at.is_none())
             .map(|user| user.email)
             .collect();
-        ensure!(!admins.is_empty(), "there is no user yet: run `deskbell admin create {email}`");
-        bail!("there is no user {email}. The administrators are: {}", admins.join(", "));
+        ensure!(!admins.is_empty(), "no users yet; run `deskbell admin create {email}`");
+        bail!("user {email} not found. Existing admins: {}", admins.join(", "));
     };
     ensure!(
         user.disabled_at.is_none(),
-        "{email} is switched off: an administrator can switch them on in the panel"
+        "{email} is deactivated; an admin can reactivate them in Settings > Team"
     );
     let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
     Ok(link_of(&Site::new(settings), &token))

@@ -85,15 +85,11 @@ pub(crate) fn without_spaces(code: &str) -> String {
 }
 
 fn code_required() -> Problem {
-    Problem::new(
-        StatusCode::UNAUTHORIZED,
-        "code_required",
-        "The code of your authenticator app is needed as well",
-    )
+    Problem::new(StatusCode::UNAUTHORIZED, "code_required", "Enter the code from your authenticator app")
 }
 
 fn wrong_code() -> Problem {
-    Problem::new(StatusCode::UNAUTHORIZED, "wrong_code", "The code is wrong, or was used before")
+    Problem::new(StatusCode::UNAUTHORIZED, "wrong_code", "This code is incorrect or has already been used")
 }
 
 #[cfg(test)]

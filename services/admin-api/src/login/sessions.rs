@@ -72,7 +72,7 @@ pub(crate) fn note_refusal(state: &AppState, client: ClientIp, user: &User, wron
     let store = state.store.clone();
     tokio::spawn(async move {
         if let Err(error) = store.write_audit(&entry).await {
-            tracing::warn!(error = %error, "a refused log-in is missing in the audit log");
+            tracing::warn!(error = %error, "failed to record rejected login in the audit log");
         }
     });
 }

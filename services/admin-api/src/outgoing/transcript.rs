@@ -17,8 +17,8 @@ const CHARS_MAX: usize = 300_000;
 pub(super) async fn send(state: &AppState, row: &Outgoing) -> StoreResult<Tried> {
     let mailer = match &state.courier.mailer {
         Some(Ok(mailer)) => mailer,
-        Some(Err(error)) => return Ok(failed(format!("The mail server cannot be used: {error}."))),
-        None => return Ok(failed("Mail is not set up. Give admin-api MAIL_URL and MAIL_FROM.")),
+        Some(Err(error)) => return Ok(failed(format!("Couldn't use the email server: {error}."))),
+        None => return Ok(failed("Email isn't set up. Set MAIL_URL and MAIL_FROM for admin-api.")),
     };
     let wording = Wording::read(state).await?;
     let text = match (&row.body, chat(state, row.conversation_id, MESSAGES_MAX).await?) {
@@ -48,11 +48,11 @@ pub(super) async fn send(state: &AppState, row: &Outgoing) -> StoreResult<Tried>
         return Ok(Tried::default());
     };
     Ok(match error.failure {
-        Failure::Address => given_up("This address cannot receive mail. Check its spelling."),
-        Failure::Content => given_up(format!("The mail server has refused it: {error}")),
-        _ => {
-            failed(format!("The mail server has not taken it; `deskbell doctor` tries it. It says: {error}"))
-        }
+        Failure::Address => given_up("This address can't receive email. Check it for typos."),
+        Failure::Content => given_up(format!("The email server rejected the message: {error}")),
+        _ => failed(format!(
+            "Couldn't send the email. Run `deskbell doctor` to test the email server. Error: {error}"
+        )),
     })
 }
 
@@ -77,7 +77,7 @@ fn for_customer(wording: &Wording, chat: &WholeChat) -> (String, String) {
 fn for_company(wording: &Wording, whole: &WholeChat) -> (String, String) {
     let chat = &whole.conversation;
     let details =
-        [("Name", &chat.name), ("Phone", &chat.phone), ("E-mail", &chat.email), ("Page", &chat.page_url)];
+        [("Name", &chat.name), ("Phone", &chat.phone), ("Email", &chat.email), ("Page", &chat.page_url)];
     let details: String =
         details.iter().filter_map(|(label, value)| Some(format!("{label}: {}\n", value.as_ref()?))).collect();
     let subject =

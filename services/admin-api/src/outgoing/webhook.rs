@@ -35,7 +35,7 @@ pub(crate) struct Webhook<'a> {
 pub(super) async fn send(state: &AppState, hook: HookId, row: &Outgoing) -> StoreResult<Tried> {
     let hook = state.store.hooks().await?.into_iter().find(|known| known.id == hook);
     let Some(hook) = hook.filter(|hook| hook.off_reason.is_none() || row.event == TEST) else {
-        return Ok(given_up("The connection was switched off."));
+        return Ok(given_up("The webhook was turned off."));
     };
     let Some(body) = body(state, row).await? else { return Ok(chat_is_gone()) };
     let body = match hook.only_field() {
@@ -66,7 +66,10 @@ async fn body(state: &AppState, row: &Outgoing) -> StoreResult<Option<String>> {
     };
     let text = &format!("{} {}", sentence(row, &data), data.chat_url);
     let body = Webhook { r#type: &row.event, timestamp: row.created_at, text, content: text, data };
-    state.store.keep_outgoing_body(row.id, &serde_json::to_string(&body).expect("it is plain data")).await
+    state
+        .store
+        .keep_outgoing_body(row.id, &serde_json::to_string(&body).expect("the payload serializes to JSON"))
+        .await
 }
 
 fn sentence(row: &Outgoing, chat: &ChatLine) -> String {
@@ -75,16 +78,16 @@ fn sentence(row: &Outgoing, chat: &ChatLine) -> String {
         (quoted(&chat.first_message, QUOTED_MAX), if chat.is_urgent { "URGENT chat" } else { "New chat" });
     match row.event.parse() {
         Ok(HookEvent::Started) => format!("{what} from {who}: {said}"),
-        Ok(HookEvent::Waiting) => format!("Still waiting for an answer: {who}."),
+        Ok(HookEvent::Waiting) => format!("Chat with {who} still needs a reply."),
         Ok(HookEvent::Closed) => {
             format!("Chat with {who} closed after {}.", length(row.created_at.since(chat.started_at)))
         }
         Ok(HookEvent::Rated) => {
-            let verdict = if chat.rating == Some(Rating::Good) { "We helped" } else { "We did not help" };
+            let verdict = if chat.rating == Some(Rating::Good) { "helpful" } else { "not helpful" };
             let words = chat.rating_words.as_deref().map(|words| format!(": {}", quoted(words, QUOTED_MAX)));
-            format!("{verdict}, says {who}{}", words.as_deref().unwrap_or("."))
+            format!("Chat rated {verdict} by {who}{}", words.as_deref().unwrap_or("."))
         }
-        Err(_) => "This is a test from Deskbell. It works.".to_owned(),
+        Err(_) => "This is a test from Deskbell. Your webhook is working.".to_owned(),
     }
 }
 
@@ -102,8 +105,9 @@ async fn post(state: &AppState, hook: &Hook, row: &Outgoing, body: String) -> Re
     let (courier, now) = (&state.courier, state.now());
     let url = courier.guard.admit(&hook.url).map_err(|refusal| refusal.to_string())?;
     let http = courier.http.get_or_init(|| courier.guard.client(TIMEOUT)).as_ref();
-    let http =
-        http.map_err(|_| "This server has no certificates to trust. Install its package ca-certificates.")?;
+    let http = http.map_err(
+        |_| "The Deskbell server has no trusted certificates. Install the ca-certificates package.",
+    )?;
     let seconds = now.as_unix_millis() / 1_000;
     let request = http
         .post(url)
@@ -113,23 +117,23 @@ async fn post(state: &AppState, hook: &Hook, row: &Outgoing, body: String) -> Re
         .header("webhook-signature", hook.signature(row.id, seconds, &body, now));
     request.body(body).send().await.map_err(|error| match Refusal::behind(&error) {
         Some(refusal) => refusal.to_string(),
-        None if error.is_timeout() => "It did not answer within 15 seconds.".to_owned(),
+        None if error.is_timeout() => "The endpoint didn't respond within 15 seconds.".to_owned(),
         None if format!("{:?}", error.without_url()).contains("Certificate") => {
-            "Its certificate is not valid. Tell whoever runs that program.".to_owned()
+            "The endpoint's certificate is invalid. Contact its administrator.".to_owned()
         }
-        None => "It could not be reached. Check the address, and that the program runs.".to_owned(),
+        None => "Couldn't reach the endpoint. Check the URL and make sure the app is running.".to_owned(),
     })
 }
 
 fn trouble(status: StatusCode) -> Option<String> {
     let advice = match status.as_u16() {
         200..300 => return None,
-        300..=399 => "It points to another address: enter that one.",
-        401 | 403 => "It does not let Deskbell in: check the address, and the secret there.",
-        404 | 405 => "Check the address, and that it takes POST.",
-        410 => "That means it is gone. Unless this was a test, the connection is switched off.",
-        429 => "It wants fewer calls.",
-        _ => "Its own log says why.",
+        300..=399 => "Redirects aren't supported. Enter the final URL.",
+        401 | 403 => "Access was denied. Check the URL and the secret in the receiving app.",
+        404 | 405 => "Check that the URL is correct and accepts POST requests.",
+        410 => "The URL no longer exists. Unless this was a test, the webhook has been turned off.",
+        429 => "Its rate limit was exceeded.",
+        _ => "Check the receiving app's logs for details.",
     };
-    Some(format!("It answered {}. {advice}", status.as_u16()))
+    Some(format!("The endpoint returned {}. {advice}", status.as_u16()))
 }

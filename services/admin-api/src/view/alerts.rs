@@ -67,7 +67,7 @@ impl Alerts {
     pub(crate) async fn read(state: &AppState, user: &CurrentUser) -> StoreResult<Self> {
         let store = &state.store;
         let key = store.public_push_key().await?.filter(|_| state.site.alerts_off.is_none());
-        let no_key = key.is_none().then_some("Start sms-notifier: it makes the key for alerts.");
+        let no_key = key.is_none().then_some("Start sms-notifier to generate the push notification key.");
         Ok(Self {
             off_because: state.site.alerts_off.or(no_key),
             public_key: key.map(|key| BASE64.encode(key)),

@@ -84,7 +84,7 @@ impl Wording {
         let person = || self.names.author(message.author_id, message.recipient_id);
         match (message.author, message.auto) {
             (Author::Visitor, _) => None,
-            (_, Some(_)) => Some(format!("{} (automatic)", self.business_name)),
+            (_, Some(_)) => Some(format!("{} (auto-reply)", self.business_name)),
             _ => Some(person().unwrap_or_else(|| self.business_name.clone())),
         }
     }

@@ -214,13 +214,14 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
 
 fn not_in_turn(text: &Delivery) -> Option<Explanation> {
     let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::NotInTurn))?;
-    Some(Explanation { title: format!("{name} is on duty."), remedy: DeliveryReason::NotInTurn.remedy() })
+    Some(Explanation { title: format!("{name} is on call."), remedy: DeliveryReason::NotInTurn.remedy() })
 }
 
 fn while_away(notice: &Delivery) -> Option<Explanation> {
     let is_waiting =
         notice.state == DeliveryState::Ready && notice.reason.is_none() && notice.seen_at.is_none();
-    let title = "They were away when the customer wrote, so it waits until they are back.".to_owned();
+    let title =
+        "The recipient was away when the message came in. This is on hold until they're back.".to_owned();
     (is_waiting && notice.facts.waits_for_return)
         .then(|| Explanation { title, remedy: DeliveryReason::TakenUp.remedy() })
 }
@@ -232,9 +233,9 @@ fn behind_alert(text: &Delivery) -> Option<Explanation> {
         return None;
     }
     let title = match (&text.taken_by, text.seen_at) {
-        (Some(name), _) => format!("{name} has it."),
-        (None, Some(_)) => "They had looked at it in the app.".to_owned(),
-        (None, None) => "Sent if they do not look at it in the app.".to_owned(),
+        (Some(name), _) => format!("{name} claimed this chat."),
+        (None, Some(_)) => "The recipient already viewed the chat in the app.".to_owned(),
+        (None, None) => "We'll send this unless the recipient views the chat in the app.".to_owned(),
     };
     Some(Explanation { title, remedy: DeliveryReason::TakenUp.remedy() })
 }
@@ -319,7 +320,7 @@ mod tests {
             text_after_s: 0,
         };
         let text = Delivery::planned(planned, SystemClock.now());
-        assert_eq!(not_in_turn(&text).map(|why| why.title).as_deref(), Some("Ann is on duty."));
+        assert_eq!(not_in_turn(&text).map(|why| why.title).as_deref(), Some("Ann is on call."));
         assert!(not_in_turn(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none());
     }
 }

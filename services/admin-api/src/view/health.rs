@@ -78,7 +78,7 @@ impl HealthFacts<'_> {
             self.of_dead_letters(),
             self.of_settings(),
             self.missing.map_or_else(
-                || ok(Part::Services, "All parts of Deskbell are running."),
+                || ok(Part::Services, "All services are running."),
                 |check| of_check(Part::Services, check),
             ),
         ]
@@ -87,14 +87,14 @@ impl HealthFacts<'_> {
     /// Reachability is not checked: the facts were just read from the database.
     fn of_database(self) -> HealthItem {
         if self.takes_writes {
-            return ok(Part::Database, "What customers write is saved.");
+            return ok(Part::Database, "Messages are being saved.");
         }
         HealthItem {
-            title: "Nothing new can be saved, so customers cannot write.".to_owned(),
+            title: "The database can't save new data, so customers can't send messages.".to_owned(),
             ..alarm(
                 Part::Database,
-                "Tell whoever runs the server at once. Free the disk of the database, or have DATABASE_URL name the \
-                 server that may be written to. The log says what it answers.",
+                "Contact your server administrator immediately. Free up disk space on the database server, \
+                 or point DATABASE_URL to a writable server. Check the log for the database error.",
             )
         }
     }
@@ -102,36 +102,38 @@ impl HealthFacts<'_> {
     fn of_settings(self) -> HealthItem {
         match self.settings {
             Some(check) => of_check(Part::Settings, check),
-            None => ok(Part::Settings, "Links and addresses are as they should be."),
+            None => ok(Part::Settings, "Links and URLs are set up correctly."),
         }
     }
 
     fn of_broker(self) -> HealthItem {
         let waiting = match self.notices.unpublished {
             0 => String::new(),
-            1 => " One message waits.".to_owned(),
-            count => format!(" {count} messages wait."),
+            1 => " 1 message is queued.".to_owned(),
+            count => format!(" {count} messages are queued."),
         };
         match (self.broker.connected, &self.broker.blocked) {
-            (true, None) => ok(Part::Broker, "Messages are passed on at once."),
+            (true, None) => ok(Part::Broker, "The message queue is running."),
             (true, Some(reason)) => HealthItem {
                 title: format!(
-                    "Messages are not passed on, so nobody is texted.{waiting} The broker says: {reason}."
+                    "The message queue is blocked, so texts aren't going out.{waiting} The broker \
+                     reported: {reason}."
                 ),
                 ..alarm(
                     Part::Broker,
-                    "Tell whoever runs the server, and watch Live Chat: nothing is lost meanwhile. Free memory or \
-                     disk on the broker's machine.",
+                    "Contact your server administrator. Messages are still being saved, so keep an eye on \
+                     Live Chat. Free up memory or disk space on the RabbitMQ server.",
                 )
             },
             (false, _) => HealthItem {
                 title: format!(
-                    "Messages are not passed on, so nobody is texted.{waiting} The broker cannot be reached."
+                    "The message queue is down, so texts aren't going out.{waiting} Couldn't connect to \
+                     the broker."
                 ),
                 ..alarm(
                     Part::Broker,
-                    "Tell whoever runs the server, and watch Live Chat: nothing is lost meanwhile. Start RabbitMQ, \
-                     or correct AMQP_URL.",
+                    "Contact your server administrator. Messages are still being saved, so keep an eye on \
+                     Live Chat. Check that RabbitMQ is running and AMQP_URL is correct.",
                 )
             },
         }
@@ -140,8 +142,12 @@ impl HealthFacts<'_> {
     fn of_sms(self) -> HealthItem {
         if self.is_switched_off {
             return HealthItem {
-                title: "Nobody's phone rings: texts are switched off.".to_owned(),
-                ..warning(Part::Sms, "Switch them on under Mobile Notifications, with one kind at least.")
+                title: "Notifications are off, so no one is texted about chats.".to_owned(),
+                ..warning(
+                    Part::Sms,
+                    "Turn them on in Mobile Notifications, and select at least one notification type under \
+                     Rules.",
+                )
             };
         }
         let is_held_back = self.notices.circuit_until.is_some() || self.notices.over_cap > 0;
@@ -153,11 +159,11 @@ impl HealthFacts<'_> {
     fn of_sending(self) -> HealthItem {
         if self.notices.is_nobody_reachable {
             return HealthItem {
-                title: "Texts reach nobody on your list.".to_owned(),
+                title: "None of your recipients can receive texts.".to_owned(),
                 ..alarm(
                     Part::Sms,
-                    "Mobile Notifications says what is wrong with each recipient. Whoever has answered STOP sends START. \
-                     Or add a number there, and confirm it.",
+                    "Check each recipient's status in Mobile Notifications, or add and confirm a new \
+                     number. Anyone who opted out can text START to resume.",
                 )
             };
         }
@@ -165,59 +171,60 @@ impl HealthFacts<'_> {
             let known = self.notices.circuit_code.and_then(|code| u32::try_from(code).ok()).map(explain);
             return match known {
                 Some(known) => HealthItem {
-                    title: format!("Texts are held back. {}", known.title),
+                    title: format!("Texts are on hold. {}", known.title),
                     ..alarm(Part::Sms, known.remedy)
                 },
                 None => HealthItem {
-                    title: "Texts are held back: the provider's account or its settings are not right."
-                        .to_owned(),
-                    ..alarm(Part::Sms, "Run the check-up: it names what is wrong.")
+                    title:
+                        "Texts are on hold because of a problem with your SMS provider account or settings."
+                            .to_owned(),
+                    ..alarm(Part::Sms, "Run diagnostics in Settings > Health to find the cause.")
                 },
             };
         }
         if self.notices.over_cap > 0 {
             return HealthItem {
                 title: match self.notices.over_cap {
-                    1 => "The daily limit of texts is reached: one text waits for tomorrow.".to_owned(),
+                    1 => "You've reached your daily limit. 1 text is on hold until tomorrow.".to_owned(),
                     count => {
-                        format!("The daily limit of texts is reached: {count} texts wait for tomorrow.")
+                        format!("You've reached your daily limit. {count} texts are on hold until tomorrow.")
                     }
                 },
                 ..alarm(
                     Part::Sms,
-                    "Answer in Live Chat, or raise the limit under Mobile Notifications: then they go out within \
-                     ten minutes.",
+                    "Reply in Live Chat, or raise the limit in Mobile Notifications > Usage to resume \
+                     texts within 10 minutes.",
                 )
             };
         }
         if self.notices.is_dry_run {
             return HealthItem {
-                title: "No texts are sent: texting is not set up.".to_owned(),
+                title: "Texting is not set up, so no texts are being sent.".to_owned(),
                 ..warning(
                     Part::Sms,
-                    "Give sms-notifier a Twilio account (TWILIO_ACCOUNT_SID and what goes with it), and see that \
-                     ENABLE_SMS_NOTIFICATIONS is not false.",
+                    "Set TWILIO_ACCOUNT_SID and the other Twilio settings for sms-notifier, and make sure \
+                     ENABLE_SMS_NOTIFICATIONS isn't false.",
                 )
             };
         }
         match (self.notices.unknown, self.notices.unreachable) {
-            (0, 0) => ok(Part::Sms, "Nothing holds texts back."),
+            (0, 0) => ok(Part::Sms, "No sending problems detected."),
             (0, count) => HealthItem {
                 title: match count {
-                    1 => "Texts do not reach one of your people any more.".to_owned(),
-                    _ => format!("Texts do not reach {count} of your people any more."),
+                    1 => "1 recipient is no longer receiving texts.".to_owned(),
+                    _ => format!("{count} recipients are no longer receiving texts."),
                 },
                 ..warning(
                     Part::Sms,
-                    "“Who gets a text”, under Mobile Notifications, says who it is, and what to do.",
+                    "Go to Mobile Notifications > Recipients to see who's affected and how to fix it.",
                 )
             },
             (count, _) => HealthItem {
-                title: format!("Nobody knows whether {} arrived.", texts(count)),
+                title: format!("Couldn't confirm delivery of {}.", texts(count)),
                 ..warning(
                     Part::Sms,
-                    "The log of Mobile Notifications has them as \"Not known\". Ask whoever should have got them; \
-                     \"Mark as settled\" ends this warning.",
+                    "Look for “Status unknown” in Mobile Notifications > Log. Check with the recipient, \
+                     then select “Mark as resolved” to clear this warning.",
                 )
             },
         }
@@ -226,43 +233,44 @@ impl HealthFacts<'_> {
     fn of_notices(self) -> HealthItem {
         if let Some(age) = self.unrecorded {
             return HealthItem {
-                title: format!("What customers wrote {} ago has not been texted to anybody.", in_words(age)),
+                title: format!("No one has been texted about a customer message from {} ago.", in_words(age)),
                 ..alarm(
                     Part::Notices,
-                    "Tell whoever runs the server, and watch Live Chat: nothing is lost meanwhile. Start \
-                     sms-notifier, or look at its log.",
+                    "Contact your server administrator. Messages are still being saved, so keep an eye on \
+                     Live Chat. Start sms-notifier or check its log.",
                 )
             };
         }
         match (self.late, self.notices.unsettled) {
             (Some(age), _) => HealthItem {
-                title: format!("Somebody should have been texted {} ago and was not yet.", in_words(age)),
+                title: format!("A text that was due {} ago hasn't been sent yet.", in_words(age)),
                 ..alarm(
                     Part::Notices,
                     if self.takes_writes {
                         late_remedy(self.notices)
                     } else {
-                        "They go out once chats can be saved again."
+                        "Texts will resume once the database can save data again."
                     },
                 )
             },
-            (None, 0) => ok(Part::Notices, "No text is overdue."),
-            (None, 1) => ok(Part::Notices, "One text is on its way."),
+            (None, 0) => ok(Part::Notices, "No texts are overdue."),
+            (None, 1) => ok(Part::Notices, "1 text is on its way."),
             (None, count) => ok(Part::Notices, &format!("{count} texts are on their way.")),
         }
     }
 
     fn of_dead_letters(self) -> HealthItem {
         match self.notices.dead_letters {
-            0 => ok(Part::DeadLetters, "No message was set aside."),
+            0 => ok(Part::DeadLetters, "No failed events."),
             count => HealthItem {
                 title: match count {
-                    1 => "One message could not be handled and was set aside.".to_owned(),
-                    _ => format!("{count} messages could not be handled and were set aside."),
+                    1 => "1 event couldn't be processed.".to_owned(),
+                    _ => format!("{count} events couldn't be processed."),
                 },
                 ..warning(
                     Part::DeadLetters,
-                    "Look in Live Chat for customers who wait. An administrator can send each message again.",
+                    "Check Live Chat for waiting customers. An admin can retry failed events in Settings > \
+                     Health.",
                 )
             },
         }
@@ -324,7 +332,7 @@ fn alarm(part: Part, remedy: &str) -> HealthItem {
 }
 
 fn texts(count: i64) -> String {
-    if count == 1 { "one text".to_owned() } else { format!("{count} texts") }
+    if count == 1 { "1 text".to_owned() } else { format!("{count} texts") }
 }
 
 /// Uses a single unit, such as "5 minutes".
@@ -389,7 +397,7 @@ mod tests {
         };
         let words = facts.in_words();
         let [(Part::Notices, HealthStatus::Alarm, title)] = not_ok(&words)[..] else { panic!("{words:?}") };
-        assert_eq!(title, "What customers wrote 2 minutes ago has not been texted to anybody.");
+        assert_eq!(title, "No one has been texted about a customer message from 2 minutes ago.");
     }
 
     #[test]
@@ -408,7 +416,7 @@ mod tests {
             missing: None,
         };
         let words = facts.in_words();
-        let database = "Nothing new can be saved, so customers cannot write.";
+        let database = "The database can't save new data, so customers can't send messages.";
         let expected = [(Part::Database, database), (Part::Settings, "The links open here only.")];
         assert_eq!(not_ok(&words), expected.map(|(part, title)| (part, HealthStatus::Alarm, title)));
     }
@@ -440,15 +448,15 @@ mod tests {
                 words(NoticeHealth { unpublished: 3, ..health }, &away, None),
                 Part::Broker,
                 HealthStatus::Alarm,
-                "3 messages wait",
+                "3 messages are queued",
             ),
             (words(health, &full, None), Part::Broker, HealthStatus::Alarm, "low on disk"),
-            (words(circuit, &WELL, None), Part::Sms, HealthStatus::Alarm, "held back"),
+            (words(circuit, &WELL, None), Part::Sms, HealthStatus::Alarm, "on hold"),
             (
                 words(NoticeHealth { over_cap: 4, ..health }, &WELL, None),
                 Part::Sms,
                 HealthStatus::Alarm,
-                "4 texts wait for tomorrow",
+                "4 texts are on hold until tomorrow",
             ),
             (
                 words(NoticeHealth { is_dry_run: true, ..health }, &WELL, None),
@@ -460,13 +468,13 @@ mod tests {
                 words(NoticeHealth { is_nobody_reachable: true, unreachable: 1, ..health }, &WELL, None),
                 Part::Sms,
                 HealthStatus::Alarm,
-                "Texts reach nobody",
+                "None of your recipients can receive texts",
             ),
             (
                 words(NoticeHealth { unreachable: 1, ..health }, &WELL, None),
                 Part::Sms,
                 HealthStatus::Warning,
-                "one of your people",
+                "1 recipient is",
             ),
             (
                 words(NoticeHealth { unknown: 2, ..health }, &WELL, None),
@@ -479,7 +487,7 @@ mod tests {
                 words(NoticeHealth { dead_letters: 1, ..health }, &WELL, None),
                 Part::DeadLetters,
                 HealthStatus::Warning,
-                "One message",
+                "1 event",
             ),
         ] {
             let [(of, how, title)] = not_ok(&found)[..] else { panic!("{found:?}") };

@@ -144,7 +144,7 @@ impl Wording<'_> {
                 Err(reason) => {
                     let explanation = fate.on_duty.map_or_else(
                         || reason.title().to_owned(),
-                        |other| format!("{} is on duty.", other.name),
+                        |other| format!("{} is on call.", other.name),
                     );
                     not_told.push(NotTold { recipient: recipient.clone(), reason, explanation });
                 }

@@ -20,7 +20,7 @@ pub(super) fn of<'a>(
     clock: &CompanyClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
     const NO_MORE: &str =
-        "many texts from you: further ones may reach nobody, without a word. Use the links for 10 minutes";
+        "too many texts. Any more may be dropped without notice. Use the chat links for 10 minutes";
     match (outcome(answer, names, clock), answer.is_last_answered) {
         (receipt, false) => receipt,
         (Some((chat, receipt)), true) => Some((chat, format!("{NO_MORE}. This one: {receipt}"))),
@@ -36,11 +36,11 @@ fn outcome<'a>(
     let (chat, mut receipt) = match &answer.settled {
         SettledAnswer::Quiet => return None,
         SettledAnswer::Refused if answer.left == 0 => {
-            let nothing = "nothing was waiting. What customers have read cannot be taken back. All chats:";
+            let nothing = "nothing to discard. Sent replies can't be recalled. All chats:";
             return Some((None, nothing.to_owned()));
         }
         // The refusal covers all their unsent texts, so the note below is not needed.
-        SettledAnswer::Refused => return Some((None, "nobody gets what you wrote. All chats:".to_owned())),
+        SettledAnswer::Refused => return Some((None, "discarded. All chats:".to_owned())),
         SettledAnswer::Sent { is_confirmed: false, before: None, is_shortened: false, .. }
             if answer.left == 0 =>
         {
@@ -49,20 +49,20 @@ fn outcome<'a>(
         SettledAnswer::Sent { customer, messages, before, outlook, is_shortened, .. } => {
             let mut notes = before.as_ref().map_or_else(String::new, |message| after(message, names));
             if *is_shortened {
-                notes += &format!(". A text shows only the first {REPLY_CHARS_MAX} characters and a link");
+                notes += &format!(". Texts are shortened to {REPLY_CHARS_MAX} characters plus a link");
             }
             (Some(customer), forwarded(&whole(customer), messages.len(), *outlook, &notes, clock))
         }
         SettledAnswer::Taken { customer, by } => {
             let who = match by {
-                None => "you have",
-                Some(Assignee::User(id)) => &format!("{} has", names.of(*id)),
-                Some(Assignee::Recipient(id)) => &format!("{} has", names.recipient(*id)),
+                None => "you",
+                Some(Assignee::User(id)) => names.of(*id),
+                Some(Assignee::Recipient(id)) => names.recipient(*id),
             };
-            (Some(customer), format!("{who} the chat with {}", whole(customer)))
+            (Some(customer), format!("{who} claimed the chat with {}", whole(customer)))
         }
         SettledAnswer::Closed(customer) => {
-            (Some(customer), format!("a colleague has closed the chat with {}", whole(customer)))
+            (Some(customer), format!("a teammate closed the chat with {}", whole(customer)))
         }
         SettledAnswer::Asked { offered, held, earlier, wants_number_alone, is_dropped } => {
             let holder = match &offered[..] {
@@ -70,23 +70,21 @@ fn outcome<'a>(
                 _ => String::new(),
             };
             let asked = question(&choices(offered, clock), *held > 0, *wants_number_alone);
-            let dropped = if *is_dropped { "nobody gets that last text; " } else { "" };
+            let dropped = if *is_dropped { "last text discarded; " } else { "" };
             let unsent = earlier.as_deref().map_or_else(String::new, |words| unsent(words, *held));
             let asked = format!("{holder}{dropped}{asked}{unsent}");
             (offered.first().map(|(_, customer)| customer), asked)
         }
         SettledAnswer::NoChat if answer.is_in_thread => {
-            (None, "not sent, the number you wrote to has no chat now. All chats:".to_owned())
+            (None, "not sent. This number has no active chat. All chats:".to_owned())
         }
-        SettledAnswer::NoChat => {
-            (None, "not sent, no customer was told of here lately. All chats:".to_owned())
-        }
+        SettledAnswer::NoChat => (None, "not sent. No recent chat found. All chats:".to_owned()),
         SettledAnswer::Attachment(customer) => (customer.as_ref(), not_passed_on(customer.as_ref())),
     };
     if answer.left > 0 {
         // Keep the phrase that introduces the link at the end.
         let end = receipt.rfind(". ").filter(|_| receipt.ends_with(':')).unwrap_or(receipt.len());
-        receipt.insert_str(end, ". What you wrote before was not sent");
+        receipt.insert_str(end, ". Your earlier reply wasn't sent");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
 }
@@ -96,7 +94,7 @@ fn forwarded(name: &str, count: usize, outlook: ReplyOutlook, notes: &str, clock
     match outlook {
         ReplyOutlook::Sent => format!("{count}sent to {name}{notes}"),
         ReplyOutlook::Held(at) => {
-            format!("it is night, so {name} gets your text at {}{notes}. To send it now:", clock.since(at))
+            format!("scheduled to go to {name} at {}{notes}. To send it now:", clock.since(at))
         }
         ReplyOutlook::Undeliverable => format!("{count}saved in the chat with {name}{notes}"),
     }
@@ -111,16 +109,16 @@ fn unsent(oldest: &str, held: usize) -> String {
 fn not_passed_on(customer: Option<&TextedCustomer>) -> String {
     let place = customer.map_or_else(
         || "All chats".to_owned(),
-        |one| format!("Write or record it in the chat with {}", whole(one)),
+        |one| format!("Type or record it in the chat with {}", whole(one)),
     );
-    format!("not sent, customers cannot see or hear this. {place}:")
+    format!("not sent. Can't forward this attachment. {place}:")
 }
 
 /// Names the colleague who has the chat, if any.
 fn colleague_with(chat: &Conversation, answer: &SmsAnswer, names: &Names) -> String {
     match chat.assignee() {
         Some(Assignee::Recipient(id)) if id != answer.sender.id => {
-            format!("{} has this chat; ", names.recipient(id))
+            format!("assigned to {}; ", names.recipient(id))
         }
         _ => String::new(),
     }
@@ -131,24 +129,24 @@ fn after(message: &Message, names: &Names) -> String {
     let who = match (message.author_id, message.recipient_id) {
         (Some(user), _) => names.of(user),
         (None, Some(recipient)) => names.recipient(recipient),
-        (None, None) => "somebody",
+        (None, None) => "Someone",
     };
     let words: String = single_line(&message.marked()).take(ANSWER_CHARS).collect();
-    format!(". {who} answered just before: \"{}\"", words.trim_end())
+    format!(". {who} just replied: \"{}\"", words.trim_end())
 }
 
 fn question(choices: &[(usize, String)], has_words: bool, wants_number_alone: bool) -> String {
     let listed: Vec<_> = choices.iter().map(|(number, customer)| format!("{number} {customer}")).collect();
     let listed = listed.join(", ");
     match choices {
-        _ if wants_number_alone && has_words => format!("send only the number. {listed}, 0 nobody"),
-        _ if wants_number_alone => format!("send only the number. {listed}"),
+        _ if wants_number_alone && has_words => format!("text just a number: {listed}, 0 to discard"),
+        _ if wants_number_alone => format!("text just a number: {listed}"),
         [(number, customer)] if has_words => {
-            format!("was that for {customer}? {number} sends it, 0 does not")
+            format!("send to {customer}? Text {number} for yes, 0 for no")
         }
-        [(number, customer)] => format!("{number} takes the chat with {customer}"),
-        _ if has_words => format!("to whom? Send the number. {listed}, 0 nobody"),
-        _ => format!("with whom? Send the number. {listed}"),
+        [(number, customer)] => format!("text {number} to claim the chat with {customer}"),
+        _ if has_words => format!("who's it for? Text {listed}, 0 to discard"),
+        _ => format!("which chat? Text {listed}"),
     }
 }
 

@@ -46,9 +46,12 @@ pub(crate) async fn handle(
 ) -> Result<Json<DeviceView>, Problem> {
     let endpoint = state.site.push_services.admit(&body.endpoint).ok_or_else(unknown_service)?;
     let (p256dh, auth) = device_keys(&body.keys.p256dh, &body.keys.auth)
-        .ok_or_else(|| Problem::invalid_field("/keys", "are not those of a push subscription"))?;
+        .ok_or_else(|| Problem::invalid_field("/keys", "must be valid push subscription keys"))?;
     if let Some(why) = state.site.alerts_off {
-        return Err(Problem::conflict("alerts_off", format!("Alerts are off on this server. {why}")));
+        return Err(Problem::conflict(
+            "alerts_off",
+            format!("Push notifications aren't available on this server. {why}"),
+        ));
     }
     let user_agent = request.headers().get(USER_AGENT).and_then(|name| name.to_str().ok());
     let device = Device {
@@ -65,15 +68,14 @@ pub(crate) async fn handle(
     let entry = super::about_device(&state, &user, "device.add", &device);
     let saved = state.store.save_device(user.id, &device, &entry).await.map_err(store_problem)?;
     let too_many =
-        || Problem::conflict("too_many_devices", "you have ten devices already: remove one of them");
+        || Problem::conflict("too_many_devices", "You can have up to 10 devices. Remove one first.");
     Ok(Json(DeviceView::new(saved.ok_or_else(too_many)?, &user)))
 }
 
 fn unknown_service() -> Problem {
-    Problem::new(
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "push_service_unknown",
-        "This browser's push service is not known",
-    )
-    .with_detail("use Chrome, Safari, Firefox or Edge, or have the service added to DESKBELL__PUSH__SERVICES")
+    Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "push_service_unknown", "Unsupported push service")
+        .with_detail(
+            "use Chrome, Safari, Firefox, or Edge, or ask your server administrator to add this browser's \
+         push service to DESKBELL__PUSH__SERVICES",
+        )
 }

@@ -45,7 +45,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let own = own_recipient(&state, &user).await?;
     if !own.has_device {
-        return Err(Problem::conflict("no_device", "switch alerts on first"));
+        return Err(Problem::conflict("no_device", "turn on push notifications first"));
     }
     state.limits.test_alerts.check(&user.id)?;
     let (clock, now) = (&*state.clock, state.now());
@@ -57,7 +57,10 @@ pub(crate) async fn handle(
         recipient: Some((&own).into()),
         provider: PUSH,
         kind: NoticeKind::Test,
-        facts: NoticeFacts { preview: "This is how a new chat rings.".to_owned(), ..NoticeFacts::default() },
+        facts: NoticeFacts {
+            preview: "This is how you'll be notified of new chats.".to_owned(),
+            ..NoticeFacts::default()
+        },
         suppressed: None,
         due_at,
         text_after_s: 0,

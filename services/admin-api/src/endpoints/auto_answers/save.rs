@@ -31,7 +31,7 @@ pub(crate) async fn handle(
     if state.store.change_auto_answers(&answers, version, &entry).await.map_err(store_problem)?.is_none() {
         return Err(Problem::conflict(
             "auto_answers_changed",
-            "somebody has changed the automatic answers meanwhile: read them again",
+            "Someone else changed the auto-replies. Reload and try again.",
         ));
     }
     Ok(Json(AnswersBody::read(&state).await?))

@@ -26,7 +26,7 @@ pub(crate) async fn handle(
     {
         return Err(Problem::conflict(
             "number_taken",
-            "this is a recipient's number: remove the recipient first",
+            "This number belongs to a recipient. Remove the recipient before blocking it.",
         ));
     }
     let entry = audit::entry(

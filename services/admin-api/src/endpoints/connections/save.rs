@@ -40,7 +40,7 @@ pub(crate) async fn handle(
     if !state.store.change_after_chat(&new, version, &entry).await.map_err(store_problem)? {
         return Err(Problem::conflict(
             "settings_changed",
-            "somebody has changed these settings meanwhile: read them again",
+            "Someone else changed these settings. Reload and try again.",
         ));
     }
     show::handle(state).await

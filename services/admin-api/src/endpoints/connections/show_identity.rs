@@ -40,7 +40,7 @@ pub(super) async fn change(
     if !state.store.change_identity(&change(secrets), version, &entry).await.map_err(store_problem)? {
         return Err(Problem::conflict(
             "settings_changed",
-            "somebody has changed the secret meanwhile: read it again",
+            "Someone else changed the secret. Reload and try again.",
         ));
     }
     handle(state).await

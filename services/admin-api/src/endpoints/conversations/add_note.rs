@@ -64,7 +64,7 @@ pub(crate) async fn handle(
         NoteOutcome::Repeated(note) => Ok(HttpResponse::Ok().json(NoteView::new(note, &names))),
         NoteOutcome::Conflict => Err(Problem::conflict(
             "client_note_id_conflict",
-            "this client_note_id was used for something else",
+            "this client_note_id was already used for a different note",
         )),
         NoteOutcome::NotFound => Err(no_such_conversation()),
     }

@@ -22,7 +22,7 @@ pub(crate) struct Assign {
     /// A user's id; null for nobody. May be left out only beside `recipient_id`.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<UserId>)]
-    #[expect(clippy::option_option, reason = "left out is a mistake, null is nobody")]
+    #[expect(clippy::option_option, reason = "an omitted field is an error, while null unassigns")]
     user_id: Option<Option<UserId>>,
     /// In place of a user: somebody who is texted.
     recipient_id: Option<RecipientId>,
@@ -66,9 +66,11 @@ impl Assign {
     /// The assignee and their name for the audit log. A recipient linked to an active user resolves to that user.
     async fn assignee(&self, state: &AppState) -> Result<Option<(Assignee, String)>, Problem> {
         let (user, phone) = match (self.user_id, self.recipient_id) {
-            (None, None) => return Err(Problem::invalid_field("/user_id", "is missing: null for nobody")),
+            (None, None) => {
+                return Err(Problem::invalid_field("/user_id", "is required; use null to unassign"));
+            }
             (Some(Some(_)), Some(_)) => {
-                return Err(Problem::invalid_field("/recipient_id", "goes only without a user_id"));
+                return Err(Problem::invalid_field("/recipient_id", "can't be combined with user_id"));
             }
             (Some(None), None) => return Ok(None),
             (Some(user), None) => (user, None),
@@ -87,9 +89,9 @@ impl Assign {
         match phone {
             Some(phone) if phone.is_texted() => Ok(Some((Assignee::Recipient(phone.id), phone.name))),
             _ if self.recipient_id.is_some() => {
-                Err(Problem::invalid_field("/recipient_id", "names nobody who is texted"))
+                Err(Problem::invalid_field("/recipient_id", "must be a recipient who receives texts"))
             }
-            _ => Err(Problem::invalid_field("/user_id", "names no active user")),
+            _ => Err(Problem::invalid_field("/user_id", "must be an active user")),
         }
     }
 }

@@ -26,13 +26,12 @@ pub(super) async fn apply(
             let names = Names::read(&state.store).await?;
             Err(Problem::conflict(
                 "already_claimed",
-                format!("{} has this conversation", names.assignee(other)),
+                format!("{} has already claimed this chat", names.assignee(other)),
             ))
         }
-        Changed::Unread => Err(Problem::conflict(
-            "unread_message",
-            "the customer has written again meanwhile: read it first",
-        )),
+        Changed::Unread => {
+            Err(Problem::conflict("unread_message", "The customer sent a new message. Read it first."))
+        }
         Changed::NotFound => Err(no_such_conversation()),
     }
 }

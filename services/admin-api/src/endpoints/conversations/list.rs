@@ -130,7 +130,7 @@ impl ListConversations {
             let is_narrowed =
                 texts || self.weekday.or(self.hour).is_some() || self.reached.or(self.stopped_at).is_some();
             return if is_narrowed {
-                Err(bad("from", "and to are needed for the chats behind a number"))
+                Err(bad("from", "and to are required with report filters"))
             } else {
                 Ok(None)
             };
@@ -138,10 +138,10 @@ impl ListConversations {
         let cell = match (self.weekday, self.hour) {
             (Some(weekday), Some(hour)) => Some((weekday - 1) * CELLS_IN_DAY + hour / HOURS_IN_CELL),
             (None, None) => None,
-            _ => return Err(bad("weekday", "and hour go together")),
+            _ => return Err(bad("weekday", "and hour must be used together")),
         };
         if self.page.as_ref().is_some_and(|page| page.contains('\0')) {
-            return Err(bad("page", "contains NUL"));
+            return Err(bad("page", "must not contain NUL characters"));
         }
         Ok(Some(Counted {
             waited: names("waited", self.waited.as_deref())?,
@@ -158,14 +158,14 @@ impl ListConversations {
         let order = match self.order.unwrap_or_default() {
             Order::Recent => ConversationOrder::Recent,
             Order::Waiting if self.needs_answer == Some(true) => ConversationOrder::Waiting,
-            Order::Waiting => return Err(bad("order", "waiting goes with needs_answer=true only")),
+            Order::Waiting => return Err(bad("order", "can only be waiting when needs_answer=true")),
         };
         let assignee = match self.assignee.as_deref() {
             None => None,
             Some("me") => Some(Some(me)),
             Some("none") => Some(None),
             Some(id) => {
-                Some(Some(id.parse().map_err(|_| bad("assignee", "must be me, none or a user's id"))?))
+                Some(Some(id.parse().map_err(|_| bad("assignee", "must be me, none, or a user ID"))?))
             }
         };
         Ok(ConversationFilter {
@@ -186,7 +186,5 @@ fn names<T: FromStr<Err = NameError>>(
     listed: Option<&str>,
 ) -> Result<Vec<T>, Problem> {
     let names = listed.into_iter().flat_map(|listed| listed.split(','));
-    names
-        .map(|name| name.parse().map_err(|error| bad(parameter, &format!("is not known: {error}"))))
-        .collect()
+    names.map(|name| name.parse().map_err(|error| bad(parameter, &format!("is invalid: {error}")))).collect()
 }

@@ -35,7 +35,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<MailTranscript>,
 ) -> Result<HttpResponse, Problem> {
     let address = mailable(&body.address).ok_or_else(|| {
-        Problem::invalid_field("/address", "must be a mail address such as office@example.com")
+        Problem::invalid_field("/address", "must be an email address, such as office@example.com")
     })?;
     state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
     if !state.courier.has_mail() {

@@ -31,7 +31,7 @@ pub(crate) async fn handle(
     }
     places.dedup();
     if places.is_empty() {
-        return Err(Problem::new(StatusCode::NOT_FOUND, "file_not_found", "No such file"));
+        return Err(Problem::new(StatusCode::NOT_FOUND, "file_not_found", "File not found"));
     }
     for place in places.iter().filter(|place| place.file.content != Content::Removed) {
         let detail = json!({ "kind": place.file.kind });

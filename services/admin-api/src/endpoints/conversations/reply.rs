@@ -81,11 +81,11 @@ pub(crate) async fn handle(
         }
         Replied::Conflict => Err(Problem::conflict(
             "client_message_id_conflict",
-            "this client_message_id was used for something else",
+            "this client_message_id was already used for a different message",
         )),
         Replied::Overtaken => Err(Problem::conflict(
             "answered_meanwhile",
-            "somebody has written or closed the chat meanwhile: read it, and send again without last_seen_seq",
+            "This chat has a new message or was closed. Review it, then resend without last_seen_seq.",
         )),
         Replied::NotFound => Err(no_such_conversation()),
     }

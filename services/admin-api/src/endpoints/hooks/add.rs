@@ -47,11 +47,14 @@ pub(crate) async fn handle(
         created_at: now,
     };
     if state.store.hooks().await.map_err(store_problem)?.iter().any(|known| known.url == hook.url) {
-        return Err(Problem::conflict("hook_exists", "this address is in the list already: change it there"));
+        return Err(Problem::conflict(
+            "hook_exists",
+            "A webhook with this URL already exists. Edit that one instead.",
+        ));
     }
     let entry = super::entry(&state, &admin.actor(), "hook.add", &hook);
     if !state.store.add_hook(&hook, &entry).await.map_err(store_problem)? {
-        return Err(Problem::conflict("too_many_hooks", "there are ten webhooks: remove one first"));
+        return Err(Problem::conflict("too_many_hooks", "You can have up to 10 webhooks. Remove one first."));
     }
     Ok(HttpResponse::Created().json(HookView::new(hook, now)))
 }

@@ -23,7 +23,9 @@ pub(crate) async fn handle(
     let entry =
         audit::entry(&*state.clock, &admin.actor(), "outgoing.again", format!("outgoing:{id}"), json!({}));
     if !state.store.send_outgoing_again(*id, &entry).await.map_err(store_problem)? {
-        return Err(Problem::not_found("it is older than 30 days, or its chat or webhook was deleted"));
+        return Err(Problem::not_found(
+            "this delivery is more than 30 days old, or its chat or webhook was deleted",
+        ));
     }
     Ok(HttpResponse::Accepted().finish())
 }

@@ -68,7 +68,7 @@ pub(crate) async fn handle(
         Invited::EmailTaken => Err(email_taken()),
         Invited::TooMany => Err(Problem::conflict(
             "too_many_invitations",
-            format!("{INVITATIONS_MAX} wait to be used: withdraw some"),
+            format!("You can have up to {INVITATIONS_MAX} pending invitations. Revoke one first."),
         )),
     }
 }

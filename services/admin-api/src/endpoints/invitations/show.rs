@@ -65,18 +65,18 @@ pub(super) async fn usable_invitation(
     let invitation = state.store.peek_invitation(token.hash()).await.map_err(store_problem)?;
     let invitation = invitation.ok_or_else(invitation_not_found)?;
     if invitation.used_at.is_some() {
-        return Err(Problem::new(StatusCode::GONE, "invitation_used", "This link has been used")
-            .with_detail("log in, or ask for another one"));
+        return Err(Problem::new(StatusCode::GONE, "invitation_used", "This link has already been used")
+            .with_detail("log in, or ask an admin for a new link"));
     }
     if invitation.expires_at <= state.now() {
         return Err(Problem::new(StatusCode::GONE, "invitation_expired", "This link has expired")
-            .with_detail("ask for another one"));
+            .with_detail("ask an admin for a new link"));
     }
     Ok((token, invitation))
 }
 
 /// Also returned for a withdrawn invitation.
 pub(super) fn invitation_not_found() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "invitation_not_found", "There is no such invitation")
-        .with_detail("it may have been withdrawn, or another one sent since")
+    Problem::new(StatusCode::NOT_FOUND, "invitation_not_found", "Invitation not found")
+        .with_detail("this invitation may have been revoked or replaced by a newer one")
 }

@@ -54,9 +54,10 @@ pub(crate) async fn handle(
     let entry = audit::entry(&*state.clock, &user.actor(), "passkey.add", audit::of_user(user.id), detail);
     match state.store.add_passkey(&passkey, &entry).await.map_err(store_problem)? {
         PasskeyAdded::Done => Ok(HttpResponse::Created().json(PasskeyView::from(passkey))),
-        PasskeyAdded::Known => Err(Problem::conflict("passkey_known", "this passkey has been added already")),
-        PasskeyAdded::TooMany => {
-            Err(Problem::conflict("too_many_passkeys", format!("a user may have {PASSKEYS_MAX}: remove one")))
-        }
+        PasskeyAdded::Known => Err(Problem::conflict("passkey_known", "this passkey has already been added")),
+        PasskeyAdded::TooMany => Err(Problem::conflict(
+            "too_many_passkeys",
+            format!("You can have up to {PASSKEYS_MAX} passkeys. Remove one first."),
+        )),
     }
 }

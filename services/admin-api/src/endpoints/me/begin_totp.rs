@@ -28,7 +28,10 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     user.must_be_present(state.now())?;
     let secret = second_factor::new_secret();
     if !state.store.begin_totp(user.id, &secret, state.now()).await.map_err(store_problem)? {
-        return Err(Problem::conflict("totp_on", "an authenticator app is in use: stop using it first"));
+        return Err(Problem::conflict(
+            "totp_on",
+            "Two-factor authentication is already on. Turn it off before setting up a new app.",
+        ));
     }
     let business = state.store.settings().await.map_err(store_problem)?.settings.business_name;
     let (secret, otpauth_url) = second_factor::secret_and_url(secret, &business, &user.email);

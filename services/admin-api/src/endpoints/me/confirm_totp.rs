@@ -45,7 +45,9 @@ pub(crate) async fn handle(
     let begun = begun.filter(|totp| totp.confirmed_at.is_none()).ok_or_else(nothing_to_confirm)?;
     let code = second_factor::without_spaces(&body.code);
     let step = second_factor::step_of(&begun.secret, &code, state.now());
-    let step = step.ok_or_else(|| Problem::invalid_field("/code", "is not the app's code of now"))?;
+    let step = step.ok_or_else(|| {
+        Problem::invalid_field("/code", "must be the current code from your authenticator app")
+    })?;
 
     let mut rng = rand::rng();
     let codes: Vec<RecoveryCode> = (0..RECOVERY_CODES).map(|_| RecoveryCode::generate(&mut rng)).collect();
@@ -66,5 +68,5 @@ pub(crate) async fn handle(
 }
 
 fn nothing_to_confirm() -> Problem {
-    Problem::conflict("totp_not_begun", "begin with POST /api/v1/me/totp")
+    Problem::conflict("totp_not_begun", "start two-factor setup first: POST /api/v1/me/totp")
 }

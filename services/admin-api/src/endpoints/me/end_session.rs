@@ -33,5 +33,5 @@ pub(crate) async fn handle(
 }
 
 fn no_such_session() -> Problem {
-    Problem::new(StatusCode::NOT_FOUND, "session_not_found", "This browser is not logged in any more")
+    Problem::new(StatusCode::NOT_FOUND, "session_not_found", "This session has already ended")
 }

@@ -23,7 +23,7 @@ pub(crate) async fn handle(
     let detail = json!({ "passkey": *id });
     let entry = audit::entry(&*state.clock, &user.actor(), "passkey.remove", audit::of_user(user.id), detail);
     if !state.store.remove_passkey(user.id, *id, &entry).await.map_err(store_problem)? {
-        return Err(Problem::new(StatusCode::NOT_FOUND, "passkey_not_found", "No such passkey"));
+        return Err(Problem::new(StatusCode::NOT_FOUND, "passkey_not_found", "Passkey not found"));
     }
     Ok(HttpResponse::NoContent().finish())
 }

@@ -23,7 +23,7 @@ pub(crate) async fn handle(
     let target = format!("delivery:{id}");
     let entry = audit::entry(&*state.clock, &user.actor(), "delivery.acknowledge", target, json!({}));
     if !state.store.acknowledge_delivery(*id, state.now(), &entry).await.map_err(store_problem)? {
-        let title = "There is no such text of which nobody knows whether it arrived";
+        let title = "This text wasn't found or doesn't need to be resolved";
         return Err(Problem::new(StatusCode::NOT_FOUND, "delivery_not_found", title));
     }
     Ok(HttpResponse::NoContent().finish())

@@ -69,7 +69,10 @@ pub(crate) async fn handle(
     let phone = parse_phone(&state, &body.phone).await?;
     let known = state.store.recipients().await.map_err(store_problem)?;
     if known.len() >= RECIPIENTS_MAX {
-        return Err(Problem::conflict("too_many_recipients", format!("at most {RECIPIENTS_MAX} are texted")));
+        return Err(Problem::conflict(
+            "too_many_recipients",
+            format!("you can have up to {RECIPIENTS_MAX} recipients"),
+        ));
     }
     let last = known.iter().map(|recipient| recipient.position).max();
     let recipient = Recipient {
@@ -121,9 +124,9 @@ pub(super) fn parse_email(raw: Option<&str>, when: MailWhen) -> Result<Option<St
         return Ok(None);
     }
     let address = mailable(raw).filter(|_| raw.matches('@').count() == 1);
-    address
-        .map(Some)
-        .ok_or_else(|| Problem::invalid_field("/email", "must be one address, such as sam@example.com"))
+    address.map(Some).ok_or_else(|| {
+        Problem::invalid_field("/email", "must be a single email address, such as sam@example.com")
+    })
 }
 
 pub(super) fn one_line(name: &str) -> Result<(), ValidationError> {
@@ -131,5 +134,5 @@ pub(super) fn one_line(name: &str) -> Result<(), ValidationError> {
     if (1..=60).contains(&name.chars().count()) && !name.chars().any(char::is_control) {
         return Ok(());
     }
-    Err(ValidationError::new("name").with_message("must be one line of 1 to 60 characters".into()))
+    Err(ValidationError::new("name").with_message("must be 1 to 60 characters on one line".into()))
 }

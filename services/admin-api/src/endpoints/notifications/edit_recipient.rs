@@ -89,8 +89,8 @@ pub(crate) async fn handle(
             .map_err(store_problem)?
             .is_some_and(|user| user.disabled_at.is_some())
     {
-        let detail =
-            "this is the phone of somebody who is disabled: remove it, or enable them first under Team";
+        let detail = "This number belongs to a deactivated teammate. Remove it, or reactivate them in \
+                      Settings > Team.";
         return Err(Problem::conflict("user_disabled", detail));
     }
     // Recipients get links that open chats without a login.
@@ -169,5 +169,5 @@ pub(crate) fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
 
 /// Called only with a reason, never with null.
 fn only_cleared(_reason: &str) -> Result<(), ValidationError> {
-    Err(ValidationError::new("disabled_reason").with_message("can only be cleared: null".into()))
+    Err(ValidationError::new("disabled_reason").with_message("can only be set to null".into()))
 }

@@ -79,8 +79,8 @@ impl ListDeliveries {
         let before: Option<DeliveryId> = read_id(self.cursor.as_deref())?;
         let states = match (self.status, self.step) {
             (Some(_), Some(_)) => {
-                return Err(Problem::bad_request("invalid_query", "some parameters are not valid")
-                    .with_field("step", "cannot be asked for together with status"));
+                return Err(Problem::bad_request("invalid_query", "one or more parameters are invalid")
+                    .with_field("step", "can't be combined with status"));
             }
             (None, Some(wanted)) => {
                 DeliveryState::ALL.into_iter().filter(|state| step(*state) == wanted).collect()

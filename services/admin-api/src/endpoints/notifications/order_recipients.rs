@@ -36,7 +36,10 @@ pub(crate) async fn handle(
     let entry = audit::entry(&*state.clock, &admin.actor(), "recipients.order", "recipients", detail);
     let ordered = state.store.order_recipients(&body.ids, &entry).await.map_err(store_problem)?;
     let ordered = ordered.ok_or_else(|| {
-        Problem::conflict("recipients_changed", "name each recipient once: read the list again")
+        Problem::conflict(
+            "recipients_changed",
+            "The list must include each recipient exactly once. Reload and try again.",
+        )
     })?;
     Ok(Json(Recipients::from(ordered)))
 }

@@ -59,7 +59,7 @@ pub(crate) async fn change_settings(
 fn changed_meanwhile(version: i64) -> Problem {
     Problem::conflict(
         "settings_changed",
-        format!("somebody has changed the settings meanwhile (version {version}): read them again"),
+        format!("Someone else changed these settings (version {version}). Reload and try again."),
     )
 }
 

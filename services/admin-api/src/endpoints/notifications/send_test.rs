@@ -43,7 +43,7 @@ pub(crate) async fn handle(
     if let Some(id) = body.recipient_id
         && !known.iter().any(|recipient| recipient.id == id)
     {
-        return Err(Problem::invalid_field("/recipient_id", "names no recipient"));
+        return Err(Problem::invalid_field("/recipient_id", "must be an existing recipient"));
     }
     state.limits.tests.check(&())?;
     let event = events::test_notification(&*state.clock, body.recipient_id, admin.id, trace);

@@ -37,7 +37,7 @@ pub(crate) async fn handle(
     if planned.is_empty() {
         let name = state.store.event_name(*event_id).await.map_err(store_problem)?;
         if name.as_deref() != Some(EventName::TestNotification.as_str()) {
-            return Err(Problem::not_found("there is no such test notification"));
+            return Err(Problem::not_found("test notification not found"));
         }
     }
     let deliveries = with_attempts(&state.store, planned, Detail::Full).await?;

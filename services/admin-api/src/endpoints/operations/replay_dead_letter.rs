@@ -24,7 +24,7 @@ pub(crate) async fn handle(
     let letter = letter.ok_or_else(no_such_dead_letter)?;
     // The name is the routing key: an unknown one has no binding, so the event would be lost.
     let name = letter.name.parse::<EventName>().map_err(|error| {
-        Problem::conflict("not_replayable", format!("no event is called {:?}: {error}", letter.name))
+        Problem::conflict("not_replayable", format!("unknown event type {:?}: {error}", letter.name))
     })?;
     let event = OutboxEvent {
         id: letter.event_id.unwrap_or_else(|| EventId::mint(&*state.clock)),
@@ -35,7 +35,7 @@ pub(crate) async fn handle(
     let entry =
         audit::entry(&*state.clock, &admin.actor(), "dead_letter.replay", of_dead_letter(*id), detail);
     if !state.store.replay(&letter, &event, &entry).await.map_err(store_problem)? {
-        return Err(Problem::conflict("already_replayed", "somebody has replayed this dead letter already"));
+        return Err(Problem::conflict("already_replayed", "this event has already been retried"));
     }
     state.publish(event);
     Ok(HttpResponse::Accepted().finish())
@@ -46,5 +46,5 @@ pub(super) fn of_dead_letter(id: DeadLetterId) -> String {
 }
 
 pub(super) fn no_such_dead_letter() -> Problem {
-    Problem::not_found("there is no such dead letter")
+    Problem::not_found("failed event not found")
 }

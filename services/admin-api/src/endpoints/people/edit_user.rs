@@ -85,8 +85,9 @@ pub(crate) async fn handle(
             Ok(Json(view))
         }
         UserEditOutcome::NotFound => Err(no_such_user()),
-        UserEditOutcome::LastAdmin => {
-            Err(Problem::conflict("last_admin", "somebody has to be admin: make another user one first"))
-        }
+        UserEditOutcome::LastAdmin => Err(Problem::conflict(
+            "last_admin",
+            "Your team needs at least one admin. Make someone else an admin first.",
+        )),
     }
 }

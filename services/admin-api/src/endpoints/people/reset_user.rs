@@ -28,7 +28,10 @@ pub(crate) async fn handle(
     }
     let user = state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
     if user.disabled_at.is_some() {
-        return Err(Problem::conflict("user_disabled", "they may not log in: switch them on first"));
+        return Err(Problem::conflict(
+            "user_disabled",
+            "This teammate is deactivated. Reactivate them first.",
+        ));
     }
     let (token, expires_at) =
         reset::begin(&state.store, &*state.clock, user, &admin.actor()).await.map_err(store_problem)?;

@@ -34,7 +34,7 @@ pub(crate) async fn handle(
     let version = saved.ok_or_else(|| {
         Problem::conflict(
             "quick_replies_changed",
-            "somebody has changed the quick replies meanwhile: read them again",
+            "Someone else changed the quick replies. Reload and try again.",
         )
     })?;
     Ok(Json(VersionedReplies { replies, version }.into()))

@@ -71,7 +71,10 @@ pub(crate) async fn handle(
         view.about(),
     );
     if !store.add_absence(body.recipient_id, &absence, &entry).await.map_err(store_problem)? {
-        return Err(Problem::conflict("too_many_absences", "they have 50 absences ahead: remove one first"));
+        return Err(Problem::conflict(
+            "too_many_absences",
+            "Each recipient can have up to 50 upcoming time off entries. Remove one first.",
+        ));
     }
     hint::publish_people_changed(&state.bus);
     duty::tell_of_absence(&state, &before, user.id).await;
@@ -95,13 +98,13 @@ impl NewAbsence {
         if self.until <= from || self.until > now.plus(AHEAD_MAX) {
             return Err(Problem::invalid_field(
                 "/until",
-                "must be after its beginning, and within the next two years",
+                "must be after the start and within the next two years",
             ));
         }
         if self.instead_id.is_some_and(|id| id == self.recipient_id || find(id).is_none()) {
-            return Err(Problem::invalid_field("/instead_id", "must be somebody else of the list"));
+            return Err(Problem::invalid_field("/instead_id", "must be another existing recipient"));
         }
         find(self.recipient_id)
-            .ok_or_else(|| Problem::invalid_field("/recipient_id", "must be somebody of the list"))
+            .ok_or_else(|| Problem::invalid_field("/recipient_id", "must be an existing recipient"))
     }
 }

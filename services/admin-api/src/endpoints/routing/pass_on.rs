@@ -37,7 +37,7 @@ pub(crate) async fn handle(
     let chat = store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
     let routing = store.settings().await.map_err(store_problem)?.settings.routing;
     let group = routing.groups.iter().find(|group| group.id == body.group_id);
-    let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "names no group"))?;
+    let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "must be an existing group"))?;
     if routing.group(chat.group_id) == Some(group) {
         return ConversationView::one(&state, chat).await.map(Json);
     }
@@ -53,8 +53,8 @@ pub(crate) async fn handle(
     );
     let passed =
         store.pass_on(*id, group.id, &event, &entry, state.lease_until()).await.map_err(store_problem)?;
-    let passed =
-        passed.ok_or_else(|| Problem::conflict("conversation_closed", "it is closed: reopen it first"))?;
+    let passed = passed
+        .ok_or_else(|| Problem::conflict("conversation_closed", "This chat is closed. Reopen it first."))?;
     state.publish(event);
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     ConversationView::one(&state, passed).await.map(Json)

@@ -47,8 +47,8 @@ pub(crate) async fn handle(
     }
     let clock = settings.clock(state.site.default_country, state.now());
     let at = asked.at.map_or(Some(state.now()), |at| clock.read(&at));
-    let at = at
-        .ok_or_else(|| Problem::invalid_field("/at", "must be a day and a time, such as 2026-12-27T03:00"))?;
+    let at =
+        at.ok_or_else(|| Problem::invalid_field("/at", "must be a date and time, such as 2026-12-27T03:00"))?;
     let recipients = state.store.recipients().await.map_err(store_problem)?;
     let question = Question {
         at,

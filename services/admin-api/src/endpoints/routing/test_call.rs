@@ -27,11 +27,11 @@ pub(crate) async fn handle(
     let (store, clock, now) = (&state.store, &*state.clock, state.now());
     let recipient =
         store.recipients().await.map_err(store_problem)?.into_iter().find(|person| person.id == *id);
-    let recipient = recipient.ok_or_else(|| Problem::not_found("there is no such recipient"))?;
+    let recipient = recipient.ok_or_else(|| Problem::not_found("recipient not found"))?;
     if store.calling().await.map_err(store_problem)?.is_none() {
         return Err(Problem::conflict(
             "no_caller",
-            "this server has no number to call from: set TWILIO_CALL_NUMBER",
+            "Calls aren't set up. Ask your server administrator to set TWILIO_CALL_NUMBER.",
         ));
     }
     state.limits.tests.check(&())?;

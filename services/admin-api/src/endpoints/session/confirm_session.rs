@@ -45,7 +45,7 @@ pub(crate) async fn handle(
                 return Err(wrong_passkey());
             }
         }
-        _ => return Err(Problem::invalid("give a password or a passkey, and not both")),
+        _ => return Err(Problem::invalid("provide either a password or a passkey, but not both")),
     }
     state.store.confirm_session(user.session, state.now()).await.map_err(store_problem)?;
     Ok(HttpResponse::NoContent().finish())

@@ -84,5 +84,5 @@ async fn user_with(state: &AppState, email: Option<&MailAddress>) -> Result<Opti
 }
 
 fn wrong_credentials() -> Problem {
-    Problem::new(StatusCode::UNAUTHORIZED, "wrong_credentials", "The mail address or the password is wrong")
+    Problem::new(StatusCode::UNAUTHORIZED, "wrong_credentials", "Incorrect email or password")
 }

@@ -104,12 +104,15 @@ pub(crate) async fn handle(
         SetupOutcome::Done => {}
         SetupOutcome::Refused => return Err(wrong_code()),
         SetupOutcome::SettingsChanged => {
-            return Err(Problem::conflict("settings_changed", "somebody does the same right now: try again"));
+            return Err(Problem::conflict(
+                "settings_changed",
+                "Someone else is completing setup. Try again.",
+            ));
         }
     }
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
-    tracing::info!("the first user was made");
+    tracing::info!("created the first user");
     bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await.map_err(store_problem)?;
     sessions::begin(&state, &request, client, &user, Proof::Link).await
 }
@@ -132,10 +135,12 @@ async fn first_user(
 }
 
 fn wrong_code() -> Problem {
-    Problem::new(StatusCode::FORBIDDEN, "wrong_setup_code", "The setup code is wrong")
-        .with_detail("the service writes it into its log at each start while there is no user")
+    Problem::new(StatusCode::FORBIDDEN, "wrong_setup_code", "Incorrect setup code").with_detail(
+        "Check the server log for the setup code. One is logged on every start until the first \
+         account is created.",
+    )
 }
 
 fn done_already() -> Problem {
-    Problem::conflict("setup_done", "there is a user already: log in")
+    Problem::conflict("setup_done", "Setup is already complete. Log in instead.")
 }

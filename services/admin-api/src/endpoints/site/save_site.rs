@@ -53,12 +53,12 @@ async fn check_phone(state: &AppState, typed: Option<&str>) -> Result<(), Proble
     if names_a_number(typed, state.country().await?) {
         return Ok(());
     }
-    let expected = "must be a telephone number that exists, in digits, such as (415) 555-2671";
+    let expected = "must be a valid phone number without letters, such as (415) 555-2671";
     Err(Problem::invalid_field("/emergency_phone", expected))
 }
 
 fn changed_meanwhile() -> Problem {
-    Problem::conflict("settings_changed", "somebody has changed the settings meanwhile: read them again")
+    Problem::conflict("settings_changed", "Someone else changed these settings. Reload and try again.")
 }
 
 fn as_json(site: &VersionedSite) -> Value {

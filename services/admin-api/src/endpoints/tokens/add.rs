@@ -51,7 +51,7 @@ pub(crate) async fn handle(
     let (now, name) = (state.now(), single_line(&body.name).collect::<String>().trim().to_owned());
     admin.must_be_present(now)?;
     if name.is_empty() {
-        return Err(Problem::invalid_field("/name", "must say which program it is for"));
+        return Err(Problem::invalid_field("/name", "must name the app that will use this token"));
     }
     let (id, expires_at) =
         (ApiTokenId::mint(&*state.clock), now.plus(Duration::from_secs(86_400) * body.days));
@@ -67,7 +67,10 @@ pub(crate) async fn handle(
     let (secret, entry) =
         (ApiSecret::generate(&mut rand::rng()), super::entry(&state, &admin.actor(), "token.add", &new));
     if !state.store.add_api_token(&new, secret.hash(), &entry).await.map_err(store_problem)? {
-        return Err(Problem::conflict("too_many_tokens", "there are twenty tokens: remove one first"));
+        return Err(Problem::conflict(
+            "too_many_tokens",
+            "You can have up to 20 API tokens. Revoke one first.",
+        ));
     }
     Ok(HttpResponse::Created().json(ApiTokenMade {
         id,

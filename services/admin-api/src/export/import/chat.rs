@@ -26,7 +26,8 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
     let (id, is_closed) = (chat.id, chat.status == ConversationStatus::Closed);
     let messages = (1..).zip(chat.messages).map(|(seq, said)| message(id, seq, said, people));
     let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
-    let (first, last) = messages.first().zip(messages.last()).context("a chat needs a message")?;
+    let (first, last) =
+        messages.first().zip(messages.last()).context("a chat must have at least one message")?;
     let of_people = || messages.iter().filter(|message| message.auto.is_none());
     let last_message_at = of_people().map(|message| message.created_at).fold(first.created_at, Ord::max);
     let answer = of_people().find(|message| message.author == Author::Agent);

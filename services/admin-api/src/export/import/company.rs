@@ -188,7 +188,7 @@ impl<'a> People<'a> {
             "quick_replies" => drop(QuickReplies::deserialize(&value)?),
             "auto_answers" => drop(AutoAnswers::deserialize(&value)?),
             "after_chat" => drop(AfterChat::deserialize(&value)?.checked()?),
-            _ => bail!("there are no settings called {name:?}"),
+            _ => bail!("unknown settings section {name:?}"),
         }
         let is_new = self.store.sections(&[name]).await?.iter().all(|(_, stored)| *stored != value);
         if is_new && !self.options.is_dry_run {

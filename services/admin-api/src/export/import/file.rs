@@ -10,9 +10,9 @@ use crate::export::format::{FORMAT, Line};
 
 const LINE_BYTES_MAX: u64 = 256 << 20;
 const WARNINGS_MAX: usize = 20;
-const OTHER_FILE: &str =
-    "this is no file of \"Everything\" in UTF-8: download that in the panel, under Connections";
-const BROKEN_OFF: &str = "the file has broken off: download it again";
+const OTHER_FILE: &str = "this file isn't a full Deskbell export in UTF-8; download one from \
+                          Settings > Integrations > Export data";
+const BROKEN_OFF: &str = "the file is incomplete; download it again";
 
 /// Checks the first line and the last, and passes over empty ones.
 pub(super) struct Lines {
@@ -28,7 +28,7 @@ pub(super) struct Lines {
 
 impl Lines {
     pub(super) fn open(path: &Path, warns: bool) -> anyhow::Result<Self> {
-        let file = File::open(path).with_context(|| format!("{} cannot be read", path.display()))?;
+        let file = File::open(path).with_context(|| format!("couldn't read {}", path.display()))?;
         let (size, unknown) = (file.metadata()?.len(), warns.then(BTreeSet::new));
         Ok(Self {
             file: BufReader::new(file),
@@ -56,7 +56,7 @@ impl Lines {
         };
         ensure!(
             !self.has_ended,
-            "line {} stands behind the last one: import one file at a time",
+            "line {}: unexpected data after the end of the export; import one file at a time",
             self.number
         );
         let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
@@ -66,7 +66,7 @@ impl Lines {
         }
         match (self.filled, line) {
             (1, Ok(Line::Deskbell { format, .. })) if format > FORMAT => {
-                bail!("a newer release has written this file: update Deskbell")
+                bail!("this file was exported by a newer version; upgrade Deskbell to import it")
             }
             (1, Ok(line @ Line::Deskbell { .. })) => Ok(Some(line)),
             (1, Err(error)) => bail!(header_problem(bytes, &error)),
@@ -74,7 +74,7 @@ impl Lines {
             (filled, Ok(Line::End { lines })) => {
                 ensure!(
                     lines == filled,
-                    "the last line counts {lines} lines, but there are {filled}: download the file again"
+                    "expected {lines} lines but found {filled}; download the file again"
                 );
                 self.has_ended = true;
                 self.next_line()

@@ -32,13 +32,13 @@ impl Session {
     /// Also sends the messages after `after_seq`.
     pub(super) async fn follow(&mut self, id: ConversationId, after_seq: i64) -> Result<(), End> {
         if after_seq < 0 {
-            self.refuse("invalid_frame", "after_seq is a number from 0 on", Some(id));
+            self.refuse("invalid_frame", "after_seq must be 0 or greater", Some(id));
             return Ok(());
         }
         // Following again restarts from `after_seq`.
         self.followed.remove(&id);
         if self.followed.len() == FOLLOWED_MAX {
-            self.refuse("too_many_followed", "a panel follows at most 20 conversations", Some(id));
+            self.refuse("too_many_followed", "a connection can follow up to 20 chats", Some(id));
             return Ok(());
         }
         // Subscribe before reading, so that anything committed after the read reaches the mailbox.
@@ -52,7 +52,7 @@ impl Session {
             }
         };
         let Some(view) = view else {
-            self.refuse("conversation_not_found", "there is no conversation with this id", Some(id));
+            self.refuse("conversation_not_found", "chat not found", Some(id));
             return Ok(());
         };
         let (view, _state) = subscription.settle(view);
@@ -111,6 +111,6 @@ impl Session {
     }
 
     fn refuse_unfollowed(&mut self, id: ConversationId) {
-        self.refuse("not_followed", "follow the conversation first", Some(id));
+        self.refuse("not_followed", "follow the chat first", Some(id));
     }
 }
