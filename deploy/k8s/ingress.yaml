@@ -1,4 +1,8 @@
 # Works with any ingress controller. Requires cert-manager.
+#
+# Access logs are off because anyone with the link from a text can read that chat. The annotation is specific to
+# ingress-nginx, whose error log still includes the URLs of failed requests. For other controllers, use the equivalent
+# setting.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -6,6 +10,7 @@ metadata:
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
     nginx.ingress.kubernetes.io/proxy-body-size: 30m
+    nginx.ingress.kubernetes.io/enable-access-log: "false"
 spec:
   tls:
     - hosts: [chat.example.com, sms.example.com]
@@ -20,9 +25,6 @@ spec:
         paths:
           - { path: /twilio/, pathType: Prefix, backend: { service: { name: sms-notifier, port: { name: http } } } }
 ---
-# The admin panel has its own Ingress with the access log off, because anyone with the link from a text can read the
-# chat. The annotation is specific to ingress-nginx, whose error log still includes the URLs of failed requests. For
-# other controllers, use the equivalent setting.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
