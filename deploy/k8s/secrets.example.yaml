@@ -23,6 +23,9 @@ metadata:
 stringData:
   DATABASE_URL: postgres://admin_api:PASSWORD@postgres.example.internal/deskbell
   AMQP_URL: amqps://admin-api:PASSWORD@rabbitmq.example.internal/deskbell
+  # For emailed transcripts.
+  MAIL_URL: ""
+  MAIL_FROM: ""
   # Used on the first start. After that, change these in the admin panel.
   ADMIN_EMAIL: owner@example.com
   ADMIN_PASSWORD: PASSWORD
