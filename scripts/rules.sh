@@ -36,4 +36,10 @@ report '.config/nextest.toml refers to a missing test or module. Update the name
   grep -oP '\btest\(\K[^ ]+' .config/nextest.toml | grep -oP '\b[a-z]\w*[a-z]\b' |
     while read -r name; do git grep --untracked -qP "(fn|mod|\\\$story,) $name\b" -- '*.rs' || echo "$name"; done
 )"
+report 'Regenerate it: scripts/configuration-docs.sh > docs/configuration.md' \
+  "$(scripts/configuration-docs.sh | diff --brief - docs/configuration.md)"
+report 'This page of the manual does not exist.' "$(
+  git grep --untracked -ohIP '(?<!\w/)docs/[\w-]+\.md' -- . ':!tests/releases' | sort -u |
+    while read -r page; do [ -f "$page" ] || echo "$page"; done
+)"
 exit $status
