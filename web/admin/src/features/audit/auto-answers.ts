@@ -1,18 +1,14 @@
 /** The server writes down the automatic answers as they are; what changed follows from the line before. */
+import { TITLES } from "../business/auto-answers/data.ts";
+import { counted } from "../notifications/words.ts";
 import type { Action } from "./actions.ts";
 import { namesIn, parts, type Teller } from "./differences.ts";
 import { say } from "./sentence.ts";
-import { fieldsOf, language, plain, quoted } from "./values.ts";
-
-const TITLES = {
-  closed: "After hours",
-  urgent: "Urgent chat",
-  late: "No reply yet",
-};
+import { fieldsOf, language, quoted } from "./values.ts";
 
 const STANDARD = { on: true, texts: {} };
 /** Stands in for the line before where none was read. */
-const AT_FIRST = { closed: STANDARD, urgent: STANDARD, late: STANDARD, late_after_min: 10 };
+const AT_FIRST = { closed: STANDARD, urgent: STANDARD, late: STANDARD, safety: STANDARD, late_after_min: 10 };
 
 const texts =
   (title: string): Teller =>
@@ -36,10 +32,13 @@ const changes = parts({
   closed: answer(TITLES.closed),
   urgent: answer(TITLES.urgent),
   late: answer(TITLES.late),
-  late_after_min: ({ to }) => [say`set the auto-reply “${TITLES.late}” to send after ${plain(to)} minutes`],
+  safety: answer(TITLES.safety),
+  late_after_min: ({ to }) => [
+    say`set the auto-reply “${TITLES.late}” to send after ${counted(Number(to), "minute")}`,
+  ],
 });
 
 export const autoAnswers: Action = ({ detail, earlier }) => {
-  const told = changes({ from: earlier ?? AT_FIRST, to: detail });
+  const told = changes({ from: { ...AT_FIRST, ...earlier }, to: { ...AT_FIRST, ...detail } });
   return told.length > 0 ? told : [say`saved auto-replies`];
 };

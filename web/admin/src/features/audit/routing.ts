@@ -1,5 +1,6 @@
 /** Changes under "Who is told", and absences. */
 import { locale } from "../../ui/locale.ts";
+import { counted } from "../notifications/words.ts";
 import type { Action } from "./actions.ts";
 import { changeIn, list, onOff, parts, type Teller, value } from "./differences.ts";
 import type { Names } from "./names.ts";
@@ -14,7 +15,11 @@ const AT_FIRST = {
 };
 
 const step = (label: string) =>
-  value(label, (minutes) => (minutes === 0 ? "immediately" : `after ${plain(minutes)} minutes`), "never");
+  value(
+    label,
+    (minutes) => (minutes === 0 ? "immediately" : `after ${counted(Number(minutes), "minute")}`),
+    "never",
+  );
 
 const rhythm: Reader = (turns) => {
   const { every, since, at } = fieldsOf(turns);

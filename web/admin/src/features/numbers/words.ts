@@ -43,7 +43,9 @@ export const figure = (count: number) => count.toLocaleString(locale());
 /** "15–18", or "3 PM–6". */
 export function hoursFrom(hour: number): string {
   const { hour12 } = new Intl.DateTimeFormat(locale(), { hour: "numeric" }).resolvedOptions();
-  return hour12 ? `${hour % 12 || 12} ${hour < 12 ? "AM" : "PM"}–${(hour % 12) + 3}` : `${hour}–${hour + 3}`;
+  if (!hour12) return `${hour}–${hour + 3}`;
+  const [from, to] = [hour, hour + 3].map((at) => (at % 24 < 12 ? "AM" : "PM"));
+  return `${hour % 12 || 12}${from === to ? "" : ` ${from}`}–${(hour % 12) + 3} ${to}`;
 }
 
 /** "Saturdays, 15–18". */

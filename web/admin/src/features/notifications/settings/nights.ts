@@ -1,5 +1,5 @@
 /** Quiet hours as most people have them: the same hours, in all nights or some. */
-import { isAllDay, slotFromWire, slotToWire } from "../../business/hours.ts";
+import { fieldClock, isAllDay, slotFromWire, slotToWire } from "../../business/hours.ts";
 import type { QuietHours, Slot, Weekly } from "../types.ts";
 
 export const DAYS = [
@@ -46,13 +46,15 @@ export function dayName(day: Day, length: "short" | "long" = "long"): string {
   return length === "short" ? name.slice(0, 3) : name;
 }
 
-/** "22:00 to 07:00, every night, Europe/Berlin". */
+const range = ({ from, to }: Slot) => `${fieldClock(from)} to ${fieldClock(to)}`;
+
+/** "10:00 PM to 7:00 AM, every day, America/Chicago". */
 export function summary({ time_zone, weekly }: QuietHours): string {
   const nights = nightsOf(weekly);
   const zone = time_zone.replaceAll("_", " ");
   if (!nights) {
     const days = DAYS.filter((day) => slotsOf(weekly, day).length > 0).map((day) => {
-      const slots = slotsOf(weekly, day).map(({ from, to }) => `${from} to ${to}`);
+      const slots = slotsOf(weekly, day).map(range);
       return `${dayName(day, "short")} ${slots.join(" and ")}`;
     });
     return `${days.join(", ")}, ${zone}`;
@@ -61,7 +63,7 @@ export function summary({ time_zone, weekly }: QuietHours): string {
     nights.days.length === DAYS.length
       ? "every day"
       : nights.days.map((day) => dayName(day, "short")).join(", ");
-  return `${nights.from} to ${nights.to}, ${days}, ${zone}`;
+  return `${range(nights)}, ${days}, ${zone}`;
 }
 
 /** What is wrong with the form, by field. */
