@@ -1,10 +1,10 @@
-# Deskbell in one image, which holds one program and what that needs: no shell, no package manager.
+# A minimal image with the Deskbell binary and its runtime dependencies. It has no shell or package manager.
 #
 #   docker build --file deploy/Dockerfile --tag deskbell .
 #   docker run --publish 127.0.0.1:8080:8080 --publish 127.0.0.1:8081:8081 --volume deskbell:/var/lib/deskbell deskbell
 #
-# Arguments are deskbell's own: `docker run deskbell --help` lists them.
-# The target twilio-sim is the stand-in for Twilio; no installation needs it.
+# Arguments are passed to deskbell. To list them, run `docker run deskbell --help`. The twilio-sim target builds the
+# Twilio simulator, which isn't needed in production.
 
 ARG NODE_IMAGE=node:20-bookworm-slim
 ARG RUST_IMAGE=rust:1.95-bookworm
@@ -19,10 +19,11 @@ WORKDIR /src
 COPY . .
 COPY --from=web /src/web/widget/dist web/widget/dist
 COPY --from=web /src/web/admin/dist web/admin/dist
-# The packages are named one by one, so that nothing switches on features that are for tests.
+COPY --from=web /src/web/api-docs/dist web/api-docs/dist
+# List the packages explicitly so that test-only features stay disabled.
 RUN cargo build --release --locked --bins --package deskbell --package deskbell-twilio-sim
-# The files of an image without a distribution: the libraries that the program is linked to, the order in which names are
-# looked up, and the authorities that Twilio's certificate, and the broker's, are checked against.
+# Collect what the scratch image needs: shared libraries, name resolution settings, and the CA certificates for
+# verifying Twilio and the broker.
 RUN mkdir --parents /image/tmp /image/var/lib/deskbell \
     && chmod 1777 /image/tmp \
     && chown 65532:65532 /image/var/lib/deskbell \

@@ -3,7 +3,7 @@
 //! These are public, so readiness is only yes, yes with a warning, or no. The monitoring listener has the reasons.
 
 use std::fmt::Display;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use actix_web::http::{StatusCode, header};
@@ -129,8 +129,6 @@ pub struct Probes {
     service: &'static str,
     dependencies: Vec<Dependency>,
     openapi: Bytes,
-    /// Made when it is first asked for.
-    docs: Arc<OnceLock<Bytes>>,
     last_seen: Arc<Mutex<Option<(Instant, Summary)>>>,
 }
 
@@ -141,7 +139,7 @@ impl Probes {
         openapi: &utoipa::openapi::OpenApi,
     ) -> Self {
         let openapi = serde_json::to_vec(openapi).expect("an OpenAPI document is plain data").into();
-        Self { service, dependencies, openapi, docs: Arc::default(), last_seen: Arc::default() }
+        Self { service, dependencies, openapi, last_seen: Arc::default() }
     }
 
     pub fn configure(&self, routes: &mut ServiceConfig) {
@@ -150,7 +148,7 @@ impl Probes {
             .service(web::resource("/healthz").route(read().to(healthz)))
             .service(web::resource("/readyz").route(read().to(readyz)))
             .service(web::resource("/openapi.json").route(read().to(openapi)))
-            .service(web::resource("/docs").route(read().to(docs)));
+            .service(web::resource(["/docs", "/docs/{file}"]).route(read().to(api_docs::serve)));
     }
 
     pub(crate) async fn readiness(&self) -> Readiness {
@@ -196,12 +194,4 @@ async fn readyz(probes: Data<Probes>) -> impl Responder {
 
 async fn openapi(probes: Data<Probes>) -> impl Responder {
     HttpResponse::Ok().insert_header((header::CONTENT_TYPE, "application/json")).body(probes.openapi.clone())
-}
-
-async fn docs(probes: Data<Probes>) -> impl Responder {
-    let page = probes.docs.get_or_init(|| {
-        api_docs::page(&serde_json::from_slice(&probes.openapi).expect("it was written as JSON")).into()
-    });
-    let policy = (header::CONTENT_SECURITY_POLICY, api_docs::POLICY);
-    HttpResponse::Ok().content_type("text/html; charset=utf-8").insert_header(policy).body(page.clone())
 }

@@ -1,11 +1,12 @@
 //! Generates the OpenAPI document. Access levels are copied from the route table.
 
 use deskbell_http::ProblemBody;
+use utoipa::openapi::extensions::ExtensionsBuilder;
 use utoipa::openapi::path::Operation;
 use utoipa::openapi::security::{
     ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder, SecurityRequirement, SecurityScheme,
 };
-use utoipa::openapi::{Content, Ref, RefOr, Response, ResponseBuilder};
+use utoipa::openapi::{Content, Ref, RefOr, Response, ResponseBuilder, Tag};
 use utoipa::{OpenApi, openapi};
 
 use crate::access::Access;
@@ -15,6 +16,21 @@ use crate::routes::{Operations, endpoints};
 
 const SCHEME: &str = "session";
 const TOKEN_SCHEME: &str = "token";
+
+/// Each tag and its heading, in display order. Generated clients use the tags, so only headings can change.
+const TAGS: [(&str, &str); 11] = [
+    ("conversations", "Chats"),
+    ("notifications", "Notifications and routing"),
+    ("site", "Widget and replies"),
+    ("numbers", "Reports"),
+    ("connections", "Integrations"),
+    ("export", "Export"),
+    ("users", "Team"),
+    ("me", "My account"),
+    ("session", "Login"),
+    ("operations", "Health and audit log"),
+    ("setup", "Setup"),
+];
 
 #[derive(OpenApi)]
 #[openapi(
@@ -30,6 +46,7 @@ struct Document;
 
 pub fn document() -> openapi::OpenApi {
     let mut document = Document::openapi().merge_from(Operations::openapi());
+    document.tags = Some(TAGS.map(tag).into());
     let cookie = ApiKey::Cookie(ApiKeyValue::with_description(
         "__Host-deskbell",
         "Set by POST /api/v1/session; named `deskbell` where the panel is reached by plain http.",
@@ -54,6 +71,11 @@ pub fn document() -> openapi::OpenApi {
         }
     }
     document
+}
+
+fn tag((name, heading): (&str, &str)) -> Tag {
+    let extensions = ExtensionsBuilder::new().add("x-displayName", heading).build();
+    Tag::builder().name(name).extensions(Some(extensions)).build()
 }
 
 fn describe_access(operation: &mut Operation, access: Access) {

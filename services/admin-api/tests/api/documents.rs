@@ -62,14 +62,8 @@ async fn probes_tell_how_it_is(app: TestApp) {
     assert_eq!(client.get("/readyz").await.ok(200), serde_json::json!({ "status": "ok" }));
     let served = client.get("/openapi.json").await.ok(200);
     assert_eq!(served, serde_json::to_value(deskbell_admin_api::openapi_document()).unwrap());
-    let docs = client.get("/docs").await.text;
-    for link in docs.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
-        let is_here = link.strip_prefix('#').is_some_and(|id| docs.contains(&format!("id=\"{id}\"")));
-        assert!(is_here || link == "openapi.json", "{link}");
-    }
-    assert!(
-        docs.contains("/api/v1/numbers") && docs.contains("answered_after_s") && !docs.contains("src=\"")
-    );
+    assert!(client.get("/docs").await.text.contains(r#""openapi.json""#));
+    client.get("/docs/missing.js").await.assert_problem(404, "not_found");
     client.get("/metrics").await.assert_problem(404, "not_found");
 }
 

@@ -1,0 +1,24 @@
+/** The API reference at /docs, on the real servers. */
+import { complaintsOf } from "./people.ts";
+import { expect, test } from "./stage.ts";
+
+test("the API reference is searchable and loads nothing from other hosts", { tag: "@quick" }, async ({
+  page,
+  stage,
+}) => {
+  const errors = complaintsOf(page);
+  const origins = new Set<string>();
+  page.on("request", (request) => origins.add(new URL(request.url()).origin));
+  await page.goto(`${stage.scene.admin}/docs`);
+  const sidebar = page.getByRole("navigation").first();
+  await expect(sidebar.getByText("List chats", { exact: true })).toBeVisible();
+
+  await page.getByPlaceholder("Filter").fill("recipient");
+  await page.keyboard.press("Enter");
+  await expect(sidebar.getByText("List chats", { exact: true })).toBeHidden();
+  await sidebar.getByText("Add a recipient", { exact: true }).click();
+  await expect(page.getByText("email_when").first()).toBeVisible();
+
+  expect([...origins]).toEqual([new URL(stage.scene.admin).origin]);
+  expect(errors).toEqual([]);
+});
