@@ -42,7 +42,8 @@ need() { # need PACKAGE FILE-PATTERN…: one existing file will do
 need postgresql target/servers '/usr/lib/postgresql/*/bin/postgres'
 need rabbitmq-server target/servers /usr/lib/rabbitmq/bin/rabbitmq-server
 if command -v npm >/dev/null; then need chromium /usr/bin/chromium; fi
-python3 -c 'import ensurepip, venv' 2>/dev/null || missing+=(python3-venv curl)
+python3 -c 'import ensurepip, venv' 2>/dev/null || missing+=(python3-venv)
+for tool in curl jq; do command -v $tool >/dev/null || missing+=($tool); done
 command -v cc >/dev/null || missing+=(gcc libc6-dev)
 # Optional: it makes browser tests cheaper, but only Debian packages it.
 if [ "$(id -u)" -eq 0 ] && command -v npm >/dev/null && grep -qsx ID=debian /etc/os-release; then
@@ -52,7 +53,7 @@ fi
 if [ ${#missing[@]} -eq 0 ]; then exit 0; fi
 
 if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null; then
-  echo "The tests need these Debian packages (or their like): ${missing[*]}" >&2
+  echo "The tests need these Debian packages (or equivalents): ${missing[*]}" >&2
   echo "Install them, for example: sudo apt-get install --no-install-recommends ${missing[*]}" >&2
   exit 1
 fi

@@ -2,6 +2,7 @@
 
 mod after_chat;
 mod alerts;
+mod api_guide;
 mod backups;
 mod broker;
 mod callbacks;

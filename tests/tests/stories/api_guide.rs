@@ -1,0 +1,31 @@
+//! Runs the shell examples in `docs/api.md` as written.
+
+use deskbell_e2e::{Deployment, Service, stories};
+use serde_json::{Deserializer, Value, json};
+
+stories! { api_guide_examples_work }
+
+const GUIDE: &str = include_str!("../../../docs/api.md");
+
+async fn api_guide_examples_work(deskbell: &mut Deployment) {
+    let request = json!({ "name": "Examples", "role": "admin", "days": 1 });
+    let created = deskbell.admin().await.post("/api/v1/tokens", &request).await;
+    let (_setup, examples) = GUIDE.split_once("### 1.").unwrap();
+    let script: String = examples.split("```").filter_map(|block| block.strip_prefix("sh\n")).collect();
+
+    let output = std::process::Command::new("bash")
+        .args(["-euc", &script])
+        .env("CHAT_URL", deskbell.url(Service::ChatApi))
+        .env("ADMIN_URL", deskbell.url(Service::AdminApi))
+        .env("TOKEN", created["token"].as_str().unwrap())
+        .output()
+        .unwrap();
+
+    assert!(output.status.success(), "{output:?}");
+    let responses: Vec<Value> =
+        Deserializer::from_slice(&output.stdout).into_iter().map(Result::unwrap).collect();
+    let [waiting, _reply, messages, recipient] = &responses[..] else { panic!("{responses:?}") };
+    assert_eq!(waiting["conversations"].as_array().unwrap().len(), 1);
+    assert_eq!(messages["messages"][1]["body"], "Yes. Does Thursday at 10 AM work?");
+    assert_eq!(recipient["name"], "Sam");
+}
