@@ -129,7 +129,7 @@ impl Texting<'_> {
 
     /// Identifies the widget's consent sentence, as proof of consent. New wording needs a new id.
     pub fn consent_sentence(&self) -> Option<&'static str> {
-        self.is_on().then_some(if self.terms_to_show().is_some() { "carriers-1" } else { "short-1" })
+        self.is_on().then_some(if self.terms_to_show().is_some() { "carriers-1" } else { "short-2" })
     }
 
     /// The number to text, from input such as "(415) 555-0101, after five", or why there is none.
