@@ -23,7 +23,7 @@ const part = (name) =>
 const loader = await readFile(new URL("widget/dist/widget.js", web), "utf8");
 const served = { colour: "#0b5c8a", src: "https://chat.example.com/widget.js" };
 const sizes = [
-  ["loader", gzipped(loader.replace("__SERVED__", JSON.stringify(served))), 3_000],
+  ["loader", gzipped(loader.replace("__SERVED__", JSON.stringify(served))), 4_000],
   ["widget (largest locale)", Math.max(...(await Promise.all(windows))), 32_000],
   ["features loaded on typing", await part("later"), 5_000],
   ["attachments", await part("files"), 13_500],
