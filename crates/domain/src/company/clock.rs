@@ -13,7 +13,6 @@ const TWELVE_HOURS: &str = "AE AG AL AR AS AU BB BD BH BM BN BO BS BT CA CL CO C
     FJ FM GD GH GM GR GT GU GY HK HN IN IQ JM JO KH KI KN KP KR KW KY LB LC LR LS LY MH MO MP MR MW MX MY NA NI NZ \
     OM PA PE PG PH PK PR PS PW PY QA SA SB SD SG SL SO SS SV SY SZ TC TD TN TO TT TW UM US UY VC VE VG VI VU WS YE ZM";
 
-const DATE: &str = "%-d %b, ";
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// Midnight to midnight in the company's time zone.
@@ -63,17 +62,17 @@ impl CompanyClock {
                 .map(|at| at.to_zoned_datetime(self.zone.clone()).date())
         };
         let is_today = matches!((local(at), local(self.now)), (Ok(at), Ok(now)) if at == now);
-        self.format(at, if is_today { "" } else { DATE })
+        self.format(at, if is_today { "" } else { self.date_format() })
     }
 
     /// Formats a past time, with the date only if it is 24 hours ago or more: just "21:40" the next morning.
     pub fn since(&self, at: Timestamp) -> String {
-        self.format(at, if self.now.since(at) < DAY { "" } else { DATE })
+        self.format(at, if self.now.since(at) < DAY { "" } else { self.date_format() })
     }
 
     /// Formats a coming time: "Mon 08:00" up to a week ahead, and with its date beyond that.
     pub fn until(&self, at: Timestamp) -> String {
-        self.format(at, if at.since(self.now) <= DAY * 7 { "%a " } else { DATE })
+        self.format(at, if at.since(self.now) <= DAY * 7 { "%a " } else { self.date_format() })
     }
 
     /// `2026-12-22 14:01:00`, which spreadsheets of every country read as a time.
@@ -94,6 +93,10 @@ impl CompanyClock {
             .ok()
             .filter(|local: &jiff::civil::DateTime| (2000..2100).contains(&local.year()))?;
         Some(Timestamp::from_micros(self.zone.to_timestamp(local).ok()?.as_microsecond()))
+    }
+
+    fn date_format(&self) -> &'static str {
+        if matches!(self.country.code(), "US" | "CA" | "PH" | "PR") { "%b %-d, " } else { "%-d %b, " }
     }
 
     fn format(&self, at: Timestamp, day: &str) -> String {
