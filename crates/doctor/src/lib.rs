@@ -8,6 +8,7 @@ mod addresses;
 mod alerts;
 mod backups;
 mod calls;
+mod check;
 mod connections;
 mod content;
 mod customers;
@@ -15,6 +16,7 @@ mod files;
 mod mail;
 
 pub use backups::earlier_backups;
+pub use check::{Check, Status};
 pub use connections::connections;
 pub use content::{chat_numbers, late_remedy, refusal};
 pub use mail::mails;
@@ -40,44 +42,6 @@ const DOCTOR: &str = "doctor";
 const SERVICES: [&str; 3] = ["admin-api", "chat-api", "sms-notifier"];
 /// Services write a heartbeat every few seconds.
 const SILENT_AFTER: Duration = Duration::from_secs(20);
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Check {
-    /// What was checked, in a word or two.
-    pub name: &'static str,
-    pub status: Status,
-    /// What was found.
-    pub title: String,
-    pub remedy: Option<String>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
-    Ok,
-    /// It works, but somebody should know.
-    Warning,
-    Failed,
-}
-
-impl Check {
-    pub fn ok(name: &'static str, title: impl Into<String>) -> Self {
-        Self { name, status: Status::Ok, title: title.into(), remedy: None }
-    }
-
-    pub fn warning(name: &'static str, title: impl Into<String>) -> Self {
-        Self { name, status: Status::Warning, title: title.into(), remedy: None }
-    }
-
-    pub fn failed(name: &'static str, title: impl Into<String>) -> Self {
-        Self { name, status: Status::Failed, title: title.into(), remedy: None }
-    }
-
-    #[must_use]
-    pub fn with_remedy(mut self, remedy: impl Into<String>) -> Self {
-        self.remedy = Some(remedy.into());
-        self
-    }
-}
 
 #[derive(Clone, Debug)]
 pub struct Doctor {

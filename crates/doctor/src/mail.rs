@@ -14,7 +14,14 @@ const LATE: Duration = Duration::from_secs(60);
 
 pub(crate) async fn server(account: &Account) -> Check {
     let Account { server, from, .. } = account;
-    let Err(error) = async { Mailer::new(account.clone(), TIMEOUT)?.check().await }.await else {
+    let mailer = match Mailer::new(account.clone(), TIMEOUT) {
+        Ok(mailer) => mailer,
+        Err(error) => {
+            return Check::failed(SERVER, format!("{server}: {error}"))
+                .with_remedy("Set ?ca= in MAIL_URL to a PEM file that contains your CA certificate.");
+        }
+    };
+    let Err(error) = mailer.check().await else {
         return Check::ok(
             SERVER,
             format!(
@@ -30,9 +37,6 @@ pub(crate) async fn server(account: &Account) -> Check {
             return Check::warning(SERVER, title).with_remedy(
                 "Email replies won't reach you until you set MAIL_REPLY_TO to a working address.",
             );
-        }
-        _ if error.detail.contains("couldn't read the CA certificates") => {
-            "Set ?ca= in MAIL_URL to a PEM file that contains your CA certificate."
         }
         _ if error.detail.contains("CaUsedAsEndEntity") => {
             "The email server is using a CA certificate as its server certificate. Issue one for its \

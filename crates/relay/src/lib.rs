@@ -141,7 +141,7 @@ impl Worker {
                 continue;
             }
             if let Err(error) = sweeper.sweep(&self.store, &*self.clock, self.publisher()).await {
-                tracing::warn!(error = %error, "failed to sweep the outbox; retrying");
+                tracing::warn!(name: "retry", error = %error, "failed to sweep the outbox; retrying");
             }
         }
     }

@@ -30,7 +30,7 @@ pub async fn poll_every<E: Display, F: Future<Output = Result<(), E>>>(
         pause = match look().await {
             Ok(()) => interval,
             Err(error) => {
-                tracing::error!(error = %error, "failed to process {what}; retrying");
+                tracing::error!(name: "retry", error = %error, "failed to process {what}; retrying");
                 AFTER_FAILURE
             }
         };

@@ -98,6 +98,7 @@ where
             return Err(StartError::Unavailable { what: what.to_owned(), limit, source });
         }
         tracing::warn!(
+            name: "retry",
             error = chain(source.as_ref()),
             retry_delay_ms = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX),
             "failed to connect to {what}; retrying"

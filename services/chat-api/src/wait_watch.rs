@@ -44,7 +44,10 @@ impl WaitWatch {
                 Ok(()) => failing = false,
                 Err(error) if !failing => {
                     failing = true;
-                    tracing::warn!(error = %error, "failed to check for unanswered chats; retrying");
+                    tracing::warn!(
+                        name: "retry", error = %error,
+                        "failed to check for unanswered chats; retrying"
+                    );
                 }
                 Err(_logged_before) => {}
             }

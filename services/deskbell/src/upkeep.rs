@@ -33,7 +33,10 @@ pub(crate) async fn checkpoint(store: &OwnStore, scrubbed: i64) -> i64 {
         // If the database can't be read, the checkpoint reports it.
         let latest = lock.scrub(scrubbed).unwrap_or(scrubbed);
         if let Err(error) = lock.checkpoint() {
-            tracing::warn!(error = format!("{error:#}"), "failed to checkpoint the database; retrying");
+            tracing::warn!(
+                name: "retry", error = format!("{error:#}"),
+                "failed to checkpoint the database; retrying"
+            );
         }
         latest
     };
@@ -43,7 +46,10 @@ pub(crate) async fn checkpoint(store: &OwnStore, scrubbed: i64) -> i64 {
 async fn backups(store: &OwnStore) {
     while let Some(backups) = store.backups.clone() {
         if let Err(error) = back_up_if_due(store, backups).await {
-            tracing::error!(error = format!("{error:#}"), "nightly backup failed; retrying later");
+            tracing::error!(
+                name: "retry", error = format!("{error:#}"),
+                "nightly backup failed; retrying later"
+            );
             sleep(AFTER_FAILED_BACKUP).await;
         }
         sleep(INTERVAL).await;

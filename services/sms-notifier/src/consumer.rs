@@ -40,7 +40,10 @@ pub(crate) async fn run(
                 Ok(taken) => break taken,
                 Err(error) => error,
             };
-            tracing::error!(error = %error, events = batch.len(), "failed to record events; retrying");
+            tracing::error!(
+                name: "retry", error = %error, events = batch.len(),
+                "failed to record events; retrying"
+            );
             // Retry without claiming, so a failing claim neither blocks recording nor holds slots.
             slots = lane.no_slots();
             if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
@@ -84,7 +87,7 @@ pub(crate) async fn run_dead(engine: Engine, bus: Bus, wake: Arc<Notify>, shutdo
     let mut dead = bus.dead_letters();
     while let Some(Some(delivery)) = shutdown.run_until_cancelled(dead.next()).await {
         while let Err(error) = consume_dead(&engine, &delivery).await {
-            tracing::error!(error = %error, "failed to consume dead letter; retrying");
+            tracing::error!(name: "retry", error = %error, "failed to consume dead letter; retrying");
             if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
                 return;
             }

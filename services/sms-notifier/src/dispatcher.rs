@@ -148,7 +148,7 @@ impl Lane {
 }
 
 fn pause_for(error: &dyn std::fmt::Display) -> Duration {
-    tracing::error!(error = %error, "failed to claim due notifications; retrying");
+    tracing::error!(name: "retry", error = %error, "failed to claim due notifications; retrying");
     PAUSE
 }
 
@@ -159,6 +159,7 @@ async fn settle(engine: Engine, mut queue: mpsc::Receiver<Ended>) {
     while queue.recv_many(&mut batch, SETTLE_BATCH_MAX).await > 0 {
         while let Err(error) = engine.settle(&batch).await {
             tracing::error!(
+                name: "retry",
                 error = %error,
                 requests = batch.len(),
                 "failed to record request results; retrying"

@@ -11,7 +11,7 @@ const ANNOUNCE_INTERVAL: Duration = Duration::from_secs(10);
 
 pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: CancellationToken) {
     while let Err(error) = engine.ensure_push_key().await.and(engine.announce().await) {
-        tracing::error!(error = %error, "failed to register sender; retrying");
+        tracing::error!(name: "retry", error = %error, "failed to register sender; retrying");
         if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
             return;
         }
@@ -36,7 +36,7 @@ pub(crate) async fn run_beside_texts(engine: Engine, shutdown: CancellationToken
 
 pub(crate) async fn run_for_calls(engine: Engine, shutdown: CancellationToken) {
     while let Err(error) = engine.announce_calling().await {
-        tracing::error!(error = %error, "failed to register calling number; retrying");
+        tracing::error!(name: "retry", error = %error, "failed to register calling number; retrying");
         if shutdown.run_until_cancelled(tokio::time::sleep(INTERVAL)).await.is_none() {
             return;
         }
@@ -68,7 +68,7 @@ async fn every(engine: &Engine, watch: Watch, shutdown: &CancellationToken) {
             Watch::Lateness(alarm) => measure(engine, alarm).await,
         };
         if let Err(error) = result {
-            tracing::error!(error = %error, "notification maintenance failed; retrying");
+            tracing::error!(name: "retry", error = %error, "notification maintenance failed; retrying");
         }
     }
 }

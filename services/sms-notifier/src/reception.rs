@@ -78,7 +78,10 @@ impl Reception {
                 Some(Ok(true)) => INTERVAL,
                 Some(Ok(false)) => AFTER_FAILURE,
                 Some(Err(error)) => {
-                    tracing::warn!(error = %error, "failed to recover missed inbound texts; retrying");
+                    tracing::warn!(
+                        name: "retry", error = %error,
+                        "failed to recover missed inbound texts; retrying"
+                    );
                     AFTER_FAILURE
                 }
                 None => return,

@@ -188,6 +188,9 @@ crate::stable_names!(DeliveryReason {
 });
 
 impl DeliveryReason {
+    /// The remedy for outcomes that are part of normal operation.
+    pub const NO_ACTION: &str = "No action needed.";
+
     /// Whether the notice is waiting to be bundled with others.
     pub const fn is_held_back(self) -> bool {
         matches!(self, Self::ManyChats | Self::DailyCap)
@@ -219,7 +222,7 @@ impl DeliveryReason {
 
     #[expect(clippy::too_many_lines, reason = "a table")]
     const fn words(self) -> (&'static str, &'static str) {
-        const NOTHING: &str = "No action needed.";
+        const NOTHING: &str = DeliveryReason::NO_ACTION;
         const CALL: &str = "Call the customer.";
         const AGAIN: &str = "No action needed. We'll retry automatically.";
         const LOOKED_UP: &str = "No action needed. We'll check the message's status before resending it.";

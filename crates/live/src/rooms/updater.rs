@@ -165,7 +165,7 @@ impl Reader<'_> {
         if let Err(error) = read
             && !was_failing
         {
-            tracing::warn!(error = %error, "failed to load subscribed chats; retrying");
+            tracing::warn!(name: "retry", error = %error, "failed to load subscribed chats; retrying");
         }
     }
 }

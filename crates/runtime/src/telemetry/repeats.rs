@@ -1,4 +1,4 @@
-//! Loops say "…; retrying" after each failure. While a server is away, the same line is logged once a minute.
+//! Logs identical events named `retry` at most once a minute, so an outage doesn't flood the log.
 
 use std::collections::HashMap;
 use std::fmt::{Debug, Write as _};
@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use tracing::field::Field;
-use tracing::{Event, Level, Subscriber};
+use tracing::{Event, Subscriber};
 use tracing_subscriber::layer::{Context, Layer};
 
 const AGAIN_AFTER: Duration = Duration::from_secs(60);
@@ -18,9 +18,6 @@ pub(super) struct Repeats(Mutex<HashMap<String, Instant>>);
 
 impl Repeats {
     fn lets_pass(&self, line: String, now: Instant) -> bool {
-        if !line.contains("retrying") {
-            return true;
-        }
         let mut logged = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         logged.retain(|_, at| now - *at < AGAIN_AFTER);
         let is_new = !logged.contains_key(&line);
@@ -33,7 +30,7 @@ impl Repeats {
 
 impl<S: Subscriber> Layer<S> for Repeats {
     fn event_enabled(&self, event: &Event<'_>, _: Context<'_, S>) -> bool {
-        if !matches!(*event.metadata().level(), Level::WARN | Level::ERROR) {
+        if event.metadata().name() != "retry" {
             return true;
         }
         let mut line = String::new();
@@ -56,6 +53,21 @@ mod tests {
         let passed: Vec<u64> = (0..130).filter(|second| passes("refused; retrying", *second)).collect();
         assert_eq!(passed, [0, 60, 120]);
         assert!(passes("disk full; retrying", 130));
-        assert!(passes("a chat is lost", 130) && passes("a chat is lost", 130));
+    }
+
+    #[test]
+    fn only_retry_events_are_throttled() {
+        use tracing_subscriber::layer::SubscriberExt as _;
+
+        let log = tempfile::NamedTempFile::new().unwrap();
+        let subscriber = tracing_subscriber::fmt().with_writer(log.reopen().unwrap()).finish();
+        tracing::subscriber::with_default(subscriber.with(Repeats::default()), || {
+            for _ in 0..3 {
+                tracing::warn!(name: "retry", "connection refused");
+                tracing::warn!("invalid event");
+            }
+        });
+        let log = std::fs::read_to_string(log).unwrap();
+        assert_eq!(["connection refused", "invalid event"].map(|line| log.matches(line).count()), [1, 3]);
     }
 }

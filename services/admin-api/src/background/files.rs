@@ -24,7 +24,7 @@ async fn sweep(state: &AppState) {
     loop {
         sleep(SWEEP_INTERVAL).await;
         if let Err(error) = state.files.sweep().await {
-            tracing::warn!(error = chain(&error), "failed to delete files; retrying");
+            tracing::warn!(name: "retry", error = chain(&error), "failed to delete files; retrying");
         }
     }
 }

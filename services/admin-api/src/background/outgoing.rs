@@ -38,7 +38,10 @@ async fn look(state: &Arc<AppState>, workers: &Mutex<Workers>, stop: &Cancellati
         workers.entry(hook).or_insert_with(|| {
             tokio::spawn(async move {
                 if let Err(error) = work(&state, hook, &stop).await {
-                    tracing::warn!(error = %error, "failed to process webhooks and transcripts; retrying");
+                    tracing::warn!(
+                        name: "retry", error = %error,
+                        "failed to process webhooks and transcripts; retrying"
+                    );
                     stop.run_until_cancelled(tokio::time::sleep(LEASE / 6)).await;
                 }
             })

@@ -49,7 +49,10 @@ impl RetentionSweeper {
                     tracing::info!(forgotten, "deleted data past its retention period");
                 }
                 Some(Err(error)) => {
-                    tracing::warn!(error = %error, "failed to delete expired data; retrying later");
+                    tracing::warn!(
+                        name: "retry", error = %error,
+                        "failed to delete expired data; retrying later"
+                    );
                 }
             }
         }

@@ -231,7 +231,7 @@ impl PanelNotifier {
         if let Err(error) = done
             && !self.is_failing
         {
-            tracing::warn!(error = %error, "failed to send updates to admin panels; retrying");
+            tracing::warn!(name: "retry", error = %error, "failed to send updates to admin panels; retrying");
         }
         self.is_failing = done.is_err();
     }

@@ -75,7 +75,7 @@ impl Session {
         if !live.people.names().knows(me.id) {
             // A new user: reload the names so that colleagues see theirs.
             if let Err(error) = live.people.refresh().await {
-                tracing::warn!(error = %error, "failed to load names; retrying");
+                tracing::warn!(name: "retry", error = %error, "failed to load names; retrying");
             }
             hint::publish_people_changed(&visit.state.bus);
         }

@@ -104,6 +104,15 @@ pub(crate) struct Explanation {
     title: String,
     /// What can be done about it.
     remedy: &'static str,
+    /// True if this is part of normal operation, so there's no need to show `remedy`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_routine: bool,
+}
+
+impl Explanation {
+    fn new(title: String, remedy: &'static str) -> Self {
+        Self { title, remedy, is_routine: remedy == DeliveryReason::NO_ACTION }
+    }
 }
 
 /// One request to the provider.
@@ -209,12 +218,12 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
         Some(Some(code)) if code.class.needs_human_action() => (code.title, code.remedy),
         Some(Some(code)) => (code.title, reason.remedy()),
     };
-    Explanation { title: title.to_owned(), remedy }
+    Explanation::new(title.to_owned(), remedy)
 }
 
 fn not_in_turn(text: &Delivery) -> Option<Explanation> {
     let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::NotInTurn))?;
-    Some(Explanation { title: format!("{name} is on call."), remedy: DeliveryReason::NotInTurn.remedy() })
+    Some(Explanation::new(format!("{name} is on call."), DeliveryReason::NotInTurn.remedy()))
 }
 
 fn while_away(notice: &Delivery) -> Option<Explanation> {
@@ -223,7 +232,7 @@ fn while_away(notice: &Delivery) -> Option<Explanation> {
     let title =
         "The recipient was away when the message came in. This is on hold until they're back.".to_owned();
     (is_waiting && notice.facts.waits_for_return)
-        .then(|| Explanation { title, remedy: DeliveryReason::TakenUp.remedy() })
+        .then(|| Explanation::new(title, DeliveryReason::TakenUp.remedy()))
 }
 
 /// For a text that waits behind an alert, or was taken back there.
@@ -237,7 +246,7 @@ fn behind_alert(text: &Delivery) -> Option<Explanation> {
         (None, Some(_)) => "The recipient already viewed the chat in the app.".to_owned(),
         (None, None) => "We'll send this unless the recipient views the chat in the app.".to_owned(),
     };
-    Some(Explanation { title, remedy: DeliveryReason::TakenUp.remedy() })
+    Some(Explanation::new(title, DeliveryReason::TakenUp.remedy()))
 }
 
 impl DeliveredTo {
@@ -292,7 +301,7 @@ mod tests {
     #[test]
     fn the_code_says_what_happened_and_the_reason_what_is_done_about_it() {
         let told = |reason, code| {
-            let Explanation { title, remedy } = explanation(reason, code);
+            let Explanation { title, remedy, .. } = explanation(reason, code);
             (&*title.leak(), remedy)
         };
         let (busy, refused) = (DeliveryReason::CarrierBusy, DeliveryReason::CarrierRefused);

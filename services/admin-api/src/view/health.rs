@@ -18,6 +18,9 @@ pub(crate) struct HealthItem {
     /// What to do about it.
     #[serde(skip_serializing_if = "Option::is_none")]
     remedy: Option<String>,
+    /// Identifies a specific problem. Currently, the only value is `recipient_unreachable`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<&'static str>,
 }
 
 /// A part of the system.
@@ -210,6 +213,7 @@ impl HealthFacts<'_> {
         match (self.notices.unknown, self.notices.unreachable) {
             (0, 0) => ok(Part::Sms, "No sending problems detected."),
             (0, count) => HealthItem {
+                code: Some("recipient_unreachable"),
                 title: match count {
                     1 => "1 recipient is no longer receiving texts.".to_owned(),
                     _ => format!("{count} recipients are no longer receiving texts."),
@@ -316,15 +320,16 @@ fn of_check(part: Part, Check { status, title, remedy, .. }: &Check) -> HealthIt
         },
         title: format!("{title}."),
         remedy: remedy.clone(),
+        code: None,
     }
 }
 
 fn ok(part: Part, title: &str) -> HealthItem {
-    HealthItem { part, status: HealthStatus::Ok, title: title.to_owned(), remedy: None }
+    HealthItem { part, status: HealthStatus::Ok, title: title.to_owned(), remedy: None, code: None }
 }
 
 fn warning(part: Part, remedy: &str) -> HealthItem {
-    HealthItem { part, status: HealthStatus::Warning, title: String::new(), remedy: Some(remedy.to_owned()) }
+    HealthItem { status: HealthStatus::Warning, remedy: Some(remedy.to_owned()), ..ok(part, "") }
 }
 
 fn alarm(part: Part, remedy: &str) -> HealthItem {

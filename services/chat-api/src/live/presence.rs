@@ -83,7 +83,7 @@ impl VisitorPresence {
             if let Err(error) = &noted
                 && !is_failing
             {
-                tracing::warn!(error = %error, "failed to record customer presence; retrying");
+                tracing::warn!(name: "retry", error = %error, "failed to record customer presence; retrying");
             }
             is_failing = noted.is_err();
         }

@@ -120,7 +120,7 @@ fn show(check: &Check) -> anyhow::Result<()> {
         Status::Warning => "note",
         Status::Failed => "FAIL",
     };
-    let Check { name, title, .. } = check;
+    let (name, title) = (check.label(), &check.title);
     match &check.remedy {
         Some(remedy) => say(format_args!("{mark}  {name}: {title}. {remedy}")),
         None => say(format_args!("{mark}  {name}: {title}")),

@@ -16,9 +16,7 @@ function wordsFor(claimed: Claimed): [words: string, again?: true] {
   const { code, detail } = fieldsOf(claimed.body);
   if (status === 200) return ["You claimed this chat."];
   if (code === "already_claimed")
-    return [
-      `${/^(.+) has (it|this conversation)$/.exec(String(detail))?.[1] ?? "Someone else"} already claimed this chat.`,
-    ];
+    return [typeof detail === "string" ? `${detail}.` : "Someone else has already claimed this chat."];
   if (status === 401) return ["Couldn't claim this chat while logged out. Tap to log in."];
   if (status === 429 || status >= 500)
     return ["Couldn't claim this chat due to a server error. Tap to try again.", true];

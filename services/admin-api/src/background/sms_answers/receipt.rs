@@ -76,15 +76,18 @@ fn outcome<'a>(
             (offered.first().map(|(_, customer)| customer), asked)
         }
         SettledAnswer::NoChat if answer.is_in_thread => {
-            (None, "not sent. This number has no active chat. All chats:".to_owned())
+            (None, "not sent. This number has no active chat".to_owned())
         }
-        SettledAnswer::NoChat => (None, "not sent. No recent chat found. All chats:".to_owned()),
-        SettledAnswer::Attachment(customer) => (customer.as_ref(), not_passed_on(customer.as_ref())),
+        SettledAnswer::NoChat => (None, "not sent. No recent chat found".to_owned()),
+        SettledAnswer::Attachment(customer) => {
+            (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
+        }
     };
     if answer.left > 0 {
-        // Keep the phrase that introduces the link at the end.
-        let end = receipt.rfind(". ").filter(|_| receipt.ends_with(':')).unwrap_or(receipt.len());
-        receipt.insert_str(end, ". Your earlier reply wasn't sent");
+        receipt += ". Your earlier reply wasn't sent";
+    }
+    if let Some(label) = link_label(&answer.settled) {
+        receipt += &format!(". {label}:");
     }
     Some((chat.map(|customer| &customer.conversation), receipt))
 }
@@ -94,7 +97,7 @@ fn forwarded(name: &str, count: usize, outlook: ReplyOutlook, notes: &str, clock
     match outlook {
         ReplyOutlook::Sent => format!("{count}sent to {name}{notes}"),
         ReplyOutlook::Held(at) => {
-            format!("scheduled to go to {name} at {}{notes}. To send it now:", clock.since(at))
+            format!("scheduled to go to {name} at {}{notes}", clock.since(at))
         }
         ReplyOutlook::Undeliverable => format!("{count}saved in the chat with {name}{notes}"),
     }
@@ -106,12 +109,16 @@ fn unsent(oldest: &str, held: usize) -> String {
     format!(". Unsent: {}{more}", sms_answer::quoted(oldest))
 }
 
-fn not_passed_on(customer: Option<&TextedCustomer>) -> String {
-    let place = customer.map_or_else(
-        || "All chats".to_owned(),
-        |one| format!("Type or record it in the chat with {}", whole(one)),
-    );
-    format!("not sent. Can't forward this attachment. {place}:")
+/// Introduces the link that ends the receipt.
+fn link_label(settled: &SettledAnswer) -> Option<String> {
+    match settled {
+        SettledAnswer::Sent { outlook: ReplyOutlook::Held(_), .. } => Some("To send it now".to_owned()),
+        SettledAnswer::Attachment(Some(customer)) => {
+            Some(format!("Type or record it in the chat with {}", whole(customer)))
+        }
+        SettledAnswer::Attachment(None) | SettledAnswer::NoChat => Some("All chats".to_owned()),
+        _ => None,
+    }
 }
 
 /// Names the colleague who has the chat, if any.

@@ -18,6 +18,7 @@ pub(crate) struct Diagnosis {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Check)]
 struct CheckView {
+    /// A stable identifier for the check.
     #[schema(example = "Twilio account")]
     name: &'static str,
     status: CheckStatus,

@@ -82,7 +82,7 @@ function Happened({ delivery, isMissed }: { delivery: Delivery; isMissed: boolea
   const explanation = isUnanswered(delivery) ? null : delivery.explanation;
   const fallback =
     isMissed && !explanation ? "Call them and check their phone number or email address." : null;
-  const remedy = explanation?.remedy === "Nothing to do." ? null : (explanation?.remedy ?? fallback);
+  const remedy = explanation?.is_routine ? null : (explanation?.remedy ?? fallback);
   return (
     <>
       <p className={isMissed ? styles.missed : undefined}>

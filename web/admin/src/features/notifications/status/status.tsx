@@ -30,7 +30,7 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
       line: (
         <Wrong what={findingOf(trouble.part, trouble).title}>
           {/* Health would only send them back here. */}
-          {trouble.remedy?.includes("Who gets a text") ? (
+          {trouble.code === "recipient_unreachable" ? (
             <Link to="/notifications" hash="people">
               How to fix
             </Link>
