@@ -80,14 +80,14 @@ pub(crate) fn proxies(warnings: &[SettingsWarning]) -> Check {
         let title = format!("multiple customers connect through {proxy} and share one rate limit");
         return Check::warning(PROXIES, title).with_remedy(
             "If this address belongs to your CDN, add its IP ranges as trusted proxies. See \"Behind a \
-             CDN\" in deploy/README.md.",
+             CDN\" in docs/scaling.md.",
         );
     }
     if met.drops_websockets {
         let title = "the proxy isn't forwarding WebSockets, so chats only update every few seconds";
         return Check::warning(PROXIES, title).with_remedy(
             "Configure the proxy to forward the Upgrade and Connection headers (see the nginx example in \
-             docs/hosting.md).",
+             docs/installation.md).",
         );
     }
     match warnings.iter().find(|warning| warning.topic == WarningTopic::Proxies) {

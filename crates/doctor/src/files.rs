@@ -69,7 +69,7 @@ impl Doctor {
         {
             return Check::failed(FILES, "new attachments can't be saved").with_remedy(format!(
                 "Couldn't write to {storage}: {error}. Check its free space, permissions, and settings \
-                 (see docs/files.md)."
+                 (see docs/attachments.md)."
             ));
         }
         match newest {

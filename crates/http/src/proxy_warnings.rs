@@ -93,7 +93,7 @@ pub(crate) fn notice_cdn(client: IpAddr, headers: &HeaderMap) {
         tracing::warn!(
             proxy = %client,
             "multiple customers are connecting through {client} and share one rate limit; if it belongs to \
-             your CDN, trust the CDN's networks (see deploy/README.md)"
+             your CDN, trust the CDN's networks (see docs/scaling.md)"
         );
     }
 }
@@ -109,7 +109,7 @@ pub fn notice_handshake(headers: &HeaderMap) {
     if is_stripped && !was_stripped {
         tracing::warn!(
             "reverse proxy is not forwarding WebSockets, so chats fall back to polling every few seconds; \
-             forward the Upgrade and Connection headers (see the nginx example in docs/hosting.md)"
+             forward the Upgrade and Connection headers (see the nginx example in docs/installation.md)"
         );
     }
 }

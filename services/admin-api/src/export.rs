@@ -1,4 +1,4 @@
-//! Taking everything out, and bringing it back. docs/export.md has the formats.
+//! Taking everything out, and bringing it back. docs/export-and-import.md has the formats.
 
 pub(crate) mod coverage;
 pub(crate) mod download;

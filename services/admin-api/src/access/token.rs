@@ -32,7 +32,7 @@ pub(super) async fn holder(state: &AppState, given: &str) -> Result<CurrentUser,
     let user = state.store.user(token.user_id).await.map_err(store_problem)?;
     let user = user
         .filter(|user| user.disabled_at.is_none())
-        .ok_or_else(|| refuse("the user who created this token was deactivated"))?;
+        .ok_or_else(|| refuse("the user who created this token was disabled"))?;
     if token.last_used_at.is_none_or(|at| now.since(at) >= USE_NOTED_EVERY)
         && let Err(error) = state.store.note_api_token_use(token.id, now).await
     {

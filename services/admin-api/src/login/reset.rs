@@ -66,7 +66,7 @@ pub async fn reset_link(
     };
     ensure!(
         user.disabled_at.is_none(),
-        "{email} is deactivated; an admin can reactivate them in Settings > Team"
+        "{email} is disabled; an admin can enable them in Settings > Team"
     );
     let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
     Ok(link_of(&Site::new(settings), &token))

@@ -43,10 +43,10 @@ pub(super) async fn execute(
     if command.settings {
         say(format_args!("New recipients: {recipients}. Settings sections changed: {sections}."))?;
         if passed_over > 0 {
-            say("Existing users and chats are unchanged. Check for deactivated users in Settings > Team.")?;
+            say("Existing users and chats are unchanged. Check for disabled users in Settings > Team.")?;
         }
     } else {
-        say("Settings, recipients, and time off are unchanged, and new users are deactivated.")?;
+        say("Settings, recipients, and time off are unchanged, and new users are disabled.")?;
         if command.dry_run {
             say("To include them, use --settings the first time you import.")?;
         }

@@ -38,7 +38,7 @@ impl Engine {
         let preview = match lost.disabled_reason {
             Some(DisabledReason::OptedOut) => "opted out. They can text START to resume.",
             Some(DisabledReason::BadNumber) => "bad number. Update it:",
-            None => "delivery failed. See:",
+            None => "delivery failed. For details:",
         };
         let mut told = texted(recipients);
         told.retain(|person| person.id != lost.id);

@@ -89,7 +89,7 @@ pub(crate) async fn handle(
             .map_err(store_problem)?
             .is_some_and(|user| user.disabled_at.is_some())
     {
-        let detail = "This number belongs to a deactivated teammate. Remove it, or reactivate them in \
+        let detail = "This number belongs to a disabled teammate. Remove it, or enable them in \
                       Settings > Team.";
         return Err(Problem::conflict("user_disabled", detail));
     }

@@ -30,7 +30,7 @@ pub(crate) async fn handle(
     if user.disabled_at.is_some() {
         return Err(Problem::conflict(
             "user_disabled",
-            "This teammate is deactivated. Reactivate them first.",
+            "This teammate is disabled. Enable them first.",
         ));
     }
     let (token, expires_at) =

@@ -123,7 +123,7 @@ function NoMail() {
       <Notice>To send transcripts, ask your server administrator to set up email.</Notice>
       <ForTheServer>
         Set MAIL_URL and MAIL_FROM, then restart. If you run three services, set them for admin-api too. See
-        docs/mail.md.
+        docs/email-setup.md.
       </ForTheServer>
     </div>
   );

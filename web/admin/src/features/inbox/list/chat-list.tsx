@@ -141,7 +141,7 @@ function Instead({ inbox }: { inbox: Inbox }) {
     );
   if (inbox.state === "failed")
     return (
-      <Empty title="Couldn't load chats. Try again.">
+      <Empty title="Couldn't load chats">
         <p>{inbox.error?.message}</p>
       </Empty>
     );
