@@ -108,8 +108,10 @@ async fn every_fault_point_of_the_notifier_is_among_those_above() {
     let refused = deskbell.command(KILLABLE).arg("nowhere:1").output();
     let said = refused.expect("the notifier can be run").stderr;
     let said = String::from_utf8_lossy(&said).into_owned();
-    let (_, names) = said.split_once("there are ").unwrap_or_else(|| panic!("it names its points: {said}"));
-    let mut names: Vec<&str> = names.trim().split(", ").collect();
+    let (_, names) = said
+        .split_once("unknown fault point; expected ")
+        .unwrap_or_else(|| panic!("it names its points: {said}"));
+    let mut names: Vec<&str> = names.trim().split(", ").map(|name| name.trim_start_matches("or ")).collect();
     names.sort_unstable();
     let mut tested: Vec<&str> = ABORTS_AT.into_iter().chain([KILLED_AT]).collect();
     tested.sort_unstable();

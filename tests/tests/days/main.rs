@@ -83,7 +83,10 @@ async fn the_readme_says_how_many_texts_the_app_saves() {
         people.map(|people| people.split(',').count()).sum()
     };
     let claim = format!("{} texts instead of {}", texts(&company.close().await), texts(without));
-    assert!(include_str!("../../../docs/mobile-app.md").contains(&claim), "docs/mobile-app.md should say: {claim}");
+    assert!(
+        include_str!("../../../docs/mobile-app.md").contains(&claim),
+        "docs/mobile-app.md should say: {claim}"
+    );
 }
 
 async fn lived_through(expected: &str, setup: Setup) {

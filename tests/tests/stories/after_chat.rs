@@ -64,7 +64,7 @@ async fn a_customer_is_asked_once_and_other_programs_hear_of_it(deskbell: &mut D
         call.json()["text"]
             .as_str()
             .expect("a sentence")
-            .starts_with("We did not help, says Ada: It still drips")
+            .starts_with("Chat rated not helpful by Ada: It still drips")
     );
     let shown = admin.get(&format!("/api/v1/conversations/{}", ada.id)).await;
     assert_eq!((&shown["status"], &shown["rating"]["words"]), (&json!("closed"), &json!("It still drips")));

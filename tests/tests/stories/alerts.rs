@@ -46,13 +46,22 @@ async fn both_phones_ring_and_only_a_look_at_the_last_message_takes_the_text_bac
     phone.user.post("/api/v1/me/alerts/shown", &named).await;
     chat.write("And the shower").await;
     phone.look_at(chat.id, Some(1)).await;
-    assert_eq!(log().await, "twilio queued Sent if they do not look at it in the app., push delivered null");
+    assert_eq!(
+        log().await,
+        "twilio queued We'll send this unless the recipient views the chat in the app., push delivered null"
+    );
     tablet.look_at(chat.id, None).await;
-    assert_eq!(log().await, "twilio not_sent They had looked at it in the app., push delivered null");
+    assert_eq!(
+        log().await,
+        "twilio not_sent The recipient already viewed the chat in the app., push delivered null"
+    );
 
     deskbell.database().execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
     deskbell.settled().await;
-    assert_eq!(log().await, "twilio not_sent They had looked at it in the app., push delivered null");
+    assert_eq!(
+        log().await,
+        "twilio not_sent The recipient already viewed the chat in the app., push delivered null"
+    );
     assert_eq!(deskbell.phone(OWNER).len(), 0);
     assert_eq!(phone.user.get("/api/v1/notifications/spend").await["today"]["segments"], 0);
 }
@@ -68,7 +77,7 @@ async fn the_text_goes_at_once_whatever_keeps_the_alert_from_being_taken(deskbel
         texts += 1;
         deskbell.texts(OWNER, texts).await;
         let is_refused = matches!(status, Some(413 | 403));
-        assert_eq!(health().await.contains("refuses this server's alerts"), is_refused);
+        assert_eq!(health().await.contains("is rejecting push notifications"), is_refused);
         let listed = app.user.get("/api/v1/notifications/recipients").await;
         assert_eq!(listed["recipients"][0]["alerts_fail"], is_refused);
         deskbell.twilio.answer_pushes(app.device, Some(201));
@@ -76,7 +85,10 @@ async fn the_text_goes_at_once_whatever_keeps_the_alert_from_being_taken(deskbel
     }
     assert_eq!(deskbell.twilio.pushes(app.device).len(), 3, "what may pass is tried again");
     assert_eq!(devices(&app).await, [] as [Value; 0]);
-    assert!(health().await.contains("Nothing holds texts back"), "failed alerts say nothing of the number");
+    assert!(
+        health().await.contains("No sending problems detected"),
+        "failed alerts say nothing of the number"
+    );
 }
 
 async fn a_device_is_a_subscription_at_a_push_service_and_ends_with_its_login(deskbell: &mut Deployment) {
@@ -93,7 +105,7 @@ async fn a_device_is_a_subscription_at_a_push_service_and_ends_with_its_login(de
     assert_eq!(app.hand_in(&with("keys", json!({ "p256dh": "AA", "auth": "AA" }))).await.status, 422);
 
     app.user.post("/api/v1/me/alerts/test", &json!({ "in_s": 0 })).await;
-    assert_eq!(push(deskbell, &app, 0).await.content["notification"]["title"], "Test alarm");
+    assert_eq!(push(deskbell, &app, 0).await.content["notification"]["title"], "Test notification");
     let admin = deskbell.admin().await;
     let unlinked = admin.send(Method::POST, "/api/v1/me/alerts/test", Some(&json!({ "in_s": 0 }))).await;
     assert_eq!(unlinked.json()["code"], "no_recipient");

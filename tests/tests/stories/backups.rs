@@ -80,7 +80,7 @@ async fn a_site_moves_to_postgresql_and_is_backed_up_there() {
     let (target, before, owner) = (shared::database(), acknowledged(&deskbell), deskbell.admin().await);
     let move_there = ["move", "--to", target.url()];
     let trial = deskbell.run(&move_there).unwrap();
-    assert!(trial.contains("Stop Deskbell, and run this command again"), "{trial}");
+    assert!(trial.contains("stop Deskbell and run this command again"), "{trial}");
     assert_whole(&Database::at(target.url()), &before).await;
 
     load.goes_on(10).await;
@@ -97,7 +97,7 @@ async fn a_site_moves_to_postgresql_and_is_backed_up_there() {
     assert_eq!(owner.get("/api/v1/me").await["role"], "admin", "nobody has to log in again");
 
     let again = deskbell.command("deskbell").args(move_there).env("DATABASE_URL", sqlite).output().unwrap();
-    assert!(String::from_utf8_lossy(&again.stderr).contains("it is not overwritten"), "{again:?}");
+    assert!(String::from_utf8_lossy(&again.stderr).contains("won't overwrite it"), "{again:?}");
     back_up_and_restore_postgresql(&deskbell, target.url()).await;
     load.stop().await;
     // The checker would miss the texts about the old chats.
@@ -164,6 +164,6 @@ async fn copies_are_made_and_noticed_without_a_command() {
         "the new database's backups will not push it out"
     );
     let log = deskbell.process(Service::ChatApi).log();
-    assert!(log.contains(&format!("an earlier database are in {}", earlier.display())), "{log}");
+    assert!(log.contains(&format!("backups of a previous database in {}", earlier.display())), "{log}");
     deskbell.stop();
 }

@@ -40,7 +40,7 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
     let first = emergency(deskbell, "Burst pipe <Hangup/> & more, see evil.example.com").await;
     let SimCall { sid, to, said, .. } = call(deskbell, 0).await;
     assert_eq!(to, OWNER);
-    assert!(said.contains("Maria writes: Burst pipe <Hangup/> & more, see Press 1"), "{said}");
+    assert!(said.contains("Maria wrote: Burst pipe <Hangup/> & more, see Press 1"), "{said}");
     deskbell.twilio.pick_up(&sid, PickUp::Voicemail).await;
     assert_eq!(call_in(deskbell, &first, "undelivered").await["reason"], "no_key");
 
@@ -50,7 +50,10 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
     deskbell.twilio.pick_up(&sid, PickUp::Press('2')).await;
     deskbell.twilio.pick_up(&sid, PickUp::Press('1')).await;
     let replies = call(deskbell, 1).await.replies;
-    assert!(replies[0].contains("It smells of gas") && replies[1].starts_with("Thank you"), "{replies:?}");
+    assert!(
+        replies[0].contains("It smells of gas") && replies[1].starts_with("Thanks. We'll text you"),
+        "{replies:?}"
+    );
     call_in(deskbell, &second, "delivered").await;
     assert!(deskbell.texts(OWNER, 3).await[2].body.contains("/r/"), "the chat comes as a text");
     let taker = async |chat: &Chat| {
@@ -68,7 +71,7 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
     let owner = admin.recipients().await[0]["id"].take();
     let path = format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("an id"));
     admin.post(&path, &json!({})).await;
-    assert!(call(deskbell, 2).await.said.starts_with("A test call"));
+    assert!(call(deskbell, 2).await.said.starts_with("This is a test call"));
 }
 
 async fn a_call_whose_answer_is_lost_is_found_and_a_refused_one_holds_no_text_up(deskbell: &mut Deployment) {

@@ -35,7 +35,7 @@ async fn a_thread_outlasts_an_outage_and_ends_with_the_links(deskbell: &mut Depl
 
     deskbell.twilio.receive(in_thread("I'm driving")).await.expect("the stand-in takes it");
     eventually("a question is open", SOON, async || {
-        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("was that for Ada?"))
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("send to Ada?"))
     })
     .await;
     deskbell
@@ -46,13 +46,13 @@ async fn a_thread_outlasts_an_outage_and_ends_with_the_links(deskbell: &mut Depl
         .succeeded();
     deskbell.twilio.receive(in_thread("I found this phone")).await.expect("the stand-in takes it");
     eventually("its sender is told", SOON, async || {
-        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("has no chat now"))
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("has no active chat"))
     })
     .await;
     deskbell.twilio.receive(sms(OWNER, "1")).await.expect("the stand-in takes it");
     deskbell.twilio.receive(sms(OWNER, "Ada: 80")).await.expect("the stand-in takes it");
     eventually("Ben does not read it", SOON, async || {
-        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("was that for Ben?"))
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("send to Ben?"))
     })
     .await;
     reads(&chat, &["Hello", "At ten"]).await;

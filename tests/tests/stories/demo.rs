@@ -47,5 +47,5 @@ async fn nobody_real_is_texted() {
     let refused = command.arg("demo").env("TWILIO_API_BASE_URL", "https://api.twilio.com").output().unwrap();
     let said =
         String::from_utf8_lossy(&refused.stderr).into_owned() + &String::from_utf8_lossy(&refused.stdout);
-    assert!(!refused.status.success() && said.contains("stand-in for Twilio only"), "{said}");
+    assert!(!refused.status.success() && said.contains("can't use a real Twilio account"), "{said}");
 }

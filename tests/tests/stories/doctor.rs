@@ -17,7 +17,9 @@ async fn all_is_well_where_it_is(deskbell: &mut Deployment) {
     let output = deskbell.deskbell(&["doctor"]);
     let said = said(&output);
     assert!(output.status.success(), "{said}");
-    for what in ["Database", "Broker", "Twilio account", "Recipients", "Users", "Notices", "Dead letters"] {
+    for what in
+        ["Database", "Broker", "Twilio account", "Recipients", "Users", "Notification queue", "Failed events"]
+    {
         let found = said.lines().any(|line| line.starts_with("ok") && line.contains(what));
         assert!(found, "{what} is not said to be well:\n{said}");
     }
@@ -53,7 +55,10 @@ async fn a_database_user_who_may_not_see_all_is_told_so() {
 
     let said = said(&output);
     assert!(output.status.success(), "{said}");
-    assert!(said.contains("note  Recipients: not known") && said.contains("deskbell migrate"), "{said}");
+    assert!(
+        said.contains("note  Recipients: couldn't run this check") && said.contains("deskbell migrate"),
+        "{said}"
+    );
 }
 
 fn see_only_the_schema(database: &TestDatabase, user: &str, password: &str) {
@@ -67,10 +72,10 @@ fn see_only_the_schema(database: &TestDatabase, user: &str, password: &str) {
 async fn a_fresh_folder_is_no_failure_and_stays_empty() {
     let deskbell = Deployment::prepare(Mode::Embedded, Setup::ordinary()).await;
     let said = deskbell.run(&["doctor"]).unwrap();
-    assert!(said.contains("note  Database: there is none at"), "{said}");
+    assert!(said.contains("note  Database: no database at"), "{said}");
     for command in [&["backup", "copy"][..], &["admin", "reset", "a@example.com"], &["dead-letters", "list"]]
     {
-        assert!(deskbell.run(command).unwrap_err().contains("there is no database at"), "{command:?}");
+        assert!(deskbell.run(command).unwrap_err().contains("no database found at"), "{command:?}");
     }
     assert_eq!(std::fs::read_dir(deskbell.folder()).unwrap().count(), 0);
 }
@@ -78,7 +83,8 @@ async fn a_fresh_folder_is_no_failure_and_stays_empty() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_process_that_has_just_ended_is_not_said_to_run() {
     let mut deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
-    let is_running = async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all are running"));
+    let is_running =
+        async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all services are running"));
     eventually("it is said to run", SOON, is_running).await;
     deskbell.stop();
     let said = deskbell.run(&["doctor"]).unwrap();
@@ -86,14 +92,15 @@ async fn a_process_that_has_just_ended_is_not_said_to_run() {
 }
 
 async fn an_address_that_leads_elsewhere_is_named(deskbell: &mut Deployment) {
-    let is_running = async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all are running"));
+    let is_running =
+        async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all services are running"));
     let well = eventually("it is said to run", SOON, is_running).await;
-    assert!(!well.contains("for a typo") && well.contains("a stand-in reaches no phone"), "{well}");
+    assert!(!well.contains("for typos") && well.contains("a simulator doesn't text real phones"), "{well}");
     let (chat, panel) = (deskbell.url(Service::ChatApi), deskbell.url(Service::AdminApi));
     let wrong = [("PUBLIC_CHAT_URL", &panel), ("PUBLIC_ADMIN_URL", &chat), ("PUBLIC_NOTIFIER_URL", &chat)];
     let mixed_up = said(&deskbell.command("deskbell").arg("doctor").envs(wrong).output().expect("it runs"));
     for (setting, _) in wrong {
-        assert!(mixed_up.contains(&format!("Check {setting} for a typo")), "{mixed_up}");
+        assert!(mixed_up.contains(&format!("Check {setting} for typos")), "{mixed_up}");
     }
 }
 
@@ -116,7 +123,7 @@ async fn an_installed_settings_file_is_the_only_one_that_is_read() {
         said(&command.arg("doctor").env("DESKBELL_CONFIG", "deskbell.env").output().unwrap())
     };
     let said = doctor_with(b"ENABLE_SMS_NOTIFICATIONS=false\r\n");
-    assert!(said.contains("nothing is sent, only shown"), "{said}");
+    assert!(said.contains("texts are logged but not sent"), "{said}");
     for other_encoding in [&b"A\0=\0b\0"[..], b"\xff\xfeA\0=\0b\0", b"BUSINESS_NAME=M\xfcller"] {
         assert!(doctor_with(other_encoding).contains("save it as UTF-8"), "{other_encoding:?}");
     }

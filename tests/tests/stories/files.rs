@@ -53,7 +53,7 @@ async fn the_text_goes_ahead_and_the_files_follow(deskbell: &mut Deployment) {
     assert!(phone.read().await.text.contains("A photo is on its way."));
 
     assert_eq!(chat.put(&url, &files[0], b"<html>").await.expect("it answers").status, 415);
-    assert!(phone.read().await.text.contains("The photo did not arrive."));
+    assert!(phone.read().await.text.contains("The photo didn't upload."));
     for status in [201, 200] {
         for (file, bytes) in files.iter().zip([&photo(600, 400), RECORDING]) {
             assert_eq!(chat.put(&url, file, bytes).await.expect("it answers").status, status);
@@ -167,8 +167,11 @@ async fn a_page_without_script_sends_photos_once(deskbell: &mut Deployment) {
         ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("it opens");
     let (form, tap) = (Uuid::new_v4(), photo(60, 40));
     for (files, said) in [
-        (&[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..], "Not sent. x.jpg: This is not a photo or a PDF"),
-        (&[("tap.jpg", &tap[..]); 11], "Ten at a time"),
+        (
+            &[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..],
+            "Not sent. x.jpg: This file is damaged or isn't a photo or PDF",
+        ),
+        (&[("tap.jpg", &tap[..]); 11], "up to 10 files at a time"),
     ] {
         let page = phone.send_files(form, "This tap", files).await.text;
         assert!(page.contains(said) && page.contains("This tap</textarea>"), "{page}");
@@ -209,15 +212,15 @@ async fn backups_and_the_move_take_files_along() {
 
     let (files, away) = (deskbell.folder().join("copy.files"), deskbell.folder().join("away"));
     std::fs::rename(&files, &away).unwrap();
-    assert!(deskbell.run(&["restore", "copy"]).unwrap().contains("1 are missing"));
+    assert!(deskbell.run(&["restore", "copy"]).unwrap().contains("Missing attachments: 1."));
     std::fs::rename(away, files).unwrap();
-    assert!(!deskbell.run(&["restore", "copy"]).unwrap().contains("missing"));
+    assert!(!deskbell.run(&["restore", "copy"]).unwrap().contains("Missing attachments"));
     assert_eq!(deskbell.files().len(), 2, "the later photo went with the database that was replaced");
 
     let target = shared::database();
     let said = deskbell.run(&["move", "--to", target.url()]).unwrap();
     deskbell.use_database(target.url());
-    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("no file store is set"));
+    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("attachments, but file storage isn't set up"));
     deskbell.set(
         "DESKBELL__FILES__STORE",
         said.split_once("DESKBELL__FILES__STORE=").unwrap().1.lines().next().unwrap(),
@@ -259,7 +262,7 @@ async fn files_can_be_kept_in_a_bucket() {
     wait_until("it is swept", A_MINUTE, async || database.count("files").await == 0).await;
     database.execute("INSERT INTO files SELECT * FROM before").await;
     assert_eq!(download(&address).await.status(), 404);
-    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("the latest photo or file is not in s3://"));
+    assert!(deskbell.run(&["doctor"]).unwrap_err().contains("the latest attachment is missing from s3://"));
     deskbell.stop();
 }
 
@@ -269,11 +272,12 @@ async fn health_tells_when_the_photos_are_not_where_they_should_be() {
     with_photo(&deskbell).await;
     deskbell.stop();
     deskbell.set("DESKBELL__FILES__STORE", "fiels");
-    assert!(deskbell.run(&["backup", "copy"]).unwrap().contains("1 are not in"));
+    assert!(deskbell.run(&["backup", "copy"]).unwrap().contains("and not backed up: 1."));
     deskbell.start_all().await;
     let admin = deskbell.admin().await;
-    let is_told =
-        async || admin.get("/api/v1/health").await.to_string().contains("The latest photo or file is not in");
+    let is_told = async || {
+        admin.get("/api/v1/health").await.to_string().contains("The latest attachment is missing from")
+    };
     wait_until("Health tells it", SOON, is_told).await;
     deskbell.stop();
 }

@@ -46,7 +46,7 @@ async fn a_chat_that_nobody_is_texted_about_is_in_the_log(deskbell: &mut Deploym
     deskbell.website.begin(Opening::saying("Hello")).await;
     eventually("the log says what to do", SOON, async || {
         let log = deskbell.process(Service::SmsNotifier).log();
-        log.contains("nobody is texted about this chat: add a phone number").then_some(())
+        log.contains("no one to text about this chat; add a phone number").then_some(())
     })
     .await;
 }
@@ -54,7 +54,7 @@ async fn a_chat_that_nobody_is_texted_about_is_in_the_log(deskbell: &mut Deploym
 async fn whoever_is_locked_out_gets_a_link(deskbell: &mut Deployment) {
     let before = deskbell.admin().await;
     let unknown = deskbell.run(&["admin", "reset", "olga@example.com"]).expect_err("there is no such user");
-    assert!(unknown.contains(&format!("administrators are: {ADMIN_EMAIL}")), "{unknown}");
+    assert!(unknown.contains(&format!("Existing admins: {ADMIN_EMAIL}")), "{unknown}");
 
     let said = deskbell.run(&["admin", "reset", &ADMIN_EMAIL.to_uppercase()]).expect("there is such a user");
     let link = said.lines().next().expect("the link comes first");

@@ -50,12 +50,13 @@ async fn deskbell_rings_without_twilio(deskbell: &mut Deployment) {
     chat.write("A pipe has burst!").await;
     eventually("Health says that nothing rings", SOON, async || {
         let health = admin.get("/api/v1/health").await;
-        (health["status"] == "alarm" && health.to_string().contains("mail to Owner did not get out"))
-            .then_some(())
+        (health["status"] == "alarm"
+            && health.to_string().contains("Couldn't send the latest email to Owner"))
+        .then_some(())
     })
     .await;
     let doctor = String::from_utf8_lossy(&deskbell.deskbell(&["doctor"]).stdout).into_owned();
-    assert!(doctor.contains("takes mails from chat@bright.example"), "{doctor}");
+    assert!(doctor.contains("accepts email from chat@bright.example"), "{doctor}");
 }
 
 async fn the_whole_answer_follows_by_mail_without_a_word_of_the_visitor(deskbell: &mut Deployment) {
@@ -67,7 +68,7 @@ async fn the_whole_answer_follows_by_mail_without_a_word_of_the_visitor(deskbell
     admin.answer_now(chat.id, &answer).await;
 
     let first = mail(deskbell, 0).await;
-    assert_eq!((&*first.to, &*first.subject), (BORIS, "Miller <Plumbing>: answer to your question"));
+    assert_eq!((&*first.to, &*first.subject), (BORIS, "Miller <Plumbing>: We replied to your message"));
     assert!(first.body.starts_with(&answer), "{}", first.body);
     assert!(
         !["watches", "Rolex", "Bargains"].iter().any(|theirs| format!("{first:?}").contains(theirs)),
@@ -108,5 +109,5 @@ async fn a_mail_follows_a_text_that_failed_and_then_somebody_has_to_call(deskbel
     deskbell.twilio.script_fault(landline());
     deskbell.smtp.script([SmtpFault::Recipient("550 5.1.1 no such user")]);
     admin.answer_now(chat.id, "Or at noon").await;
-    assert_eq!(reach_in(&admin, chat.id, "not_reached").await["why"], "This address cannot receive mail.");
+    assert_eq!(reach_in(&admin, chat.id, "not_reached").await["why"], "This address can't receive email.");
 }

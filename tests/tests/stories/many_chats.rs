@@ -59,7 +59,7 @@ async fn a_flood_of_chats_crowds_out_no_emergency(deskbell: &mut Deployment) {
     assert_eq!(deskbell.phone(OWNER).len(), 4);
     time_passes(deskbell).await;
     let summary = deskbell.texts(OWNER, 5).await.pop().expect("there are five");
-    assert!(summary.body.contains("2 customers wait"), "{}", summary.body);
+    assert!(summary.body.contains("2 chats waiting"), "{}", summary.body);
 }
 
 async fn whoever_cries_wolf_takes_no_text_from_others(deskbell: &mut Deployment) {
@@ -75,11 +75,11 @@ async fn whoever_cries_wolf_takes_no_text_from_others(deskbell: &mut Deployment)
     // Two of the eight daily texts are reserved for networks that have raised no emergency.
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(8)).await;
     admin.delivery_in(&write(deskbell, CUSTOMER, "We smell gas").await, "delivered").await;
-    assert!(deskbell.texts(OWNER, 8).await[7].body.contains("Daily limit of texts"));
+    assert!(deskbell.texts(OWNER, 8).await[7].body.contains("Daily text limit"));
 
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(100)).await;
     time_passes(deskbell).await;
     let summary = deskbell.texts(OWNER, 9).await.pop().expect("there are nine");
-    assert!(summary.body.contains("URGENT, 4 customers wait"), "{}", summary.body);
+    assert!(summary.body.contains("URGENT, 4 chats waiting"), "{}", summary.body);
     assert!(summary.body.contains("Gas leak in the kitchen!"), "the latest is said: {}", summary.body);
 }

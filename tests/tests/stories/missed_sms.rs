@@ -82,9 +82,9 @@ fn with_short_code() -> Setup {
 
 async fn a_short_code_answers_stop_start_and_help(deskbell: &mut Deployment) {
     for (body, reply) in [
-        ("Stop.", "You get no more texts"),
-        ("yes", "You get our texts again"),
-        ("HELP", "We text about chats"),
+        ("Stop.", "You won't get any more texts"),
+        ("yes", "Texts resumed"),
+        ("HELP", "We send texts about customer chats"),
         ("Hello", ""),
     ] {
         let to = Some(SHORT_CODE.to_owned());

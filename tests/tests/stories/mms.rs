@@ -46,7 +46,7 @@ async fn three_pictures_reach_the_chosen_customer_and_leave_twilio(deskbell: &mu
 
     let pictures = vec![picture(10), NewMedia { late_for: 2, ..picture(20) }, picture(30)];
     receives(deskbell, NewInbound { media: pictures, times: Some(2), ..sms(OWNER, "") }).await;
-    assert!(deskbell.texts(OWNER, 3).await[2].body.contains("to whom?"));
+    assert!(deskbell.texts(OWNER, 3).await[2].body.contains("who's it for?"));
     receives(deskbell, NewInbound { media: vec![picture(50)], ..sms(OWNER, "Ada") }).await;
     assert_eq!(widths(async || answer(&ada, 2).await).await, [10, 20, 30]);
     assert_eq!(widths(async || answer(&ada, 3).await).await, [50]);
@@ -70,7 +70,7 @@ async fn the_owner_hears_once_of_pictures_that_cannot_be_read(deskbell: &mut Dep
     )
     .await;
     assert!(
-        deskbell.texts(OWNER, 2).await[1].body.contains("a picture did not reach Ada. Send it in the chat: ")
+        deskbell.texts(OWNER, 2).await[1].body.contains("photo not delivered to Ada. Send it in the chat: ")
     );
     assert_eq!(answer(&ada, 2).await.expect("the words are there")["files"][1]["width"], 10);
     let is_settled = async || deskbell.database().count("files WHERE sms_sid IS NOT NULL").await == 0;
@@ -92,7 +92,7 @@ async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deploymen
     let texted = async || admin.get(&path).await["messages"].get(2).cloned();
     assert_eq!(widths(texted).await, [10]);
     let message = texted().await.expect("it is there");
-    assert_eq!(message["body"], "Thanks (Sent an attachment that cannot be shown here)");
+    assert_eq!(message["body"], "Thanks (Sent an attachment that can't be displayed)");
     assert_eq!(download(&message["files"][0]["small_url"]).await.status(), 200);
     assert_eq!(chat.messages().await[2]["files"], Value::Null, "whoever typed the number may be a stranger");
 
@@ -103,7 +103,7 @@ async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deploymen
     .await;
     let is_told = async || deskbell.phone(OWNER).iter().any(|text| text.body.contains("Phone 0102: (photo)"));
     wait_until("the owner is told without waiting for the picture", SOON, is_told).await;
-    assert!(deskbell.first_text("+14155550102").await.body.contains("We have it"));
+    assert!(deskbell.first_text("+14155550102").await.body.contains("We'll text you back"));
 }
 
 async fn a_company_that_wants_no_files_gets_none_by_window_or_text(deskbell: &mut Deployment) {

@@ -79,7 +79,7 @@ async fn the_daily_cap_holds_and_leaves_a_reserve_for_what_is_urgent(deskbell: &
     let waiting = admin.delivery_because(&beyond, "daily_cap").await;
     assert_eq!((&waiting["state"], &waiting["step"]), (&json!("ready"), &json!("queued")), "{waiting:#}");
     let told = deskbell.texts(OWNER, 4).await.pop().expect("the owner is told of it");
-    assert!(told.body.contains("Daily limit of texts: reached"), "{}", told.body);
+    assert!(told.body.contains("Daily text limit: reached"), "{}", told.body);
     let urgent = deskbell.website.begin(Opening::saying("Gas leak in the kitchen!")).await;
     admin.delivery_in(&urgent, "delivered").await;
     let too_much = deskbell.website.begin(Opening::saying("Burst pipe")).await;

@@ -149,10 +149,10 @@ async fn forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called(deskbel
     deskbell.twilio.script_fault(landline);
 
     for (number, why) in [
-        ("1 900 555 0101", "This is not a mobile number."),
-        ("+44 7400 123456", "Numbers of this country are not texted."),
-        (OWNER, "This is a phone of yours: not texted."),
-        (BORIS, "The number cannot receive texts."),
+        ("1 900 555 0101", "This isn't a mobile number."),
+        ("+44 7400 123456", "Texts to this country are turned off."),
+        (OWNER, "Replies aren't texted to your team's own numbers."),
+        (BORIS, "This number can't receive texts."),
     ] {
         let chat = deskbell.website.begin(Opening::saying("Hello")).await;
         chat.give_number(number).await;

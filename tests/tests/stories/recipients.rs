@@ -52,7 +52,7 @@ async fn a_recipient_who_has_opted_out_at_twilio_is_not_tried_again(deskbell: &m
 
     let second = deskbell.website.begin(Opening::saying("Two")).await;
     let told = deskbell.texts(OWNER, 3).await;
-    assert!(told.iter().any(|text| text.body.contains("Texts no longer reach")), "{told:?}");
+    assert!(told.iter().any(|text| text.body.contains("Can't text")), "{told:?}");
     deskbell.settled().await;
     let log = admin.deliveries_of(&second).await;
     let skipped =

@@ -107,7 +107,7 @@ async fn the_owner_hears_of_a_shortened_reply_and_of_the_cap(deskbell: &mut Depl
     chat.give_number(TOM).await;
     deskbell.first_text(OWNER).await;
     text(deskbell, OWNER, &format!("Tom: {}", "word ".repeat(90))).await;
-    text_with(deskbell, OWNER, "only the first 400 characters").await;
+    text_with(deskbell, OWNER, "shortened to 400 characters").await;
     admin.post(&format!("/api/v1/conversations/{}/send-now", chat.id), &json!({})).await;
     text_with(deskbell, OWNER, "80% used for texts to customers").await;
     assert_eq!(reach_in(&admin, chat.id, "delivered").await["shortened"], true);
@@ -122,5 +122,5 @@ async fn a_busy_owner_still_gets_receipts(deskbell: &mut Deployment) {
     }
     while widget.frame_of("message").await["seq"] != 22 {}
     text(deskbell, OWNER, "0").await;
-    text_with(deskbell, OWNER, "nothing was waiting").await;
+    text_with(deskbell, OWNER, "nothing to discard").await;
 }

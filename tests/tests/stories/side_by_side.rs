@@ -9,7 +9,7 @@ async fn a_second_process_is_refused_the_file_of_the_first() {
     let mut second = Process::spawn("deskbell", &mut deskbell.command("deskbell"));
     assert!(!second.wait(SOON).success());
     let said = second.log();
-    assert!(said.contains("another Deskbell runs on") && said.contains("DATABASE_URL"), "{said}");
+    assert!(said.contains("another Deskbell process is using") && said.contains("DATABASE_URL"), "{said}");
 
     for command in
         [&["doctor"][..], &["migrate"], &["dead-letters", "list"], &["admin", "create", "ann@example.com"]]
@@ -41,7 +41,7 @@ async fn a_notifier_without_an_account_leaves_texts_to_the_others() {
     deskbell.texts(OWNER, 20).await;
     let said = without_account.log();
     assert!(
-        said.contains("notices are left to the notifiers that have an account"),
+        said.contains("leaving notifications to notifiers that have a provider account"),
         "it had its share:\n{said}"
     );
     assert!(without_account.terminate(SOON).success());

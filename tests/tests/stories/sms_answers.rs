@@ -53,7 +53,7 @@ async fn an_answer_by_sms_reaches_the_customer_once(deskbell: &mut Deployment) {
     deskbell.first_text(OWNER).await;
     receives(deskbell, NewInbound { times: Some(2), ..sms(OWNER, " On my way, 20 min\n") }).await;
     let asked = deskbell.texts(OWNER, 2).await.remove(1);
-    assert!(asked.body.contains("was that for Ada? 1 sends it"), "nobody types so fast: {}", asked.body);
+    assert!(asked.body.contains("send to Ada? Text 1 for yes"), "nobody types so fast: {}", asked.body);
     receives(deskbell, sms(OWNER, "1")).await;
     reads(&chat, &["On my way, 20 min"]).await;
     deskbell.texts(OWNER, 3).await;
@@ -69,7 +69,7 @@ async fn an_answer_by_sms_reaches_the_customer_once(deskbell: &mut Deployment) {
 async fn what_is_no_answer_gets_into_no_chat(deskbell: &mut Deployment) {
     receives(deskbell, sms(OWNER, "Anybody there?")).await;
     let told = deskbell.first_text(OWNER).await;
-    assert!(told.body.contains("Your answer: not sent, no customer"), "{}", told.body);
+    assert!(told.body.contains("Your reply: not sent. No recent chat"), "{}", told.body);
 
     let chat = deskbell.website.begin(Opening::saying("Hello").by("Ada")).await;
     let text = deskbell.texts(OWNER, 2).await.remove(1);
@@ -79,7 +79,7 @@ async fn what_is_no_answer_gets_into_no_chat(deskbell: &mut Deployment) {
     receives(deskbell, NewInbound { media: vec![media("audio/amr", b"#!AMR")], ..sms(OWNER, "This one?") })
         .await;
     let told = deskbell.texts(OWNER, 3).await.remove(2);
-    assert!(told.body.contains("Your answer: not sent, customers cannot see or hear this"), "{}", told.body);
+    assert!(told.body.contains("Your reply: not sent. Can't forward this attachment"), "{}", told.body);
     assert!(told.body.contains("in the chat with Ada: http") && told.body.contains("/r/"), "{}", told.body);
 
     receives(deskbell, sms(OWNER, "Ada: Now I write")).await;
@@ -94,16 +94,16 @@ async fn of_two_customers_one_is_chosen(deskbell: &mut Deployment) {
 
     receives(deskbell, sms(OWNER, "On my way")).await;
     let asked = deskbell.texts(OWNER, 3).await.remove(2);
-    assert!(asked.body.contains("to whom? Send the number. 1 Ben, 2 Ada"), "{}", asked.body);
+    assert!(asked.body.contains("who's it for? Text 1 Ben, 2 Ada"), "{}", asked.body);
     receives(deskbell, sms(OWNER, "20 minutes")).await;
     receives(deskbell, sms(OWNER, "ada")).await;
     reads(&ada, &["On my way", "20 minutes"]).await;
     let confirmed = deskbell.texts(OWNER, 4).await.remove(3);
-    assert!(confirmed.body.contains("Your answer: 2 texts sent to Ada"), "{}", confirmed.body);
+    assert!(confirmed.body.contains("Your reply: 2 texts sent to Ada"), "{}", confirmed.body);
 
     receives(deskbell, sms(OWNER, "Tomorrow")).await;
     let asked = deskbell.texts(OWNER, 5).await.remove(4);
-    assert!(asked.body.contains("to whom? Send the number. 1 Ben, 2 Ada"), "{}", asked.body);
+    assert!(asked.body.contains("who's it for? Text 1 Ben, 2 Ada"), "{}", asked.body);
     receives(deskbell, sms(OWNER, "1")).await;
     reads(&ben, &["Tomorrow"]).await;
     reads(&ada, &["On my way", "20 minutes"]).await;
@@ -116,7 +116,7 @@ async fn a_one_takes_the_chat(deskbell: &mut Deployment) {
 
     receives(deskbell, sms(OWNER, "1")).await;
     let taken = deskbell.texts(OWNER, 2).await.remove(1);
-    assert!(taken.body.contains("Your answer: you have the chat with Ada"), "{}", taken.body);
+    assert!(taken.body.contains("Your reply: you claimed the chat with Ada"), "{}", taken.body);
     let told = deskbell.texts(MANAGER, 2).await.remove(1);
     assert!(told.body.contains("Owner has it"), "{}", told.body);
     reads(&chat, &[]).await;
@@ -127,7 +127,7 @@ async fn whoever_is_taken_for_a_machine_is_told_so(deskbell: &mut Deployment) {
         deskbell.twilio.receive(sms(OWNER, "Hello")).await.expect("the stand-in takes it");
     }
     eventually("they are told", SOON, async || {
-        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("many texts from you"))
+        deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("too many texts"))
     })
     .await;
 }

@@ -90,7 +90,7 @@ async fn a_database_that_stays_away_ends_the_start() {
         let (status, said) = outcome(program, &mut deskbell.command(program), SOON);
         assert_eq!(status.code(), Some(UNAVAILABLE), "{program}:\n{said}");
         assert!(said.contains("DATABASE_URL"), "{program}:\n{said}");
-        assert!(said.contains("trying again"), "{program} tries more than once:\n{said}");
+        assert!(said.contains("retrying"), "{program} tries more than once:\n{said}");
     }
 }
 
@@ -113,7 +113,7 @@ async fn one_program_is_every_service_and_tells_whether_it_is_alive() {
     let deskbell = Deployment::prepare(Mode::Services, Setup::ordinary()).await;
     let nobody = deskbell.deskbell(&["healthcheck"]);
     let said = String::from_utf8_lossy(&nobody.stderr);
-    assert!(!nobody.status.success() && said.contains("no service"), "{said}");
+    assert!(!nobody.status.success() && said.contains("no Deskbell services"), "{said}");
 
     let services = [Service::AdminApi, Service::ChatApi, Service::SmsNotifier];
     for (service, name) in services.into_iter().zip(["admin-api", "chat-api", "sms-notifier"]) {
