@@ -19,7 +19,7 @@ async fn a_database_that_takes_nothing_is_found_out(db: Db) {
     beat().await.unwrap_err();
     db.store.ping().await.unwrap();
     let refusal = db.store.check_writes().unwrap_err().to_string();
-    assert!(refusal.contains("the database takes nothing new"), "{refusal}");
+    assert!(refusal.contains("the database is rejecting writes"), "{refusal}");
 
     db.execute("ALTER TABLE elsewhere RENAME TO heartbeats").await;
     db.advance_s(8);

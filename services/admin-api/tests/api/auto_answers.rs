@@ -16,8 +16,7 @@ use crate::notifier::{accepted, tell_of_urgent_chat};
 
 const PATH: &str = "/api/v1/auto-answers";
 const PATIENCE: Duration = Duration::from_secs(15);
-const CLOSED: &str =
-    "We are closed now and open again tomorrow at 8:00 AM. Your message is here and will be answered then.";
+const CLOSED: &str = "We're closed right now. We reopen tomorrow at 8:00 AM. We'll reply when we're back.";
 
 async fn change(app: &TestApp, path: &str, change: impl FnOnce(&mut Value)) {
     let admin = app.admin().await;
@@ -161,8 +160,8 @@ async fn being_texted_is_said_once_it_is_true(database: Arc<Database>) {
 
     accepted(&app, &text).await;
     pass(&app, 2).await;
-    let call = "If it cannot wait, call (415) 555-2671.";
-    assert_eq!(said(&app, &texted).await, [format!("We are being texted now, day or night. {call}")]);
+    let call = "If it can't wait, call (415) 555-2671.";
+    assert_eq!(said(&app, &texted).await, [format!("We're notifying our team now. {call}")]);
     pass(&app, 56).await;
     assert_eq!(said(&app, &untold).await, [call]);
 }

@@ -89,9 +89,9 @@ async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
 
     let whole_lines = file.trim_end().rsplit_once('\n').unwrap().0;
     for (broken, why) in [
-        (whole_lines, "broken off"),
-        (&whole_lines[..whole_lines.len() - 9], "broken off"),
-        ("a,b\n", "no file of"),
+        (whole_lines, "the file is incomplete"),
+        (&whole_lines[..whole_lines.len() - 9], "the file is incomplete"),
+        ("a,b\n", "isn't a full Deskbell export"),
         (r#"{"type":"deskbell","format":"1"}"#, "must be the number 1"),
         (r#"{"type":"deskbell","format":1,"exported_at":5}"#, "line 1: invalid type"),
     ] {

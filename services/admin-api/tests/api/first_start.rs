@@ -125,8 +125,8 @@ async fn an_admin_can_be_added_from_the_command_line() {
     let log_in = json!({ "email": "second@example.com", "password": "a long password" });
     app.anonymous().post("/api/v1/session", log_in).await.ok(204);
     for (email, password, wrong) in [
-        ("second@example.com", "a long password", "there is a user"),
-        ("nobody", "a long password", "not a mail address"),
+        ("second@example.com", "a long password", "already exists"),
+        ("nobody", "a long password", "not a valid email address"),
         ("third@example.com", "short", "the password"),
     ] {
         let error = add(email, password).await.unwrap_err().to_string();

@@ -70,7 +70,7 @@ async fn whoever_asked_is_texted_once_when_it_is_due(app: TestApp) {
     app.clock.advance(HOUR);
     wait_until("the second is due", PATIENCE, || is_told(&tom)).await;
     let told = notices(&app, &maria).await.into_iter().map(|one| (one.recipient_name, one.facts.preview));
-    let expected = ("Ana".to_owned(), "You wanted to be reminded. \"The boiler hums\"".to_owned());
+    let expected = ("Ana".to_owned(), "Reminder to follow up. \"The boiler hums\"".to_owned());
     assert_eq!(told.collect::<Vec<_>>(), [expected]);
 }
 

@@ -59,7 +59,7 @@ async fn a_call_is_repeated_under_its_id_and_signed_anew_each_time(app: TestApp)
     );
     let failing = app.admin().await.get("/api/v1/outgoing?failed=true").await.ok(200);
     assert_eq!(failing["outgoing"][0]["id"], first["id"]);
-    assert!(after(&app, 5).await["last_error"].as_str().unwrap().contains("another address"));
+    assert!(after(&app, 5).await["last_error"].as_str().unwrap().contains("Redirects aren't supported"));
     let renewed = app.admin().await.post(&format!("{path}/secret"), json!({})).await.ok(200)["secret"].take();
     assert_eq!(after(&app, 300).await["state"], "done");
 
@@ -97,7 +97,7 @@ async fn five_days_of_failures_switch_it_off_and_the_owner_hears_of_it(app: Test
         (&given_up["state"], &admin.get(HOOKS).await.ok(200)["hooks"][0]["off_reason"]),
         (&json!("failed"), &json!("failing"))
     );
-    assert!(admin.get("/api/v1/health").await.text.contains("The connection to 127.0.0.1 is switched off"));
+    assert!(admin.get("/api/v1/health").await.text.contains("The webhook for 127.0.0.1 was turned off"));
     let notices = app.store.deliveries(&Default::default(), 10).await.unwrap();
     assert_eq!(
         Vec::from_iter(notices.iter().map(|notice| &*notice.facts.preview)),

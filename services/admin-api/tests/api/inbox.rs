@@ -157,7 +157,11 @@ async fn of_many_who_claim_at_once_one_gets_it_and_the_others_hear_who(app: Test
     let [winner] = won[..] else { panic!("{answers:?}") };
     for (number, answer) in answers.iter().enumerate().filter(|(number, _)| *number != winner) {
         answer.assert_problem(409, "already_claimed");
-        assert_eq!(answer.json()["detail"], format!("Agent{winner} has this conversation"), "{number}");
+        assert_eq!(
+            answer.json()["detail"],
+            format!("Agent{winner} has already claimed this chat"),
+            "{number}"
+        );
     }
     agents[winner].post(&path, json!({})).await.ok(200);
     let timeline = agents[0].get(&chat.path("/timeline")).await.ok(200);

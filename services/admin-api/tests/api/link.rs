@@ -69,7 +69,7 @@ async fn it_says_whether_they_wait_and_who_else_knows(app: TestApp) {
 
     let answer = json!({ "client_message_id": Uuid::new_v4(), "body": "On our way" });
     admin.post(&chat.path("/messages"), answer).await.ok(201);
-    assert!(app.anonymous().get(&mo.path()).await.text.contains("Nobody is waiting"));
+    assert!(app.anonymous().get(&mo.path()).await.text.contains("No one is waiting"));
     assert!(!phone.get(&chat.page("")).await.text.contains("Texted"));
 }
 
@@ -80,7 +80,10 @@ async fn it_opens_once(app: TestApp) {
     assert_ne!(*cookie, texted.link.reveal());
     let again = app.anonymous().submit(&texted.path(), &[]).await;
     assert_eq!(again.status, 410);
-    assert!(again.text.contains("has been used") && again.text.contains("Send me a new link"), "{again:?}");
+    assert!(
+        again.text.contains("has already been used") && again.text.contains("Send me a new link"),
+        "{again:?}"
+    );
     assert_eq!(app.anonymous().get(&texted.path()).await.status, 410);
 
     // In the browser that opened it, the link leads to the chat until it expires.
@@ -115,9 +118,9 @@ async fn of_two_who_were_texted_one_has_the_chat(app: TestApp) {
     let (olga, milo) = (opened(&app, &texted[0]).await, opened(&app, &texted[1]).await);
     let take = async |client: &Client<'_>| client.submit(&chat.page("/take"), &[]).await.status;
     assert_eq!((take(&olga).await, take(&milo).await), (303, 303));
-    assert!(olga.get(&chat.page("")).await.text.contains("you have it"));
+    assert!(olga.get(&chat.page("")).await.text.contains("assigned to you"));
     let page = milo.get(&chat.page("")).await.text;
-    assert!(page.contains("Olga (by SMS) has it") && !page.contains("I look after it"), "{page}");
+    assert!(page.contains("assigned to Olga (by SMS)") && !page.contains("Claim chat"), "{page}");
 
     let agent = app.agent("Ada").await;
     assert_eq!(agent.get(&chat.path("")).await.ok(200)["taker"], "Olga");
@@ -155,7 +158,7 @@ async fn it_is_good_for_two_days(app: TestApp) {
         [app.anonymous().get(&second.path()).await, app.anonymous().submit(&second.path(), &[]).await]
     {
         assert_eq!(answer.status, 410);
-        assert!(answer.text.contains("too old"), "{answer:?}");
+        assert!(answer.text.contains("has expired"), "{answer:?}");
     }
 }
 
@@ -169,7 +172,7 @@ async fn it_can_be_withdrawn(app: TestApp) {
     assert_eq!(revoked["revoked"], 2);
     assert_eq!(client.get(&chat.page("")).await.status, 401);
     let answer = app.anonymous().submit(&unused.path(), &[]).await;
-    assert!(answer.status == 410 && answer.text.contains("withdrawn"), "{answer:?}");
+    assert!(answer.status == 410 && answer.text.contains("was revoked"), "{answer:?}");
     assert_eq!(other.get(&other_chat.page("")).await.status, 200, "other chats are not touched");
 }
 
@@ -184,7 +187,7 @@ async fn what_is_no_link_is_said_kindly(app: TestApp) {
                 (404, "text/html; charset=utf-8"),
                 "{token}"
             );
-            assert!(answer.text.contains("not known"), "{answer:?}");
+            assert!(answer.text.contains("Link not found"), "{answer:?}");
         }
     }
 }
@@ -212,7 +215,7 @@ async fn it_reads_answers_takes_and_closes_its_one_chat(app: TestApp) {
     assert!(client.get(&chat.page("")).await.text.contains(" · on the website"));
     app.clock.advance(HOUR);
     let left = client.get(&chat.page("")).await;
-    assert!(left.text.contains("left the website") && left.text.contains("when they come back"), "{left:?}");
+    assert!(left.text.contains("left the website") && left.text.contains("if they come back"), "{left:?}");
     assert_eq!(client.submit(&chat.page("/take"), &[]).await.status, 303);
     let key = Uuid::new_v4().to_string();
     let answer = [("client_message_id", key.as_str()), ("body", "On our way\r\nSee you")];
@@ -244,7 +247,7 @@ async fn one_browser_keeps_every_chat_that_it_has_opened(app: TestApp) {
         "of one there is nothing to choose"
     );
     let by_itself = client.get("/r/chat?unwatched=true").await;
-    assert!(by_itself.text.contains("One customer is waiting"), "no chat opens by itself: {by_itself:?}");
+    assert!(by_itself.text.contains("1 customer waiting"), "no chat opens by itself: {by_itself:?}");
     open(&mut client, &second).await;
     for (chat, texted) in [(&maria, &first), (&jonas, &second)] {
         assert_eq!(
@@ -261,7 +264,7 @@ async fn one_browser_keeps_every_chat_that_it_has_opened(app: TestApp) {
     assert_eq!(client.submit(&maria.page("/reply"), &reply).await.status, 303);
     let list = client.get("/r/chat").await;
     let (first, second) = (list.text.find(&jonas.page("")), list.text.find(&maria.page("")));
-    assert!(list.text.contains("One customer is waiting") && first.is_some() && first < second, "{list:?}");
+    assert!(list.text.contains("1 customer waiting") && first.is_some() && first < second, "{list:?}");
     assert!(list.text.contains("For Maria"), "{list:?}");
 
     let agent = app.agent("Ada").await;
@@ -282,7 +285,7 @@ async fn the_link_of_a_summary_opens_all_its_chats(app: TestApp) {
     let answer = client.submit(&texted[0].path(), &[]).await;
     assert_eq!((answer.status, answer.header("location")), (303, "/r/chat"));
     client.keep_cookies(&answer);
-    assert!(client.get("/r/chat").await.text.contains("2 customers are waiting"));
+    assert!(client.get("/r/chat").await.text.contains("2 customers waiting"));
     assert_eq!(
         client.get(&texted[0].path()).await.header("location"),
         "/r/chat",
@@ -315,9 +318,9 @@ async fn a_browser_is_known_for_as_long_as_one_of_its_chats_is_open(app: TestApp
 async fn who_needs_no_answer_does_not_wait(app: TestApp) {
     let (chat, texted) = texted(&app).await;
     let client = opened(&app, &texted).await;
-    assert!(client.get(&chat.page("")).await.text.contains("No answer needed"));
+    assert!(client.get(&chat.page("")).await.text.contains("No reply needed"));
     assert_eq!(client.submit(&chat.page("/end-wait"), &[("seen", "1")]).await.status, 303);
-    assert!(!client.get(&chat.page("")).await.text.contains("No answer needed"));
+    assert!(!client.get(&chat.page("")).await.text.contains("No reply needed"));
     let agent = app.agent("Ada").await;
     let shown = agent.get(&chat.path("")).await.ok(200);
     assert_eq!((&shown["status"], &shown["waiting_since"]), (&json!("open"), &Value::Null));
@@ -357,7 +360,7 @@ async fn an_answer_that_cannot_be_sent_is_not_lost(app: TestApp) {
         client.submit(&chat.page("/reply"), &[("client_message_id", key.as_str()), ("body", body)]).await
     };
     let empty = send("  ").await;
-    assert!(empty.status == 422 && empty.text.contains("at least one character"), "{empty:?}");
+    assert!(empty.status == 422 && empty.text.contains("can't be empty"), "{empty:?}");
     let long = send(&"word ".repeat(1_000)).await;
     assert!(long.status == 422 && long.text.contains("word word"), "{}", long.status);
     assert_eq!(send("First").await.status, 303);
@@ -438,7 +441,7 @@ async fn new_links_are_bounded_and_only_for_those_who_may_have_them(app: TestApp
         assert_eq!(renewed(&app, &used).await.0.status, 202);
     }
     let refused = renewed(&app, &used).await.0;
-    assert!(refused.status == 429 && refused.text.contains("latest text"), "{refused:?}");
+    assert!(refused.status == 429 && refused.text.contains("most recent text"), "{refused:?}");
     assert_eq!(renew(&app, &used, &fields).await.status, 202, "this one was sent");
 
     app.admin().await.delete(&withdrawn_chat.path("/links")).await.ok(200);

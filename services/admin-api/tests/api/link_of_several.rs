@@ -48,7 +48,7 @@ async fn the_link_opens_those_that_are_not_open_yet(app: TestApp) {
         assert_eq!(phone.call(method, &texted.path(), None).await.status, 200);
     }
     let page = phone.get(&texted.path()).await.text;
-    assert!(page.contains("2 more customers are waiting") && page.contains(">Open the chats<"), "{page}");
+    assert!(page.contains("2 more customers are waiting") && page.contains(">Open chats<"), "{page}");
     assert_eq!(are_open(&phone, &chats).await, [true, false, false], "looking opens nothing");
 
     for _ in 0..2 {
@@ -63,7 +63,7 @@ async fn a_chat_that_was_deleted_waits_no_more(app: TestApp) {
     let admin = app.admin().await;
     admin.delete(&chats[2].path("")).await.ok(204);
     let page = phone.get(&texted.path()).await.text;
-    assert!(page.contains("1 more customer is waiting") && page.contains(">Open the chat<"), "{page}");
+    assert!(page.contains("1 more customer is waiting") && page.contains(">Open chat<"), "{page}");
     admin.delete(&chats[0].path("")).await.ok(204);
     assert!(phone.get(&texted.path()).await.text.contains("A customer is waiting"));
     assert_eq!(tap(&mut phone, &texted).await, chats[1].page(""));

@@ -52,7 +52,7 @@ async fn what_is_taken_on_the_phone_is_ones_own_at_the_desk(app: TestApp) {
     assert_eq!((&shown["assignee"]["name"], &shown["taker"]), (&json!("Ada"), &Value::Null));
     bert.post(&format!("{path}/claim"), json!({})).await.assert_problem(409, "already_claimed");
     ada.post(&format!("{path}/claim"), json!({})).await.ok(200);
-    assert!(phone.get(&chat.page("")).await.text.contains("you have it"));
+    assert!(phone.get(&chat.page("")).await.text.contains("assigned to you"));
 }
 
 async fn whoever_leaves_is_texted_no_more(app: TestApp) {

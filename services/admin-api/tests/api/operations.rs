@@ -82,7 +82,7 @@ async fn texts_that_are_switched_off_are_not_called_good() {
         (settings["enabled"], settings["types"]) = (enabled.into(), types);
         admin.put(path, settings).await.ok(200);
         let words = admin.get("/api/v1/health").await.ok(200)["words"].to_string();
-        assert_eq!(words.contains("texts are switched off"), is_off, "{words}");
+        assert_eq!(words.contains("Notifications are off"), is_off, "{words}");
     }
 }
 
@@ -178,7 +178,7 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     add_dead_letter(&app, "party_time", b"rubbish".to_vec(), None).await;
     let words = agent.get("/api/v1/health").await.ok(200)["words"].clone();
     assert_eq!(words[4]["status"], "warning");
-    assert!(words[4]["remedy"].as_str().unwrap().contains("again"), "{words}");
+    assert!(words[4]["remedy"].as_str().unwrap().contains("retry"), "{words}");
 
     let check = async |name: &str| {
         let found = admin.get("/api/v1/doctor").await.ok(200);
@@ -193,7 +193,10 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     add_recipient(&app).await;
     assert_eq!(check("Recipients").await["status"], "ok");
     let sms = agent.get("/api/v1/health").await.ok(200)["words"][2].clone();
-    assert!(sms["title"].as_str().unwrap().starts_with("No texts are sent"), "there is no account: {sms}");
+    assert!(
+        sms["title"].as_str().unwrap().starts_with("Texting is not set up"),
+        "there is no account: {sms}"
+    );
     let mut settings = admin.get("/api/v1/notifications/settings").await.ok(200);
     settings["enabled"] = false.into();
     admin.put("/api/v1/notifications/settings", settings).await.ok(200);

@@ -78,10 +78,7 @@ async fn a_wrong_address_of_something_else_is_not_the_panel() {
     for path in ["/r", "/r/", "/r/abc/def"] {
         let kind = browser.get(path).await;
         assert_eq!(kind.status, 404, "{path}");
-        assert!(
-            kind.text.contains("This link is not known") && kind.text.contains("Open full inbox"),
-            "{kind:?}"
-        );
+        assert!(kind.text.contains("Link not found") && kind.text.contains("Open full inbox"), "{kind:?}");
     }
     for path in ["/healthz", "/openapi.json"] {
         assert!(browser.get(path).await.header("content-type").starts_with("application/json"), "{path}");

@@ -56,7 +56,7 @@ async fn a_number_is_read_while_it_is_typed(app: TestApp) {
         let parsed = admin.post(parse, json!({ "phone": typed })).await.ok(200);
         assert_eq!(parsed, json!({ "e164": e164, "national": national, "country": country }));
     }
-    for (typed, why) in [("415", "valid phone number"), ("", "number"), ("415 CALL NOW", "digits")] {
+    for (typed, why) in [("415", "valid phone number"), ("", "number"), ("415 CALL NOW", "without letters")] {
         let said = admin.post(parse, json!({ "phone": typed })).await.assert_field("/phone");
         assert!(said.contains(why), "{typed:?}: {said}");
     }
@@ -94,13 +94,13 @@ async fn the_order_is_as_the_admin_wants_it(app: TestApp) {
 async fn numbers_that_cannot_be_texted_say_why(app: TestApp) {
     let admin = app.admin().await;
     for (phone, why) in [
-        ("+1234567890", "not a valid phone number"),
-        ("call me", "digits only"),
+        ("+1234567890", "enter a valid phone number"),
+        ("call me", "without letters or symbols"),
         ("+1 900 555 2671", "premium"),
-        ("1".repeat(40).as_str(), "too long"),
+        ("1".repeat(40).as_str(), "no more than 15 digits"),
         ("", "enter a phone number"),
         ("+14155552671 ext. 5", "extension"),
-        ("+1415555267\u{0}", "digits only"),
+        ("+1415555267\u{0}", "without letters or symbols"),
     ] {
         let message = admin.post(PATH, recipient("Mo", phone)).await.assert_field("/phone");
         assert!(message.to_lowercase().contains(why), "{phone:?}: {message}");

@@ -30,9 +30,11 @@ async fn a_token_sets_numbers_under_its_name_until_it_ends(app: TestApp) {
     let line = admin.get("/api/v1/audit").await.ok(200)["entries"][0].take();
     assert_eq!(line["actor"], format!("Website (token of {ADMIN_EMAIL})"));
     assert_eq!(admin.get(TOKENS).await.ok(200)["tokens"][0]["last_used_at"], json!(app.clock.now()));
-    assert!(admin.get("/api/v1/health").await.text.contains("The token “Website” ends within two weeks"));
+    assert!(
+        admin.get("/api/v1/health").await.text.contains("The API token “Website” expires within two weeks")
+    );
     app.clock.advance(Duration::from_secs(10 * 86_400));
-    assert!(website.get(CHATS).await.ok(401)["detail"].as_str().unwrap().contains("has ended"));
+    assert!(website.get(CHATS).await.ok(401)["detail"].as_str().unwrap().contains("has expired"));
 }
 
 async fn a_token_can_do_no_more_than_its_maker(app: TestApp) {

@@ -110,7 +110,7 @@ async fn compare(shard: u64) {
                 foretold == happened,
                 "company {seed}: only foretold, only happened: {differ:#?}\n{question:?}"
             );
-            calls += happened.iter().filter(|(.., words)| words.starts_with("Emergency for")).count();
+            calls += happened.iter().filter(|(.., words)| words.starts_with("Urgent chat for")).count();
             texts += happened.len();
         }
     }

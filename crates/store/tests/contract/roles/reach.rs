@@ -69,7 +69,7 @@ impl Services {
     }
 
     async fn give(&self, id: ConversationId, phone: &str) -> ContactChanged {
-        let author = ContactAuthor { token: any_hash(), consent: Some("short-1"), now: self.db.now() };
+        let author = ContactAuthor { token: any_hash(), consent: Some("short-2"), now: self.db.now() };
         self.chat.change_own_contact(id, &number(phone), author).await.unwrap()
     }
 

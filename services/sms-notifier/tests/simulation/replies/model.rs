@@ -10,7 +10,7 @@ use super::phones::Received;
 use super::system::System;
 use super::{Action, CUSTOMERS, EMERGENCY, MOBILES, STAFF};
 
-const RECEIPT: &str = "Your answer: ";
+const RECEIPT: &str = "Your reply: ";
 const NOT_DELIVERED: &str = "not delivered";
 /// Between actions: long enough for a reply to be texted.
 const PAUSE_S: u64 = 35;
@@ -69,7 +69,8 @@ impl Model {
             self.staff[staff].last_text.split_once(RECEIPT).unwrap_or_default().1.replace(" (URGENT)", "");
         let is_offered = |(number, customer): &(usize, usize)| {
             let name = CUSTOMERS[*customer].0;
-            question.contains(&format!("{number} {name}")) || question.contains(&format!("{name}? {number}"))
+            question.contains(&format!("{number} {name}"))
+                || question.contains(&format!("{name}? Text {number}"))
         };
         (1..10)
             .flat_map(|number| (0..CUSTOMERS.len()).map(move |customer| (number, customer)))
@@ -241,7 +242,7 @@ impl Model {
     fn notify(&mut self, staff: usize, Received { channel, text, attempt, .. }: &Received) {
         let named: Vec<_> =
             (0..CUSTOMERS.len()).filter(|customer| text.contains(CUSTOMERS[*customer].0)).collect();
-        let subject = named.first().copied().filter(|_| named.len() == 1 && !text.contains("customers wait"));
+        let subject = named.first().copied().filter(|_| named.len() == 1 && !text.contains("chats waiting"));
         let teammate = &mut self.staff[staff];
         if *channel == TWILIO {
             teammate.last_text.clone_from(text);

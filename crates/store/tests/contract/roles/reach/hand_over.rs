@@ -66,7 +66,10 @@ async fn whoever_is_not_at_a_desk_is_texted_once_for_each_handing_over(db: Db) {
     let office = Office::of(db).await;
     let id = office.handed_to_ana(false).await;
     office.hand(id, Assignee::User(office.ana), false).await;
-    assert_eq!(told(&office.at.sent().await), [(office.anas_phone.phone.as_e164(), "Ben hands it to you.")]);
+    assert_eq!(
+        told(&office.at.sent().await),
+        [(office.anas_phone.phone.as_e164(), "Ben assigned it to you.")]
+    );
 
     let sam = recipient(&office.at.db, Manager, 2);
     office.at.admin.add_recipient(&sam, &office.at.db.entry("recipient.add")).await.unwrap();
@@ -74,7 +77,7 @@ async fn whoever_is_not_at_a_desk_is_texted_once_for_each_handing_over(db: Db) {
     {
         office.at.db.advance_s(10);
         office.hand(id, to, false).await;
-        assert_eq!(told(&office.at.sent().await), [(phone.phone.as_e164(), "Ben hands it to you.")]);
+        assert_eq!(told(&office.at.sent().await), [(phone.phone.as_e164(), "Ben assigned it to you.")]);
     }
 }
 

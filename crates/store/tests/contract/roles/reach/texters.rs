@@ -74,7 +74,10 @@ async fn a_receipt_goes_once_a_day_to_whoever_still_waits(db: Db) {
     let id = at.begun_by_text(BORIS).await.conversation_id;
     at.text(BORIS, "Hello?", id).await;
     assert_eq!(at.db.words("SELECT phone AS value FROM deliveries WHERE state = 'ready'").await, [BORIS]);
-    assert_eq!(told(&at.sent().await), [(BORIS, "Deskbell: We have it and answer here. STOP ends texts.")]);
+    assert_eq!(
+        told(&at.sent().await),
+        [(BORIS, "Deskbell: Thanks! We'll text you back. Reply STOP to opt out.")]
+    );
 
     let over_half_the_limit = at.begun_by_text(OTHER).await.conversation_id;
     assert_eq!((at.sent().await, at.unreached(over_half_the_limit).await), (vec![], None));
