@@ -17,41 +17,41 @@ use serde::{Deserialize, Serialize};
 /// How long a customer counts as being on the website after they were last seen there.
 pub const VISIT_HOLDS: Duration = Duration::from_secs(180);
 
-/// Where a conversation stands.
+/// The status of a chat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum ConversationStatus {
-    /// Nobody has claimed or answered it.
+    /// No one has claimed the chat or replied.
     Waiting,
-    /// Someone has.
+    /// Someone has claimed the chat or replied.
     Open,
-    /// It is over, until somebody writes again.
+    /// The chat has ended. A new message reopens it.
     Closed,
 }
 
-/// Who wrote a message.
+/// Who sent the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum Author {
-    /// The customer on the website.
+    /// The customer.
     Visitor,
-    /// Someone of the company.
+    /// A teammate.
     Agent,
 }
 
 crate::stable_names!(ConversationStatus { Waiting = "waiting", Open = "open", Closed = "closed" });
 crate::stable_names!(Author { Visitor = "visitor", Agent = "agent" });
 
-/// How a customer's message came, if not through the chat window.
+/// A messaging channel other than the chat widget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum Via {
-    /// By SMS.
+    /// SMS.
     Text,
-    /// By mail; only from the company to a customer.
+    /// Email. Used only for messages from the business to a customer.
     Mail,
 }
 

@@ -65,51 +65,51 @@ macro_rules! ids {
 }
 
 ids! {
-    /// A chat between one visitor and the company.
+    /// The ID of a chat between a customer and the business.
     ConversationId
-    /// One message of a conversation.
+    /// The ID of a chat message.
     MessageId
-    /// Chosen by the client that sends a message, so that a repeated request is recognised.
+    /// A client-generated ID that prevents a duplicate message when a request is retried.
     ClientMessageId
-    /// A photo, PDF or voice message.
+    /// The ID of a photo, PDF, or voice message.
     FileId
-    /// Something that happened and that somebody may have to be told about.
+    /// The ID of an event that can trigger notifications.
     EventId
-    /// Someone whose phone is texted.
+    /// The ID of a notification recipient.
     RecipientId
-    /// One notice that is due to one recipient.
+    /// The ID of a delivery: one notification to one recipient.
     DeliveryId
-    /// One request to the SMS provider on behalf of a delivery.
+    /// The ID of a delivery attempt: one request to the provider.
     AttemptId
-    /// An agent or admin of the panel.
+    /// The ID of an agent or admin.
     UserId
-    /// A message from the broker that could not be handled.
+    /// The ID of a failed event: a broker message that couldn't be processed.
     DeadLetterId
-    /// One line of the audit log.
+    /// The ID of an audit log entry.
     AuditId
-    /// What agents note about a conversation among themselves.
+    /// The ID of an internal note on a chat.
     NoteId
-    /// Chosen by the client that writes a note, so that a repeated request is recognised.
+    /// A client-generated ID that prevents a duplicate note when a request is retried.
     ClientNoteId
-    /// A text that agents answer with at one tap.
+    /// The ID of a quick reply.
     QuickReplyId
-    /// A link that makes a user of the panel, or gives one a new password.
+    /// The ID of an invitation or password reset link.
     InvitationId
-    /// A passkey of a user.
+    /// The ID of a passkey.
     PasskeyId
-    /// A challenge that a passkey is to answer.
+    /// The ID of a passkey challenge.
     ChallengeId
-    /// A browser or installed app that gets alerts.
+    /// The ID of a browser or installed app that receives push notifications.
     DeviceId
-    /// A time in which a recipient is away.
+    /// The ID of a recipient's time off entry.
     AbsenceId
-    /// People who are told of some of the chats.
+    /// The ID of a routing group.
     GroupId
-    /// An address of another program that is told of chats.
+    /// The ID of a webhook endpoint.
     HookId
-    /// One webhook or transcript; the same for all its attempts.
+    /// The ID of a webhook or transcript delivery. It stays the same across retries.
     OutgoingId
-    /// A token with which a program calls the panel's API.
+    /// The ID of an admin API token.
     ApiTokenId
 }
 

@@ -15,7 +15,7 @@ pub const UNANSWERED_AFTER: Duration = Duration::from_secs(3_600);
 pub const HOURS_IN_CELL: u8 = 3;
 pub const CELLS_IN_DAY: u8 = 24 / HOURS_IN_CELL;
 
-/// How long a customer waited for the first answer of a person. Each class begins where the one before ends.
+/// How long a customer waited for the first human reply. Each bucket starts where the previous one ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -26,9 +26,9 @@ pub enum Waited {
     Hour,
     Day,
     Longer,
-    /// No answer, after an hour or more.
+    /// No reply after an hour or more.
     Never,
-    /// No answer yet, after less than an hour.
+    /// No reply yet, but less than an hour has passed.
     Still,
 }
 
@@ -61,18 +61,19 @@ impl Waited {
     }
 }
 
-/// How far a chat came. A step implies those before it, since one may answer at a desk without any text.
+/// The furthest stage a chat reached. Earlier stages count as reached even if they were skipped, such as when
+/// a teammate replies before any notification is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = ChatStep))]
 pub enum Step {
-    /// The customer has written.
+    /// The customer sent a message.
     Written,
-    /// A provider has taken a text, mail, alert or call to somebody of the company.
+    /// A provider accepted a text, email, push notification, or call to staff.
     Sent,
-    /// One is known to have arrived.
+    /// At least one notification was confirmed as delivered.
     Delivered,
-    /// Somebody has looked at the chat, or has it.
+    /// Someone viewed the chat or is assigned to it.
     Opened,
     Answered,
 }

@@ -30,13 +30,14 @@ pub struct Routing {
     pub share: Sharing,
 }
 
-/// What happens while nobody answers an emergency: after 0, 3, 10 or 30 minutes, or never (null).
+/// Escalation steps for an urgent chat with no reply. Each delay is 0, 3, 10, or 30 minutes, or null to skip
+/// that step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UrgentSteps {
     pub owner_after_min: Option<u8>,
     pub everybody_after_min: Option<u8>,
-    /// From then on, whoever was texted at an earlier step is also called.
+    /// Minutes before calls start. Calls go to everyone who was texted in an earlier step.
     pub call_after_min: Option<u8>,
 }
 
@@ -46,14 +47,14 @@ impl Default for UrgentSteps {
     }
 }
 
-/// Handing out chats to those who have the panel open.
+/// Settings for automatically assigning chats to teammates who have the admin panel open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Sharing {
     pub on: bool,
-    /// How many chats one person gets at a time; 1 to 20.
+    /// The maximum number of chats per teammate at one time, from 1 to 20.
     pub most: u8,
-    /// When a chat that they have not touched goes on to the next; 1 to 30.
+    /// Minutes before a chat is reassigned if the teammate hasn't acted on it, from 1 to 30.
     pub back_after_min: u8,
 }
 

@@ -11,7 +11,7 @@ const DAY_US: i64 = 86_400 * 1_000_000;
 /// How far apart the clocks of two servers may be.
 pub const CLOCK_SKEW_MAX: Duration = Duration::from_secs(5);
 
-/// An instant in UTC, written as RFC 3339, to the microsecond.
+/// An RFC 3339 timestamp in UTC, with microsecond precision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(value_type = String, format = DateTime))]
 pub struct Timestamp(i64);

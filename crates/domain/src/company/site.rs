@@ -131,7 +131,7 @@ pub struct WidgetLook {
     pub refuses_files: bool,
 }
 
-/// A corner of the page.
+/// The chat widget's position on the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -140,7 +140,7 @@ pub enum WidgetPosition {
     Left,
     /// Bottom right.
     Right,
-    /// Where lines end: right, or left in scripts that run that way.
+    /// Bottom right, or bottom left in right-to-left languages.
     End,
 }
 

@@ -24,20 +24,20 @@ const PAUSES: [u64; 9] =
 pub const PAUSE_MAX: Duration = Duration::from_secs(PAUSES[PAUSES.len() - 1]);
 const FAILING_MAX: Duration = Duration::from_secs(5 * 86_400);
 
-/// What another program can be told of.
+/// An event that a webhook can subscribe to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum HookEvent {
-    /// A customer has begun a chat.
+    /// A customer started a chat.
     #[serde(rename = "chat.started")]
     Started,
-    /// Nobody has answered: with each reminder.
+    /// A chat is still waiting for a reply. Sent with each reminder.
     #[serde(rename = "chat.waiting")]
     Waiting,
-    /// Somebody has closed it.
+    /// A chat was closed.
     #[serde(rename = "chat.closed")]
     Closed,
-    /// The customer has given or changed their rating, or has added words.
+    /// The customer rated the chat, changed their rating, or added a comment.
     #[serde(rename = "chat.rated")]
     Rated,
 }
@@ -49,15 +49,15 @@ crate::stable_names!(HookEvent {
     Rated = "chat.rated",
 });
 
-/// Why a hook is told nothing.
+/// Why a webhook is turned off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum OffReason {
     ByHand,
-    /// It has answered 410.
+    /// The endpoint returned 410 Gone.
     Gone,
-    /// Nothing but failures for five days.
+    /// Every delivery failed for five days.
     Failing,
 }
 

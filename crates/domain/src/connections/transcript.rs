@@ -16,14 +16,14 @@ pub const OF_CHAT_A_DAY: usize = 4;
 pub const TO_ADDRESS_A_DAY: usize = 3;
 pub const ASKED_A_DAY: usize = 100;
 
-/// Who wanted a chat mailed.
+/// Who requested the transcript.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum AskedBy {
     Customer,
     Agent,
-    /// Every closed chat is mailed.
+    /// Sent automatically by the setting that emails every closed chat.
     Setting,
 }
 

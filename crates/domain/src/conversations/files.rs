@@ -23,16 +23,16 @@ pub const AWAITED_FOR: Duration = Duration::from_secs(3_600);
 const NAME_CHARS_MAX: usize = 100;
 const DURATION_MAX_MS: u32 = 125_000;
 
-/// What a file is.
+/// The type of attachment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum FileKind {
-    /// JPEG, PNG or GIF.
+    /// A JPEG, PNG, or GIF image.
     Photo,
     /// A PDF.
     Document,
-    /// Up to two minutes of AAC in MP4, or of Opus in WebM.
+    /// A voice message of up to two minutes, as AAC in MP4 or Opus in WebM.
     Voice,
 }
 
@@ -48,18 +48,18 @@ impl FileKind {
     }
 }
 
-/// A file that belongs to a message. Once that is stored, `PUT …/files/{id}` takes the bytes.
+/// A file declared in a message. After sending the message, upload the file with `PUT …/files/{id}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = AnnouncedFile))]
 pub struct Attachment {
-    /// Chosen by the client.
+    /// A client-generated ID for the file.
     pub id: FileId,
     pub kind: FileKind,
-    /// Of a PDF; the first 100 characters count.
+    /// The file name of a PDF. Truncated to 100 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub name: Option<String>,
-    /// Of a voice message, for the text that tells of it.
+    /// The length of a voice message in milliseconds, used in text notifications.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 2_147_483_647))]
     pub duration_ms: Option<u32>,

@@ -6,7 +6,7 @@ const WORDS_MAX: usize = 500;
 /// Enough for a thumb, a slip of it and some words. Each change is told to other programs.
 pub const CHANGES_MAX: i32 = 4;
 
-/// Thumb up or down.
+/// A thumbs-up or thumbs-down rating.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]

@@ -13,17 +13,17 @@ const AROUND: (usize, usize) = (16, 80);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Search(Vec<char>);
 
-/// Where a text was found. All of it is to be shown as text.
+/// A search match with its surrounding text. Render it as plain text, never as HTML.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Hit {
-    /// Whether it stands in a note, and not in a message.
+    /// Whether the match is in a note instead of a message.
     pub in_note: bool,
-    /// A few words before it.
+    /// A few words before the match.
     pub before: String,
-    /// What was found, as it is written there.
+    /// The matching text, as originally written.
     pub found: String,
-    /// The words after it.
+    /// The words after the match.
     pub after: String,
 }
 

@@ -35,24 +35,24 @@ pub enum SendOutcome {
     Simulated,
 }
 
-/// How an attempt ended, as its row in the log says it.
+/// The outcome of a delivery attempt, as recorded in the delivery log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum AttemptOutcome {
-    /// The provider took it.
+    /// The provider accepted the message.
     Accepted,
-    /// Nothing left this machine.
+    /// The request never left the server.
     NotSent,
-    /// The provider was asked too often.
+    /// The provider's rate limit was exceeded.
     RateLimited,
-    /// The provider refused it.
+    /// The provider rejected the message.
     Rejected,
-    /// The provider gave no clear answer.
+    /// The provider didn't confirm or reject the message.
     Ambiguous,
-    /// This service ended in the middle of the request.
+    /// The service stopped during the request.
     Interrupted,
-    /// The dry run showed it.
+    /// The message was only logged (dry run).
     Simulated,
 }
 

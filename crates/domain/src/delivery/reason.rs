@@ -2,127 +2,128 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Why a notice was not sent, is not sent yet, or did not arrive.
+/// Why a notification was skipped, delayed, or not delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum DeliveryReason {
-    /// Suppressed: the list of recipients is empty.
+    /// Suppressed: there are no recipients.
     NoRecipients,
-    /// Suppressed: a recipient further up has the same number.
+    /// Suppressed: a recipient earlier in the list has the same number.
     SameNumber,
-    /// Suppressed: the number opted out, or cannot be texted.
+    /// Suppressed: the number opted out or can't receive texts.
     RecipientDisabled,
-    /// Suppressed: the company has switched all notices off.
+    /// Suppressed: all notifications are turned off.
     SwitchedOff,
-    /// Suppressed: nobody has shown yet that the number is the recipient's.
+    /// Suppressed: the recipient's number isn't verified.
     Unverified,
-    /// Suppressed: neither the company nor the recipient wants this type.
+    /// Suppressed: this notification type is turned off for the recipient.
     TypeOff,
-    /// Suppressed: the recipient was taken off the list before its turn came.
+    /// Suppressed: the recipient was removed while the notification was queued.
     RecipientRemoved,
-    /// Suppressed: the customer was answered, or the chat closed, before its turn came.
+    /// Suppressed: someone replied or closed the chat while the notification was queued.
     Answered,
-    /// Suppressed: another text to the same recipient tells of the chat, a later one or a summary.
+    /// Suppressed: a later text or a summary to the same recipient covers this chat.
     Overtaken,
-    /// Suppressed: the recipient has looked at the chat after its alert, or has taken it up; or it is a colleague's.
+    /// Suppressed: the recipient viewed the chat after its push notification or claimed it, or it's assigned
+    /// to a teammate.
     TakenUp,
-    /// Ready: the phone was texted shortly before, and the next text tells of all who still wait.
+    /// Ready: the number was texted recently, so the next text will summarize all waiting chats.
     ManyChats,
-    /// Ready: the company's own limit for a day is used up, and the notice waits for the next. Suppressed: no day had
-    /// room for it.
+    /// Ready: the business reached its daily limit, so the notification waits until the next day. Suppressed:
+    /// it never fit within the limit.
     DailyCap,
-    /// Failed: its turn came too late to be of use.
+    /// Failed: the notification expired before it could be sent.
     TooOld,
-    /// Ready again: the request did not leave this machine.
+    /// Retrying: the request never left the server.
     NotSent,
-    /// Ready again: the provider was asked too often.
+    /// Retrying: the provider's rate limit was exceeded.
     RateLimited,
-    /// Ready again: the provider's account or the settings for it are not right.
+    /// Retrying: there's a problem with the provider account or its settings.
     Configuration,
-    /// Ready again: the provider's limit for a day is used up.
+    /// Retrying: the provider's daily limit was reached.
     ProviderDailyLimit,
-    /// Failed: the number cannot receive texts.
+    /// Failed: the number can't receive texts.
     BadNumber,
-    /// Failed: the recipient answered STOP.
+    /// Failed: the recipient opted out.
     OptedOut,
-    /// Failed: the provider's account may not text this number, or not from this sender.
+    /// Failed: the provider doesn't allow texts to this number from this account or sender.
     NotAllowed,
-    /// Failed: the provider refused this one message.
+    /// Failed: the provider rejected this message.
     Refused,
-    /// Ambiguous: the provider answered with an error after which it may have the message all the same, or not at all.
+    /// Ambiguous: the provider returned an error or didn't respond, but may have accepted the message.
     NoClearAnswer,
-    /// Ambiguous: this service ended in the middle of the request.
+    /// Ambiguous: the service stopped during the request.
     Interrupted,
-    /// Ambiguous: not in the provider's list yet.
+    /// Ambiguous: the message isn't in the provider's records yet.
     LookingUp,
-    /// Ready again: the provider has no record of it.
+    /// Retrying: the provider has no record of the message.
     NotFound,
-    /// Unknown: the provider has no record of it, and it was not to be sent once more.
+    /// Unknown: the provider has no record of the message, and it wasn't eligible for a retry.
     NeverFound,
-    /// Unknown: the provider did not answer for as long as the notice was of use.
+    /// Unknown: the provider didn't respond before the notification expired.
     ProviderSilent,
-    /// Ready again: the carrier could not deliver it at that moment.
+    /// Retrying: the carrier reported a temporary failure.
     CarrierBusy,
-    /// Undelivered or failed: the carrier did not deliver it.
+    /// Undelivered or failed: the carrier didn't deliver the message.
     CarrierRefused,
-    /// Suppressed: the customer has read the answer in the chat meanwhile.
+    /// Suppressed: the customer already read the reply in the chat.
     Seen,
-    /// Suppressed: the customer left no number.
+    /// Suppressed: the customer didn't provide a number.
     NoNumber,
-    /// Suppressed: the customer's number is not that of a mobile phone.
+    /// Suppressed: the customer's number isn't a mobile number.
     NotTextable,
-    /// Suppressed: the customer's number is of a country that is not texted.
+    /// Suppressed: texts aren't turned on for the customer's country.
     Country,
-    /// Suppressed: the customer's number is a recipient's.
+    /// Suppressed: the customer's number belongs to a recipient.
     OwnNumber,
-    /// Suppressed: the customer has asked for no more texts.
+    /// Suppressed: the customer opted out of texts.
     Silenced,
-    /// Suppressed: the number has turned out not to be the customer's.
+    /// Suppressed: the number doesn't belong to the customer.
     WrongNumber,
-    /// Suppressed: the number has had as many texts as one may get.
+    /// Suppressed: the per-number text limit was reached.
     NumberLimit,
-    /// Suppressed: as many new numbers were texted as may be in a day.
+    /// Suppressed: the daily limit on texts to new numbers was reached.
     NewNumbersLimit,
-    /// Suppressed: the day's limit of texts to customers is used up.
+    /// Suppressed: the daily limit on customer texts was reached.
     CustomerCap,
-    /// Suppressed: customers are not texted.
+    /// Suppressed: customer texts are turned off.
     CustomerTextsOff,
-    /// Suppressed: the mail was to go only if the text did not arrive.
+    /// Suppressed: the text was delivered, so the fallback email wasn't needed.
     TextArrived,
-    /// Suppressed: mails to this person were switched off, or the mail server was taken out of the settings.
+    /// Suppressed: email is turned off for this person, or the mail server is no longer configured.
     MailOff,
-    /// Failed or suppressed: there is no such mailbox.
+    /// Failed or suppressed: the email address doesn't exist.
     BadAddress,
-    /// Suppressed: the address has turned out not to be the customer's.
+    /// Suppressed: the email address doesn't belong to the customer.
     WrongAddress,
-    /// Suppressed: the customer has asked for no more mails.
+    /// Suppressed: the customer unsubscribed from emails.
     Unsubscribed,
-    /// Suppressed: the day's limit of mails to customers, or to this one, is used up.
+    /// Suppressed: the daily email limit for this customer or for all customers was reached.
     MailLimit,
-    /// Suppressed: the company has blocked the customer's number.
+    /// Suppressed: the customer's number is blocked.
     Blocked,
-    /// Suppressed: half of the day's limit of texts to customers is used up, so no receipt is sent.
+    /// Suppressed: confirmation texts stop once half of the daily limit on customer texts is used.
     KeptForAnswers,
-    /// Ready again: it failed from the chat's own number, and goes from the main one.
+    /// Retrying: sending from the per-chat number failed, so the main number will be used.
     ChatNumberFailed,
-    /// Failed: the recipient has alerts switched on nowhere any more.
+    /// Failed: the recipient no longer has a device with push notifications turned on.
     NoDevice,
-    /// Failed: the push service refused the alert.
+    /// Failed: the push service rejected the notification.
     PushRefused,
-    /// Suppressed: a colleague or another group is told first.
+    /// Suppressed: a teammate or another group is notified first.
     NotInTurn,
-    /// Suppressed: the recipient is away, and a colleague is told.
+    /// Suppressed: the recipient has time off, so a teammate is notified instead.
     Away,
     /// Suppressed: the hourly or daily call limit was reached.
     CallLimit,
-    /// Failed or suppressed: there is no number from which to call.
+    /// Failed or suppressed: there's no number to place calls from.
     NoCaller,
-    /// Failed: the provider refused the call.
+    /// Failed: the provider rejected the call.
     CallRefused,
-    /// Undelivered: the line was busy, or nobody picked up.
+    /// Undelivered: the line was busy, or no one picked up.
     NotPickedUp,
-    /// Undelivered: the call was picked up, perhaps by voicemail, and ended without the key.
+    /// Undelivered: the call was answered, possibly by voicemail, but no one pressed 1.
     NoKey,
 }
 

@@ -1,31 +1,31 @@
 use serde::{Deserialize, Serialize};
 
-/// Where a delivery stands.
+/// The status of a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum DeliveryState {
-    /// Waits for its turn (`next_at`).
+    /// Queued until `next_at`.
     Ready,
-    /// An attempt is committed and its request may be on the wire.
+    /// An attempt was recorded, and its request may be in flight.
     Sending,
-    /// A request was made and nobody knows whether the provider took it.
+    /// A request was made, but it's unclear whether the provider accepted it.
     Ambiguous,
-    /// The provider took it.
+    /// The provider accepted the message.
     Accepted,
-    /// The provider handed it to the carrier. Numbers without receipts stay here for ever.
+    /// The provider sent the message to the carrier. This is the final status if no receipt arrives.
     Sent,
-    /// The carrier confirmed it.
+    /// The carrier confirmed delivery.
     Delivered,
-    /// The carrier refused it.
+    /// The carrier rejected the message.
     Undelivered,
-    /// It was refused for good, or never could be sent.
+    /// The message was permanently rejected or couldn't be sent.
     Failed,
-    /// Its fate could not be found out, and it was not repeated.
+    /// The outcome couldn't be determined, and the message wasn't resent.
     Unknown,
-    /// It was not to be sent, for the reason stated.
+    /// The message was skipped for the stated reason.
     Suppressed,
-    /// The dry-run channel showed it.
+    /// The message was only logged (dry run).
     Simulated,
 }
 
@@ -62,14 +62,14 @@ impl DeliveryState {
     }
 }
 
-/// Why a notice was sent once more although an earlier message for it may exist.
+/// Why a notification was resent even though an earlier attempt may have gone out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum Resend {
-    /// The first one was not found in time; it may arrive all the same.
+    /// The first message couldn't be confirmed in time and may still arrive.
     PossibleDuplicate,
-    /// The carrier reported a passing failure of the first one.
+    /// The carrier reported a temporary failure for the first message.
     AfterCarrierFailure,
 }
 

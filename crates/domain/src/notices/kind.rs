@@ -11,20 +11,20 @@ use crate::delivery::DeliveryReason;
 use crate::names::NameError;
 use crate::notices::budget::Reserve;
 
-/// A type of notice that can be switched on and off, for everyone and for each recipient.
+/// A notification type that can be turned on or off for the whole business or per recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum NoticeType {
-    /// A customer started a conversation; once per conversation.
+    /// A customer started a chat. Sent once per chat.
     NewChat,
-    /// A message matches an urgency rule, or the visitor said it is urgent; repeated while nobody answers.
+    /// A message matched an urgency rule, or the customer marked it urgent. Repeats while no one replies.
     UrgentChat,
-    /// A customer started a conversation outside opening hours; takes the place of [`NoticeType::NewChat`].
+    /// A customer started a chat outside business hours. Sent instead of `new_chat`.
     OfflineHours,
-    /// A customer writes after an answer, or after a pause, and nobody has read it; once per wait.
+    /// A customer's message, sent after a reply or a pause, is unread. Sent once per waiting period.
     CustomerReply,
-    /// Nobody has answered or claimed a conversation for a while; repeated with growing gaps.
+    /// No one has replied to or claimed a chat. Repeats at increasing intervals.
     UnassignedChat,
 }
 

@@ -49,15 +49,15 @@ impl Obstacle {
 pub struct StaffReach {
     /// How many people get texts.
     pub by_text: usize,
-    /// How many get push notifications.
+    /// How many people get push notifications.
     pub by_push: usize,
-    /// How many get emails.
+    /// How many people get emails.
     pub by_email: usize,
     /// Whether an urgent chat notifies someone at any hour.
     pub urgent: bool,
     /// Why no one is notified; null if someone is.
     pub obstacle: Option<Obstacle>,
-    /// The obstacle as a sentence.
+    /// A human-readable explanation of `obstacle`.
     pub why: Option<&'static str>,
 }
 

@@ -58,15 +58,15 @@ impl MaxLength {
     }
 }
 
-/// What is sent of words that are not in the Latin script.
+/// How text notifications handle non-Latin scripts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum OtherScripts {
-    /// The words, in two segments at most, and four where two are usual.
+    /// Send the original text in up to two segments, or four for notifications that normally use two.
     #[default]
     AsWritten,
-    /// In which script they are, in one segment.
+    /// Send only the name of the script, in one segment.
     Named,
 }
 

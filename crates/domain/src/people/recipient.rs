@@ -10,27 +10,27 @@ use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::phone::PhoneNumber;
 use crate::time::Timestamp;
 
-/// What a recipient is to the company; the owner is texted first.
+/// A recipient's role in the business. The owner is texted first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum RecipientRole {
-    /// Owns the company.
+    /// Owns the business.
     Owner,
-    /// Answers for the owner.
+    /// Replies on the owner's behalf.
     Manager,
 }
 
 crate::stable_names!(RecipientRole { Owner = "owner", Manager = "manager" });
 
-/// Why a number cannot be texted any more.
+/// Why a number can no longer be texted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum DisabledReason {
-    /// They answered STOP; the carrier blocks every text until they answer START.
+    /// The recipient opted out by texting STOP. The carrier blocks all texts until they text START.
     OptedOut,
-    /// It is a landline, or no longer in use.
+    /// The number is a landline or is out of service.
     BadNumber,
 }
 
@@ -52,17 +52,18 @@ crate::stable_names!(DisabledReason { OptedOut = "opted_out", BadNumber = "bad_n
 const MAIL_AFTER: Duration = Duration::from_secs(5 * 60);
 const URGENT_MAIL_AFTER: Duration = Duration::from_secs(60);
 
-/// When a recipient is told by mail.
+/// When a recipient is notified by email.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum MailWhen {
-    /// Texts only.
+    /// Never send email.
     #[default]
     Never,
-    /// Beside each text.
+    /// Send an email with every text.
     AtOnce,
-    /// When the text has not arrived after 5 minutes (1 in an emergency), and at once where none can be sent.
+    /// Send an email if the text isn't delivered within 5 minutes (1 minute for urgent chats), or immediately
+    /// if a text can't be sent.
     IfTextFails,
 }
 

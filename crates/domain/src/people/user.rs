@@ -1,13 +1,13 @@
 use serde::{Deserialize, Serialize};
 
-/// What a user may do.
+/// A user's role, which determines their permissions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum UserRole {
-    /// Answers chats.
+    /// Can reply to chats.
     Agent,
-    /// Does everything.
+    /// Has full access.
     Admin,
 }
 

@@ -13,20 +13,21 @@ const COUNTRIES_MAX: usize = 50;
 const DAILY_CAP_SEGMENTS_MAX: u32 = 10_000;
 const URL_CHARS_MAX: usize = 500;
 
-/// Texts to customers who have not seen an answer.
+/// Settings for offline replies, which are texted to customers who haven't seen a reply in the chat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct CustomerTexts {
-    /// Whether they are sent.
+    /// Whether offline replies are sent by text.
     pub enabled: bool,
-    /// Countries (ISO 3166) whose numbers are texted beside the company's own; at most 50.
+    /// Countries that can be texted in addition to the business's own, as up to 50 ISO 3166 codes.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub countries: Vec<Country>,
-    /// Most segments a day, counted apart from those to recipients; at most 10,000.
+    /// The daily limit on SMS segments sent to customers, up to 10,000. Staff texts are counted separately.
     pub daily_cap_segments: u32,
-    /// The company's terms. Carriers in the United States and Canada want them linked where a number is asked for.
+    /// The URL of the business's terms of service. US and Canadian carriers require this link wherever a
+    /// phone number is collected.
     pub terms_url: Option<String>,
-    /// Its privacy policy, likewise.
+    /// The URL of the business's privacy policy. The same carrier requirement applies as for `terms_url`.
     pub privacy_url: Option<String>,
 }
 

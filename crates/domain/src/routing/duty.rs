@@ -15,7 +15,7 @@ use crate::time::Timestamp;
 /// How far ahead shifts are worked out.
 pub const FORESEEN: Duration = Duration::from_secs(100 * 86_400);
 
-/// How often the turn passes on.
+/// How often the on-call shift changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -24,15 +24,15 @@ pub enum Every {
     Week,
 }
 
-/// One member is on duty at a time.
+/// An on-call rotation. One member is on call at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Turns {
     pub every: Every,
-    /// A day on which the first member's turn begins. Weekly turns change on that day of the week.
+    /// The start date of the first member's shift. Weekly shifts change on this day of the week.
     #[cfg_attr(feature = "openapi", schema(value_type = String, format = Date))]
     pub since: Date,
-    /// When they change, in the company's time zone.
+    /// The time of day when shifts change, in the business's time zone.
     #[serde(serialize_with = "hours_and_minutes")]
     #[cfg_attr(feature = "openapi", schema(value_type = String, example = "08:00"))]
     pub at: Time,

@@ -13,25 +13,26 @@ use crate::people::recipient::Recipient;
 const LIST_MAX: usize = 50;
 const NAME_MAX: usize = 40;
 
-/// People who are told of some of the chats. The first group also gets those that fit no other.
+/// A group of recipients who are notified about matching chats. The first group also gets chats that don't
+/// match any other group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Group {
-    /// Chosen by the client.
+    /// A client-generated ID for the group.
     pub id: GroupId,
     pub name: String,
-    /// Recipients, in the order of their turns.
+    /// Recipient IDs, in rotation order.
     pub members: Vec<RecipientId>,
-    /// Null tells all members at once.
+    /// The on-call rotation, or null to notify all members at the same time.
     #[serde(default)]
     pub turns: Option<Turns>,
-    /// It gets the chats from pages whose path begins with one of these.
+    /// Page path prefixes. Chats started on a matching page go to this group.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["/electric"])))]
     pub pages: Vec<PagePattern>,
-    /// It gets the chats from other pages whose first message has one of these.
+    /// Keywords to match in the first message of chats that aren't routed by page.
     #[serde(default)]
-    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["socket", "fuse"])))]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["outlet", "fuse"])))]
     pub words: GroupWords,
 }
 

@@ -16,14 +16,14 @@ pub(crate) const GSM7_PART: u32 = 153;
 const UCS2_SINGLE: u32 = 70;
 const UCS2_PART: u32 = 67;
 
-/// How the characters are sent.
+/// The character encoding of an SMS message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = SmsEncoding))]
 pub enum Encoding {
-    /// Seven bits a character; used when every character of the text is in the alphabet.
+    /// Seven bits per character. Used when every character is in the GSM-7 alphabet.
     #[serde(rename = "GSM-7")]
     Gsm7,
-    /// UTF-16: one character outside the alphabet costs the whole message more than half of its room.
+    /// UTF-16. Used when any character is outside GSM-7, which cuts segment capacity by more than half.
     #[serde(rename = "UCS-2")]
     Ucs2,
 }

@@ -32,33 +32,33 @@ pub enum ScheduleError {
     NeverEnds,
 }
 
-/// Slots of local time.
+/// Business hours, as time ranges in local time.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = OpeningHours))]
 pub(crate) struct OpeningHoursJson {
-    /// An IANA name.
-    #[cfg_attr(feature = "openapi", schema(example = "Europe/Berlin"))]
+    /// The IANA time zone name.
+    #[cfg_attr(feature = "openapi", schema(example = "America/Chicago"))]
     time_zone: String,
     weekly: WeeklyJson,
-    /// Dates on which no slot begins.
+    /// Dates when the business doesn't open. An overnight range from the previous day still applies.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "openapi", schema(example = json!(["2026-12-25"])))]
     holidays: Vec<String>,
 }
 
-/// Slots of local time in which only urgent notices are sent.
+/// Quiet hours, as time ranges in local time. Only urgent notifications are sent during these hours.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = QuietHours))]
 pub(crate) struct QuietHoursJson {
-    /// An IANA name.
-    #[cfg_attr(feature = "openapi", schema(example = "Europe/Berlin"))]
+    /// The IANA time zone name.
+    #[cfg_attr(feature = "openapi", schema(example = "America/Chicago"))]
     time_zone: String,
     weekly: WeeklyJson,
 }
 
-/// Slots by day; a day that is left out has none.
+/// Time ranges for each day of the week. Omitted days have no ranges.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = Weekly))]
@@ -79,7 +79,7 @@ struct WeeklyJson {
     sunday: Vec<SlotJson>,
 }
 
-/// One slot; an end that is not after the start lies on the next day.
+/// A time range. If `to` isn't later than `from`, the range ends the next day.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = Slot))]

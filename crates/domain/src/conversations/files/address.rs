@@ -14,58 +14,58 @@ use crate::{Clock, FileId, Timestamp};
 
 const HOUR_S: u64 = 3_600;
 
-/// A photo, PDF or voice message.
+/// An attached photo, PDF, or voice message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = File))]
 pub struct FileView {
-    /// As its message announced it.
+    /// The file ID declared in the message.
     pub id: FileId,
     pub kind: FileKind,
     pub state: FileState,
-    /// True if it is `coming`, but was refused: it comes only if its sender tries again. Absent otherwise.
+    /// True if `state` is `coming` but the upload was rejected, so the sender must retry. Omitted otherwise.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub refused: bool,
-    /// Of a PDF; a stranger's text.
+    /// The file name of a PDF. Treat it as untrusted input.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub name: Option<String>,
-    /// Of a voice message.
+    /// The length of a voice message, in milliseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub duration_ms: Option<i64>,
-    /// Of a photo, in pixels.
+    /// The width of a photo, in pixels.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub width: Option<i32>,
-    /// Of a photo, in pixels.
+    /// The height of a photo, in pixels.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub height: Option<i32>,
-    /// The size of what `url` gives.
+    /// The size of the file at `url`, in bytes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub bytes: Option<i64>,
-    /// Needs no login, and is good for at least an hour. After that it answers 410: read the message again. With `?download`,
-    /// browsers save the file.
+    /// A temporary URL that requires no authentication and is valid for at least an hour. An expired URL
+    /// returns 410; fetch the message again for a new one. Add `?download` to make browsers save the file.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub url: Option<String>,
-    /// The same for a copy of a photo, of at most 480 pixels.
+    /// The URL of a photo's thumbnail, up to 480 pixels per side. Works the same way as `url`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub small_url: Option<String>,
 }
 
-/// Whether a file's bytes are there.
+/// The upload status of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum FileState {
-    /// Not yet.
+    /// The file hasn't been uploaded yet.
     Coming,
-    /// They are.
+    /// The file is available.
     Here,
-    /// An admin has removed them.
+    /// An admin deleted the file.
     Removed,
 }
 
