@@ -16,13 +16,23 @@ pub fn document() -> utoipa::openapi::OpenApi {
 #[openapi(
     info(
         title = "Deskbell chat API",
-        description = "What a website's chat window talks to. Errors are `application/problem+json` (RFC 9457) with a \
-                       stable `code`.",
+        description = "The chat API powers the Deskbell chat widget. Use it to start chats, send messages, \
+            and receive replies on behalf of a customer.\n\n\
+            ## Authentication\n\n\
+            You don't need an API key. Starting a chat returns a `visitor_token` that grants access to \
+            that chat only. Send it with every later request for the chat as `Authorization: Bearer \
+            <visitor_token>`. For WebSocket connections, send it in the `hello` frame instead. Keep the \
+            token secret: anyone who has it can read and send messages in the chat.\n\n\
+            Starting a chat and getting widget settings don't require authentication. Link endpoints use \
+            the token in their path. Browser requests must come from an allowed website.\n\n\
+            ## Errors\n\n\
+            Errors use the `application/problem+json` format (RFC 9457) and include a stable, \
+            machine-readable `code`.",
     ),
     components(schemas(ProblemBody, ClientFrame, ServerFrame)),
     tags(
-        (name = "conversations", description = "A visitor's conversation with the company"),
-        (name = "widget", description = "What the chat window needs to know of the company"),
+        (name = "conversations", description = "Chats between a customer and the business"),
+        (name = "widget", description = "Business details and settings for the chat widget"),
     ),
     modifiers(&VisitorTokenScheme),
 )]
@@ -34,7 +44,7 @@ impl Modify for VisitorTokenScheme {
     fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
         let scheme = HttpBuilder::new()
             .scheme(HttpAuthScheme::Bearer)
-            .description(Some("Send the conversation's `visitor_token` as `Authorization: Bearer …`."))
+            .description(Some("Send the chat's `visitor_token` as `Authorization: Bearer …`."))
             .build();
         let components = document.components.get_or_insert_default();
         components.add_security_scheme("visitor_token", SecurityScheme::Http(scheme));
@@ -46,15 +56,19 @@ pub(crate) struct MessageProblems;
 impl IntoResponses for MessageProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         problems(&[
-            ("400", "`invalid_json`, `broken_body`: the body is not JSON in UTF-8"),
-            ("409", "`client_message_id_conflict`: the id was used for another text or by another visitor"),
-            ("413", "`body_too_large`: more bytes than any message needs"),
-            ("415", "`unsupported_media_type`: not `application/json`, or compressed"),
-            ("422", "`invalid_body`: `errors` names the fields"),
-            ("429", "`too_many_requests`: come again after `Retry-After` seconds"),
+            ("400", "`invalid_json`, `broken_body`: The request body isn't valid UTF-8 JSON."),
+            (
+                "409",
+                "`client_message_id_conflict`: The ID was already used for a different message or customer.",
+            ),
+            ("413", "`body_too_large`: The request body exceeds the size limit."),
+            ("415", "`unsupported_media_type`: The body must be uncompressed `application/json`."),
+            ("422", "`invalid_body`: One or more fields are invalid. See `errors` for details."),
+            ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
             (
                 "503",
-                "`storage_unavailable`, `overloaded`: not stored as far as is known; send it again with the same ids",
+                "`storage_unavailable`, `overloaded`: The request may not have been saved. Retry with the \
+                 same IDs.",
             ),
         ])
     }
@@ -67,24 +81,39 @@ impl IntoResponses for FileProblems {
         problems(&[
             (
                 "400",
-                "`broken_body`: it ended early, stood still for 30 seconds, or came at less than 8 kbit/s",
+                "`broken_body`: The upload ended early, stalled for 30 seconds, or was slower than 8 kbit/s.",
             ),
-            ("401", "`unauthorized`: no well-formed visitor token"),
+            ("401", "`unauthorized`: The `visitor_token` is missing or malformed."),
             (
                 "403",
-                "`files_off`, `origin_not_allowed`: the company takes no files, or none from this website",
+                "`files_off`: Attachments are turned off. `origin_not_allowed`: This website isn't allowed \
+                 to use the chat API.",
             ),
-            ("404", "`conversation_not_found`, `file_not_found`: no message of the visitor has announced it"),
+            (
+                "404",
+                "`conversation_not_found`: No chat matches this ID and token. `file_not_found`: The file \
+                 wasn't declared in any of the customer's messages.",
+            ),
             (
                 "409",
-                "`chat_files_full`: the conversation has 200 files or 100 MB, or the network has reached its daily quota",
+                "`chat_files_full`: The chat has reached its limit of 200 files or 100 MB, or the customer's \
+                 network has reached its daily quota.",
             ),
-            ("413", "`body_too_large`, `too_many_pixels`: over 25 MB, or too large to decode"),
-            ("415", "`unreadable_file`, `heic_unreadable`: not what was announced, or damaged"),
-            ("429", "`too_many_requests`: come again after `Retry-After` seconds"),
+            (
+                "413",
+                "`body_too_large`: The file is over 25 MB. `too_many_pixels`: The image is too large to \
+                 decode.",
+            ),
+            (
+                "415",
+                "`unreadable_file`, `heic_unreadable`: The file is corrupted, unsupported, or not the \
+                 declared type.",
+            ),
+            ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
             (
                 "503",
-                "`files_full`: there is no room. `overloaded`, `storage_unavailable`: send it again after `Retry-After` seconds",
+                "`files_full`: File storage is full. `overloaded`, `storage_unavailable`: Temporarily \
+                 unavailable. Retry after `Retry-After` seconds.",
             ),
         ])
     }
@@ -95,8 +124,8 @@ pub(crate) struct VisitorProblems;
 impl IntoResponses for VisitorProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         problems(&[
-            ("401", "`unauthorized`: no well-formed visitor token"),
-            ("404", "`conversation_not_found`: no conversation with this id and token"),
+            ("401", "`unauthorized`: The `visitor_token` is missing or malformed."),
+            ("404", "`conversation_not_found`: No chat matches this ID and token."),
         ])
     }
 }
@@ -106,9 +135,9 @@ pub(crate) struct QueryProblems;
 impl IntoResponses for QueryProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         problems(&[
-            ("400", "`invalid_query`: `errors` names the parameters"),
-            ("429", "`too_many_requests`: come again after `Retry-After` seconds"),
-            ("503", "`storage_unavailable`: come again after `Retry-After` seconds"),
+            ("400", "`invalid_query`: One or more query parameters are invalid. See `errors` for details."),
+            ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
+            ("503", "`storage_unavailable`: Temporarily unavailable. Retry after `Retry-After` seconds."),
         ])
     }
 }
@@ -117,7 +146,10 @@ pub(crate) struct StorageProblem;
 
 impl IntoResponses for StorageProblem {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
-        problems(&[("503", "`storage_unavailable`: come again after `Retry-After` seconds")])
+        problems(&[(
+            "503",
+            "`storage_unavailable`: Temporarily unavailable. Retry after `Retry-After` seconds.",
+        )])
     }
 }
 
@@ -125,7 +157,7 @@ pub(crate) struct LinkProblem;
 
 impl IntoResponses for LinkProblem {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
-        problems(&[("404", "`link_not_found`: too old, cut off, or withdrawn")])
+        problems(&[("404", "`link_not_found`: The link is expired, incomplete, or revoked.")])
     }
 }
 
@@ -134,7 +166,8 @@ pub(crate) struct ContactProblems;
 impl IntoResponses for ContactProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         with_conflict(
-            "`too_many_corrections`: number and address were replaced three times, or the number has texted",
+            "`too_many_corrections`: The phone number or email address has already been changed three times, \
+             or the customer has texted from this number.",
         )
     }
 }
@@ -144,7 +177,8 @@ pub(crate) struct RatingProblems;
 impl IntoResponses for RatingProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         with_conflict(
-            "`not_asked`: there is no such question. `too_many_corrections`: it was given four times",
+            "`not_asked`: The chat can't be rated right now. `too_many_corrections`: The rating has already \
+             been submitted four times.",
         )
     }
 }
@@ -154,8 +188,9 @@ pub(crate) struct TranscriptProblems;
 impl IntoResponses for TranscriptProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         with_conflict(
-            "`not_offered`: it is off, or nobody has answered yet. `too_many_transcripts`: one an hour for a conversation, \
-             three a day to an address, a hundred a day in all",
+            "`not_offered`: Transcripts are turned off, or no one has replied yet. `too_many_transcripts`: \
+             Transcripts are limited to 1 per hour per chat, 3 per day per email address, and 100 per day in \
+             total.",
         )
     }
 }
@@ -170,9 +205,9 @@ pub(crate) struct HandshakeProblems;
 impl IntoResponses for HandshakeProblems {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
         problems(&[
-            ("400", "`bad_handshake`: no proper WebSocket handshake (RFC 6455)"),
-            ("426", "`websocket_required`: the request asks for no WebSocket"),
-            ("429", "`too_many_requests`: come again after `Retry-After` seconds"),
+            ("400", "`bad_handshake`: The WebSocket handshake is invalid (RFC 6455)."),
+            ("426", "`websocket_required`: The request must be a WebSocket upgrade."),
+            ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
         ])
     }
 }
@@ -181,7 +216,7 @@ pub(crate) struct OriginProblem;
 
 impl IntoResponses for OriginProblem {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
-        problems(&[("403", "`origin_not_allowed`: this website may not use the chat")])
+        problems(&[("403", "`origin_not_allowed`: This website isn't allowed to use the chat API.")])
     }
 }
 

@@ -15,7 +15,7 @@ use crate::problems::read;
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// Where a conversation is mailed.
+/// The email address to send a transcript to.
 #[derive(Deserialize, Serialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Transcript {
@@ -23,15 +23,22 @@ pub(crate) struct Transcript {
     address: String,
 }
 
-/// Mails the conversation to the visitor.
+/// Email a transcript
+///
+/// Emails a copy of the chat to the address the customer provides.
 #[utoipa::path(
     post,
     path = "/api/v1/conversations/{conversation_id}/transcript",
     operation_id = "ask_for_transcript",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
     request_body = Transcript,
-    responses((status = 202, description = "It is on its way there", body = Transcript), VisitorProblems, TranscriptProblems, OriginProblem),
+    responses(
+        (status = 202, description = "The transcript is queued for sending", body = Transcript),
+        VisitorProblems,
+        TranscriptProblems,
+        OriginProblem,
+    ),
     security(("visitor_token" = [])),
 )]
 pub(crate) async fn handle(

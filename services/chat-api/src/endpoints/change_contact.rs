@@ -18,29 +18,38 @@ use crate::problems::{conversation_not_found, read};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// Read as with a first message. What is absent or blank stays as it is.
+/// The contact details to update. Omitted or blank fields are left unchanged. Limits are the same as when
+/// starting a chat.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ChangeContact {
     name: Option<String>,
     phone: Option<String>,
     email: Option<String>,
-    /// Whether the sentence about texts stood under the number; kept as proof.
+    /// Whether the SMS consent notice was shown below the phone number field. Stored as proof of consent.
     #[serde(default)]
     agrees_to_texts: bool,
-    /// A JWT by which the website vouches for the visitor. Its name, address and number fill what is missing; from then on its name stays.
+    /// A JWT from your website that verifies the customer's identity. Its email address and phone number fill
+    /// in any missing values. If it includes a name, the customer can no longer change their name.
     customer_token: Option<String>,
 }
 
-/// Gives or corrects the visitor's details.
+/// Update contact details
+///
+/// Adds or corrects the customer's name, phone number, or email address.
 #[utoipa::path(
     put,
     path = "/api/v1/conversations/{conversation_id}/contact",
     operation_id = "change_contact",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
     request_body = ChangeContact,
-    responses((status = 200, description = "Stored", body = Contact), VisitorProblems, ContactProblems, OriginProblem),
+    responses(
+        (status = 200, description = "The updated contact details", body = Contact),
+        VisitorProblems,
+        ContactProblems,
+        OriginProblem,
+    ),
     security(("visitor_token" = [])),
 )]
 pub(crate) async fn handle(

@@ -19,7 +19,8 @@ use crate::state::AppState;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct DeclineLinkQuery {
-    /// With `not_theirs` the number or address is also taken out of the conversation, and its links end.
+    /// The reason for opting out. `not_theirs` also removes the phone number or email address from the chat
+    /// and revokes the links sent to it.
     #[param(inline)]
     reason: Reason,
 }
@@ -31,14 +32,24 @@ enum Reason {
     NotTheirs,
 }
 
-/// Ends texts to the number, or mails to the address, that got a link.
+/// Opt out of offline replies
+///
+/// Stops texts or emails to the phone number or email address that received this link.
 #[utoipa::path(
     delete,
     path = "/api/v1/links/{token}",
     operation_id = "decline_link",
     tag = "conversations",
-    params(("token" = String, Path, description = "What follows `/c/` in the link"), DeclineLinkQuery),
-    responses((status = 204, description = "No more texts, until it sends START"), LinkProblem, QueryProblems, OriginProblem),
+    params(
+        ("token" = String, Path, description = "The token that follows `/c/` in the link"),
+        DeclineLinkQuery,
+    ),
+    responses(
+        (status = 204, description = "Opted out. Texts resume if the customer texts START"),
+        LinkProblem,
+        QueryProblems,
+        OriginProblem,
+    ),
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

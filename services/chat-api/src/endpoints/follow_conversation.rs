@@ -9,23 +9,34 @@ use crate::live::{Visit, visit};
 use crate::openapi::{HandshakeProblems, OriginProblem};
 use crate::state::AppState;
 
-/// Follows a conversation over a WebSocket: JSON in text frames, `ClientFrame` one way and `ServerFrame` the other.
+/// Stream a chat
 ///
-/// `hello` is said first; then everything after its `after_seq` comes in order, without gap or repeat, and goes on as it
-/// happens. The server pings every 25 s and hangs up on a client that is silent for 60 s.
+/// Opens a WebSocket connection that carries JSON text frames. The client sends `ClientFrame` objects, and
+/// the server sends `ServerFrame` objects.
 ///
-/// Close codes: 1003 binary frame, 1007 not UTF-8, 1008 no or a malformed `hello`, 1009 too big, 1012 the server
-/// restarts (come back after a random time of up to 5 s), 1013 something is away (come back later), 4401 the token does
-/// not open this conversation (do not come back), 4408 too slow (resume at once), 4429 too many frames or connections
-/// (come back after 30 s).
+/// Send `hello` first. The server replays every message after `after_seq` in order, with no gaps or
+/// duplicates, then streams new activity. It pings every 25 seconds and disconnects clients that are silent
+/// for 60 seconds.
+///
+/// Close codes:
+///
+/// - 1003: The client sent a binary frame.
+/// - 1007: A frame wasn't valid UTF-8.
+/// - 1008: The `hello` frame was missing or malformed.
+/// - 1009: A frame was too large.
+/// - 1012: The server is restarting. Reconnect after a random delay of up to 5 seconds.
+/// - 1013: The service is temporarily unavailable. Reconnect later.
+/// - 4401: The token isn't valid for this chat. Don't reconnect.
+/// - 4408: The client was too slow. Reconnect immediately and resume.
+/// - 4429: Too many frames or connections. Reconnect after 30 seconds.
 #[utoipa::path(
     get,
     path = "/api/v1/conversations/{conversation_id}/live",
     operation_id = "follow_conversation",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
     responses(
-        (status = 101, description = "The connection speaks WebSocket from here on"),
+        (status = 101, description = "The connection was upgraded to WebSocket"),
         HandshakeProblems,
         OriginProblem,
     ),

@@ -19,23 +19,23 @@ use crate::visitor_auth::VisitorAuth;
 const PAGE_DEFAULT: u16 = 50;
 const PAGE_MAX: u16 = 200;
 
-/// Which part of the conversation.
+/// Pagination and read receipt parameters.
 #[derive(Deserialize, Validate, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ListMessagesQuery {
-    /// Only messages with a higher number.
+    /// Return only messages with a `seq` greater than this value.
     #[serde(default)]
     #[validate(range(min = 0))]
     #[param(minimum = 0, default = 0)]
     after_seq: i64,
-    /// Most messages on the page.
+    /// The maximum number of messages to return.
     #[serde(default = "page_default")]
     #[validate(range(min = 1, max = PAGE_MAX))]
     #[param(minimum = 1, maximum = 200, default = 50)]
     limit: u16,
-    /// Number of the last message that the visitor has looked at. If absent, the answers on the page count as seen. Those
-    /// that are not seen are sent after the visitor.
+    /// The `seq` of the last message the customer has seen. If omitted, all returned replies are marked as
+    /// seen. Unseen replies can be sent to the customer by text or email.
     #[validate(range(min = 0))]
     #[param(minimum = 0, nullable = false)]
     seen_seq: Option<i64>,
@@ -49,20 +49,22 @@ const fn page_default() -> u16 {
 #[derive(Serialize, ToSchema)]
 #[schema(as = MessagePage)]
 pub(crate) struct ListMessagesResponse {
-    /// The messages.
+    /// The messages on this page.
     messages: Vec<MessageView>,
-    /// Whether there are more after the last of these.
+    /// Whether more messages follow this page.
     has_more: bool,
 }
 
-/// Reads the visitor's conversation.
+/// List messages
+///
+/// Returns a page of the chat's messages, oldest first.
 #[utoipa::path(
     get,
     path = "/api/v1/conversations/{conversation_id}/messages",
     operation_id = "list_messages",
     tag = "conversations",
     params(
-        ("conversation_id" = String, Path, format = Uuid, description = "The conversation"),
+        ("conversation_id" = String, Path, format = Uuid, description = "The chat ID"),
         ListMessagesQuery,
     ),
     responses(

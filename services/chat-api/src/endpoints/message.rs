@@ -6,36 +6,36 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa::openapi::{Object, ObjectBuilder, Type};
 
-/// A message of a conversation.
+/// A chat message.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Message)]
 pub(crate) struct MessageView {
-    /// Identifies the message.
+    /// The message ID.
     id: MessageId,
-    /// Its number in the conversation, from 1, without gaps.
+    /// The message's sequence number in the chat. Starts at 1 and has no gaps.
     #[schema(minimum = 1, example = 1)]
     seq: i64,
-    /// Who wrote it.
+    /// Who sent the message.
     #[schema(schema_with = author_schema)]
     author: Author,
-    /// The text. Only ever text: show it as such.
-    #[schema(example = "My sink is leaking, can you come today?")]
+    /// The message text. Render it as plain text, never as HTML.
+    #[schema(example = "My sink is leaking. Can you come today?")]
     body: String,
-    /// Its photos, PDFs and voice messages; absent if it has none.
+    /// Attached photos, PDFs, and voice messages. Omitted if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     files: Vec<FileView>,
-    /// When it was stored (RFC 3339, UTC).
+    /// When the message was created (RFC 3339, UTC).
     created_at: Timestamp,
-    /// The id that the visitor's client chose; only of the visitor's messages.
+    /// The client-generated ID. Present only on the customer's messages.
     #[schema(nullable = false)]
     #[serde(skip_serializing_if = "Option::is_none")]
     client_message_id: Option<ClientMessageId>,
-    /// Set for a customer's text, and for a reply that only their phone may get. `body` is then empty, unless the
-    /// chat began by text.
+    /// Present on messages the customer sent by text, and on replies that can go only to their phone. For
+    /// these messages, `body` is empty unless the chat started by text.
     #[schema(nullable = false)]
     #[serde(skip_serializing_if = "Option::is_none")]
     via: Option<Via>,
-    /// Present if a machine said it for the company. It is no answer: the customer still waits.
+    /// Present on auto-replies. An auto-reply doesn't count as a reply, so the customer is still waiting.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     automatic: bool,
 }

@@ -12,25 +12,33 @@ use crate::openapi::{LinkProblem, OriginProblem, QueryProblems};
 use crate::problems::{link_not_found, read};
 use crate::state::AppState;
 
-/// The conversation that a link leads to.
+/// The linked chat and a token to access it.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct LinkOpened {
     conversation_id: ConversationId,
-    /// Opens the conversation, as its first token does. The latest 20 that its links gave are good.
+    /// A new token with the same access as the chat's original token. Only the 20 most recent tokens issued
+    /// through a chat's links are valid.
     visitor_token: String,
-    /// The language in which it began, a BCP 47 tag.
+    /// The language the chat started in, as a BCP 47 tag.
     #[schema(required = true)]
     locale: Option<String>,
 }
 
-/// Opens the conversation of a link.
+/// Open a chat link
+///
+/// Exchanges the token in a link that was texted or emailed to the customer for a new `visitor_token`.
 #[utoipa::path(
     post,
     path = "/api/v1/links/{token}",
     operation_id = "open_link",
     tag = "conversations",
-    params(("token" = String, Path, description = "What follows `/c/` in the link")),
-    responses((status = 201, description = "Opened", body = LinkOpened), LinkProblem, QueryProblems, OriginProblem),
+    params(("token" = String, Path, description = "The token that follows `/c/` in the link")),
+    responses(
+        (status = 201, description = "The chat ID and a new token", body = LinkOpened),
+        LinkProblem,
+        QueryProblems,
+        OriginProblem,
+    ),
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -14,22 +14,23 @@ use crate::problems::read;
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// Sends the bytes of a file that a message has announced.
+/// Upload a file
 ///
-/// Repeat it until it is answered. Photos and recordings are written anew, without what they say of place, time and device.
+/// Uploads the contents of a file declared in a message's `files`. Retry until you get a response. Photos and
+/// voice messages are rewritten to remove location, time, and device metadata.
 #[utoipa::path(
     put,
     path = "/api/v1/conversations/{conversation_id}/files/{file_id}",
     operation_id = "put_file",
     tag = "conversations",
     params(
-        ("conversation_id" = String, Path, format = Uuid, description = "The conversation"),
-        ("file_id" = String, Path, format = Uuid, description = "As it was announced"),
+        ("conversation_id" = String, Path, format = Uuid, description = "The chat ID"),
+        ("file_id" = String, Path, format = Uuid, description = "The file ID declared in the message"),
     ),
     request_body(content = FileBytes, content_type = "application/octet-stream"),
     responses(
-        (status = 201, description = "Stored", body = FileView),
-        (status = 200, description = "It had been stored or removed before; nothing changed", body = FileView),
+        (status = 201, description = "The file was uploaded", body = FileView),
+        (status = 200, description = "Already uploaded or deleted; nothing changed", body = FileView),
         FileProblems,
     ),
     security(("visitor_token" = [])),

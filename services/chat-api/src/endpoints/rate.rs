@@ -16,24 +16,31 @@ use crate::problems::read;
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// The answer to "Did we help you?"
+/// The customer's response to "Was this chat helpful?"
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Rate {
     rating: Rating,
-    /// The first 500 characters count. If absent or blank, earlier ones stay.
+    /// A comment, truncated to 500 characters. If omitted or blank, any existing comment is kept.
     words: Option<String>,
 }
 
-/// Gives the visitor's rating, or adds words to it.
+/// Rate a chat
+///
+/// Saves the customer's rating, or adds a comment to it.
 #[utoipa::path(
     put,
     path = "/api/v1/conversations/{conversation_id}/rating",
     operation_id = "rate",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
     request_body = Rate,
-    responses((status = 200, description = "Stored", body = AfterChat), VisitorProblems, RatingProblems, OriginProblem),
+    responses(
+        (status = 200, description = "The rating was saved", body = AfterChat),
+        VisitorProblems,
+        RatingProblems,
+        OriginProblem,
+    ),
     security(("visitor_token" = [])),
 )]
 pub(crate) async fn handle(

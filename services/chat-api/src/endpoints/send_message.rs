@@ -15,36 +15,39 @@ use crate::state::AppState;
 use crate::store_message::{Draft, Sender, Stored, send};
 use crate::visitor_auth::VisitorAuth;
 
-/// A further message.
+/// A message to add to an existing chat.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = SendMessage)]
 pub(crate) struct SendMessageRequest {
-    /// Chosen by the client; sent again, it means the same message.
+    /// A client-generated ID. Reuse it when you retry to avoid creating a duplicate message.
     client_message_id: ClientMessageId,
-    /// The text: up to 4,000 characters after trimming, without NUL. It may be empty only beside files.
-    #[schema(max_length = 4000, example = "It is getting worse.")]
+    /// The message text, up to 4,000 characters after trimming. It can't contain NUL characters, and can be
+    /// empty only if the message has attachments.
+    #[schema(max_length = 4000, example = "It's getting worse.")]
     body: String,
-    /// Photos, PDFs and voice messages whose bytes follow.
+    /// Photos, PDFs, and voice messages to attach. Upload each file after sending the message.
     #[serde(default)]
     #[schema(max_items = 10)]
     files: Vec<Attachment>,
-    /// Whether the visitor says that it is urgent.
+    /// Whether the customer marked the message as urgent.
     #[serde(default)]
     urgent: bool,
 }
 
-/// Adds a message to the visitor's conversation.
+/// Send a message
+///
+/// Adds a message from the customer to an existing chat.
 #[utoipa::path(
     post,
     path = "/api/v1/conversations/{conversation_id}/messages",
     operation_id = "send_message",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
     request_body = SendMessageRequest,
     responses(
-        (status = 201, description = "Stored", body = MessageView),
-        (status = 200, description = "It had been stored before; nothing changed", body = MessageView),
+        (status = 201, description = "The message was created", body = MessageView),
+        (status = 200, description = "Duplicate request; nothing changed", body = MessageView),
         VisitorProblems,
         MessageProblems,
         OriginProblem,

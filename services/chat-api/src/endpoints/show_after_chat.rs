@@ -13,20 +13,22 @@ use crate::problems::{conversation_not_found, read};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// What a window can offer once the company has answered. Read it again when the conversation is closed.
+/// The rating and transcript options available after the business replies. Fetch them again when the chat
+/// closes.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct AfterChat {
-    /// Whether to show "Did we help you?" now. It is asked once, and vanishes when the conversation goes on.
+    /// Whether to show "Was this chat helpful?" now. The customer is asked once, and the prompt disappears if
+    /// the chat continues.
     asks: bool,
-    /// What the visitor has answered.
+    /// The customer's rating, or null if they haven't rated the chat.
     #[schema(required = true)]
     rating: Option<Rating>,
-    /// Whether they have added words to that.
+    /// Whether the customer added a comment to their rating.
     has_words: bool,
-    /// A page for reviews. It is there after any rating, good or bad.
+    /// The URL of the business's review page. Returned after any rating, good or bad.
     #[schema(required = true)]
     review_url: Option<String>,
-    /// Whether the visitor can have the conversation mailed.
+    /// Whether the customer can request a transcript by email.
     transcript: bool,
 }
 
@@ -45,14 +47,21 @@ impl AfterChat {
     }
 }
 
-/// Tells what can be offered after an answer.
+/// Get post-chat options
+///
+/// Returns the rating and transcript options to offer the customer after the business replies.
 #[utoipa::path(
     get,
     path = "/api/v1/conversations/{conversation_id}/after-chat",
     operation_id = "show_after_chat",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
-    responses((status = 200, description = "The offers", body = AfterChat), VisitorProblems, QueryProblems, OriginProblem),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
+    responses(
+        (status = 200, description = "The post-chat options", body = AfterChat),
+        VisitorProblems,
+        QueryProblems,
+        OriginProblem,
+    ),
     security(("visitor_token" = [])),
 )]
 pub(crate) async fn handle(

@@ -14,7 +14,7 @@ use crate::problems::{conversation_not_found, read};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-/// What is known of the visitor, as it was typed. `name` and `email` are null while replies go only by text.
+/// The customer's contact details, as entered. `name` and `email` are null while replies go only by text.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Contact {
     #[schema(required = true)]
@@ -23,13 +23,14 @@ pub(crate) struct Contact {
     phone: Option<String>,
     #[schema(required = true)]
     email: Option<String>,
-    /// The number to which unseen answers are texted; null if they are not.
+    /// The phone number that unseen replies are texted to, or null if they aren't texted.
     #[schema(required = true, example = "(415) 555-2671")]
     answers_to: Option<String>,
-    /// The address to which they are mailed where no text arrives; null if they are not.
+    /// The address that unseen replies are emailed to if no text is delivered, or null if they aren't
+    /// emailed.
     #[schema(required = true)]
     mails_to: Option<String>,
-    /// Why `customer_token` was passed over, for whoever builds the website.
+    /// Why `customer_token` was ignored. Intended for developers, not customers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub(super) customer_token_problem: Option<String>,
@@ -54,14 +55,21 @@ impl Contact {
     }
 }
 
-/// Tells how the visitor is reached.
+/// Get contact details
+///
+/// Returns the customer's contact details and where offline replies are sent.
 #[utoipa::path(
     get,
     path = "/api/v1/conversations/{conversation_id}/contact",
     operation_id = "show_contact",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The conversation")),
-    responses((status = 200, description = "The details", body = Contact), VisitorProblems, QueryProblems, OriginProblem),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
+    responses(
+        (status = 200, description = "The contact details", body = Contact),
+        VisitorProblems,
+        QueryProblems,
+        OriginProblem,
+    ),
     security(("visitor_token" = [])),
 )]
 pub(crate) async fn handle(

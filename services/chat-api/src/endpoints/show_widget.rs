@@ -17,74 +17,77 @@ use crate::state::AppState;
 
 const CACHED_FOR: &str = "max-age=15";
 
-/// What the chat window shows before there is a conversation.
+/// The business details and settings that the chat widget needs before a chat starts.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct WidgetInfo {
-    /// The company's name.
+    /// The business name.
     #[schema(example = "Miller Plumbing")]
     business_name: String,
-    /// Whether it is open.
+    /// Whether the business is currently open.
     open: bool,
-    /// When it opens again, if it is closed and that is known (RFC 3339, UTC).
+    /// When the business reopens, if it's closed and the time is known (RFC 3339, UTC).
     #[schema(required = true)]
     open_again_at: Option<Timestamp>,
-    /// How long a first answer took lately (the median, in seconds); null when too few were given to tell.
+    /// The median time to first reply for recent chats, in seconds. Null if there isn't enough data.
     #[schema(required = true, minimum = 0)]
     answers_within_s: Option<u64>,
-    /// Whether a visitor may say that a message is urgent.
+    /// Whether customers can mark a message as urgent.
     urgent_allowed: bool,
     /// Whether an urgent message notifies staff right now. If not, don't promise that it does.
     #[schema(required = false)]
     can_notify: bool,
-    /// Digits of the shortest full telephone number in the company's country. Whoever leaves one with fewer should be asked
-    /// whether it is complete, and be believed.
+    /// The minimum number of digits in a full phone number in the business's country. If a customer enters
+    /// fewer, ask them to confirm the number, then accept it.
     #[schema(example = 10)]
     phone_digits_min: usize,
-    /// What is said before the customer has written; null: the window's own words.
+    /// The greeting shown before the customer's first message, or null to use the widget's default.
     #[schema(required = true)]
     greeting: Option<String>,
-    /// Whom to call in an emergency, or when the chat is out of order; null if the company names nobody.
+    /// The number to call in an emergency or when chat is unavailable. Null if none is set.
     #[schema(required = true)]
     emergency_phone: Option<EmergencyPhone>,
-    /// The ways by which an answer can follow a customer who has left. Promise no other.
+    /// The channels available for offline replies after a customer leaves. Offer only these channels.
     answers_by: Vec<Via>,
-    /// What has to be linked where a number is asked for, in the sentence that carriers want; null where a short one will do.
+    /// The links to include in the carrier-required consent notice when you ask for a phone number. Null if
+    /// the short notice is enough.
     #[schema(required = true)]
     text_terms: Option<TextTerms>,
-    /// Whether name and number are asked for before the first message, and not after it.
+    /// Whether to ask for the customer's name and phone number before their first message instead of after.
     contact_first: bool,
-    /// Whether a visitor may send photos, PDFs and voice messages.
+    /// Whether customers can send photos, PDFs, and voice messages.
     files_allowed: bool,
-    /// Whether photos may be in HEIC.
+    /// Whether the server accepts HEIC photos.
     reads_heic: bool,
 }
 
-/// Pages of the company.
+/// Links to the business's terms of service and privacy policy.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TextTerms {
     terms_url: String,
     privacy_url: String,
 }
 
-/// A telephone number.
+/// The business's emergency phone number.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct EmergencyPhone {
-    /// As the company writes it.
+    /// The number, formatted for display.
     #[schema(example = "(415) 555-2671")]
     text: String,
-    /// To call it (RFC 3966).
+    /// The number as a `tel:` URI (RFC 3966).
     #[schema(example = "tel:+14155552671")]
     uri: String,
 }
 
-/// Tells about the company.
+/// Get widget settings
+///
+/// Returns the business's name, availability, typical reply time, and chat widget settings.
 #[utoipa::path(
     get,
     path = "/api/v1/widget",
     operation_id = "show_widget",
     tag = "widget",
     responses(
-        (status = 200, description = "The company, its hours and how fast it answers", body = WidgetInfo),
+        (status = 200, description = "The business details and widget settings", body = WidgetInfo),
         StorageProblem,
         OriginProblem,
     ),

@@ -30,57 +30,62 @@ use crate::starting::{FirstMessage, begin};
 use crate::state::AppState;
 use crate::store_message::Stored;
 
-/// A first message and what its writer says of themselves. No message is refused for such a detail: what a person typed is
-/// kept as text, within limits, and what a browser says and nobody can use is left out.
+/// The first message and optional customer details. Invalid details don't cause the message to be rejected:
+/// `name`, `email`, and `phone` are stored as text up to their length limits, and an invalid `page_url` or
+/// `locale` is ignored.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = StartConversation)]
 pub(crate) struct StartConversationRequest {
-    /// Chosen by the client; sent again, it means the same message.
+    /// A client-generated ID. Reuse it when you retry to avoid creating a duplicate message.
     client_message_id: ClientMessageId,
-    /// The text: up to 4,000 characters after trimming, without NUL. It may be empty only beside files.
-    #[schema(max_length = 4000, example = "My sink is leaking, can you come today?")]
+    /// The message text, up to 4,000 characters after trimming. It can't contain NUL characters, and can be
+    /// empty only if the message has attachments.
+    #[schema(max_length = 4000, example = "My sink is leaking. Can you come today?")]
     body: String,
-    /// Photos, PDFs and voice messages whose bytes follow.
+    /// Photos, PDFs, and voice messages to attach. Upload each file after sending the message.
     #[serde(default)]
     #[schema(max_items = 10)]
     files: Vec<Attachment>,
-    /// What the visitor wants to be called; the first 100 characters count.
+    /// The customer's name. Truncated to 100 characters.
     #[schema(example = "Maria")]
     name: Option<String>,
-    /// Where the visitor can be written to; the first 254 characters count.
+    /// The customer's email address. Truncated to 254 characters.
     #[schema(example = "maria@example.com")]
     email: Option<String>,
-    /// Where the visitor can be called, as they write it; the first 100 characters count.
-    #[schema(example = "(415) 555-2671, after five")]
+    /// The customer's phone number, in any format. Truncated to 100 characters.
+    #[schema(example = "(415) 555-2671, after 5 PM")]
     phone: Option<String>,
-    /// The page the visitor writes from: an http or https address of at most 2,048 characters.
+    /// The HTTP or HTTPS URL of the page the customer is on, up to 2,048 characters.
     #[schema(example = "https://example.com/plumbing")]
     page_url: Option<String>,
-    /// The visitor's language, a BCP 47 tag.
+    /// The customer's language, as a BCP 47 tag.
     #[schema(example = "en-US")]
     locale: Option<String>,
-    /// Whether the visitor says that it is urgent.
+    /// Whether the customer marked the message as urgent.
     #[serde(default)]
     urgent: bool,
-    /// 32 random bytes in base64url, if the client chooses the token itself in order to retry safely.
+    /// A client-generated token: 32 random bytes, base64url-encoded. Provide one to make retries safe. If
+    /// omitted, the server generates one.
     #[schema(min_length = 43, max_length = 43)]
     visitor_token: Option<String>,
-    /// A JWT by which the website vouches for the visitor. Its name, address and number replace those above.
+    /// A JWT from your website that verifies the customer's identity. Any contact details it includes
+    /// override `name`, `email`, and `phone`.
     customer_token: Option<String>,
 }
 
-/// The conversation that the message began.
+/// The new chat, its token, and its first message.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ConversationStarted)]
 pub(crate) struct StartConversationResponse {
-    /// Identifies the conversation.
+    /// The chat ID.
     conversation_id: ConversationId,
-    /// Opens the conversation; whoever has it can read and write there. Only its hash is stored.
+    /// The bearer token for this chat. Keep it secret: anyone who has it can read and send messages in the
+    /// chat. The server stores only its hash.
     visitor_token: String,
-    /// The message as it is stored.
+    /// The first message, as saved.
     message: MessageView,
-    /// Why `customer_token` was passed over, for whoever builds the website.
+    /// Why `customer_token` was ignored. Intended for developers, not customers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     customer_token_problem: Option<String>,
@@ -143,7 +148,10 @@ fn token(chosen: Option<&str>) -> Result<VisitorToken, &'static str> {
     }
 }
 
-/// Begins a conversation.
+/// Start a chat
+///
+/// Creates a chat with the customer's first message and returns the `visitor_token` for later requests. To
+/// retry safely, generate your own `visitor_token` and resend it with the same `client_message_id`.
 #[utoipa::path(
     post,
     path = "/api/v1/conversations",
@@ -151,8 +159,8 @@ fn token(chosen: Option<&str>) -> Result<VisitorToken, &'static str> {
     tag = "conversations",
     request_body = StartConversationRequest,
     responses(
-        (status = 201, description = "Stored", body = StartConversationResponse),
-        (status = 200, description = "It had been stored before; nothing changed", body = StartConversationResponse),
+        (status = 201, description = "The chat was created", body = StartConversationResponse),
+        (status = 200, description = "Duplicate request; nothing changed", body = StartConversationResponse),
         MessageProblems,
         OriginProblem,
     ),

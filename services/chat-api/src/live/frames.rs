@@ -8,157 +8,160 @@ use utoipa::ToSchema;
 
 use crate::endpoints::message::author_schema;
 
-/// What a client sends.
+/// A WebSocket frame sent by the client.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum ClientFrame {
-    /// The first frame, within 10 seconds: opens the conversation, and everything after `after_seq` is sent.
+    /// Authenticates the connection and requests all messages after `after_seq`. Must be the first frame,
+    /// sent within 10 seconds of connecting.
     Hello {
-        /// The conversation's `visitor_token`.
+        /// The chat's `visitor_token`.
         token: String,
-        /// The number of the last message that the client has; 0 for none.
+        /// The `seq` of the last message the client has, or 0 if it has none.
         #[schema(minimum = 0)]
         after_seq: i64,
-        /// The epoch in which it got them.
+        /// The `epoch` from the connection on which the client received those messages.
         epoch: Option<String>,
     },
-    /// A message. The same `client_message_id` again means the same message.
+    /// Sends a message. Safe to retry with the same `client_message_id`.
     Send {
-        /// Chosen by the client.
+        /// A client-generated ID. Reuse it when you retry to avoid creating a duplicate message.
         client_message_id: ClientMessageId,
-        /// The text: up to 4,000 characters after trimming, without NUL. It may be empty only beside files.
+        /// The message text, up to 4,000 characters after trimming. It can't contain NUL characters, and can
+        /// be empty only if the message has attachments.
         #[schema(max_length = 4000)]
         body: String,
-        /// Photos, PDFs and voice messages whose bytes follow.
+        /// Photos, PDFs, and voice messages to attach. Upload each file after sending the message.
         #[serde(default)]
         #[schema(max_items = 10)]
         files: Vec<Attachment>,
-        /// Whether the visitor says that it is urgent.
+        /// Whether the customer marked the message as urgent.
         #[serde(default)]
         urgent: bool,
     },
-    /// The visitor is writing. At most one in 3 seconds is passed on.
+    /// Signals that the customer is typing. Forwarded at most once every 3 seconds.
     Typing {},
-    /// The visitor has seen the messages up to this number.
+    /// Marks messages up to and including `seq` as seen by the customer.
     Seen {
-        /// The number.
+        /// The sequence number of the last message seen.
         #[schema(minimum = 0)]
         seq: i64,
     },
 }
 
-/// What the server sends.
+/// A WebSocket frame sent by the server.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub(crate) enum ServerFrame<'a> {
-    /// The conversation is open; what the client lacks follows. An epoch other than the client's means that what it has
-    /// is of a state of the database that is no more: it forgets all of it and begins again after 0.
+    /// Confirms authentication. Any missed messages follow. If `epoch` differs from the client's, its cached
+    /// messages no longer match the database: discard them and start again with `after_seq` set to 0.
     Welcome {
-        /// The number of the last message.
+        /// The `seq` of the latest message.
         #[schema(minimum = 0)]
         last_seq: i64,
-        /// The epoch of the numbers.
+        /// Identifies the database state that sequence numbers refer to.
         epoch: &'a str,
-        /// Up to which number the company has seen the messages.
+        /// The `seq` of the last message seen by the business.
         #[schema(minimum = 0)]
         seen_by_agent: i64,
-        /// Up to which number the visitor has.
+        /// The `seq` of the last message seen by the customer.
         #[schema(minimum = 0)]
         seen_by_visitor: i64,
     },
-    /// A message, in order, each once.
+    /// A chat message. Messages arrive in order, without duplicates.
     Message {
-        /// Identifies the message.
+        /// The message ID.
         id: MessageId,
-        /// Its number in the conversation, from 1, without gaps.
+        /// The message's sequence number in the chat. Starts at 1 and has no gaps.
         #[schema(minimum = 1)]
         seq: i64,
-        /// Who wrote it.
+        /// Who sent the message.
         #[schema(schema_with = author_schema)]
         author: Author,
-        /// The text. Only ever text: show it as such.
+        /// The message text. Render it as plain text, never as HTML.
         body: &'a str,
-        /// Its photos, PDFs and voice messages; absent if it has none.
+        /// Attached photos, PDFs, and voice messages. Omitted if there are none.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         files: Vec<FileView>,
-        /// When it was stored (RFC 3339, UTC).
+        /// When the message was created (RFC 3339, UTC).
         created_at: Timestamp,
-        /// The id that the visitor's client chose; only of the visitor's messages.
+        /// The client-generated ID. Present only on the customer's messages.
         #[schema(nullable = false)]
         #[serde(skip_serializing_if = "Option::is_none")]
         client_message_id: Option<ClientMessageId>,
-        /// Set for a customer's text, and for a reply that only their phone may get. `body` is then empty, unless the
-        /// chat began by text.
+        /// Present on messages the customer sent by text, and on replies that can go only to their phone. For
+        /// these messages, `body` is empty unless the chat started by text.
         #[schema(nullable = false)]
         #[serde(skip_serializing_if = "Option::is_none")]
         via: Option<Via>,
-        /// Present if a machine said it for the company. It is no answer: the customer still waits.
+        /// Present on auto-replies. An auto-reply doesn't count as a reply, so the customer is still waiting.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         automatic: bool,
     },
-    /// A file of a message has arrived or was removed: read that message again. This frame can be lost, so while a file is
-    /// `coming`, do so now and then.
+    /// An attachment was uploaded or deleted, so fetch its message again. Delivery of this frame isn't
+    /// guaranteed; also poll while a file's state is `coming`.
     File {
-        /// The message's number.
+        /// The message's sequence number in the chat.
         #[schema(minimum = 1)]
         seq: i64,
     },
-    /// The client's message is stored. It also comes as `message`, before or after.
+    /// Confirms that the client's message was saved. The matching `message` frame can arrive before or after
+    /// this one.
     Ack {
-        /// The id that the client chose.
+        /// The client-generated ID from the `send` frame.
         client_message_id: ClientMessageId,
-        /// Identifies the message.
+        /// The message ID.
         id: MessageId,
-        /// Its number in the conversation.
+        /// The message's sequence number in the chat.
         #[schema(minimum = 1)]
         seq: i64,
-        /// When it was stored (RFC 3339, UTC).
+        /// When the message was created (RFC 3339, UTC).
         created_at: Timestamp,
     },
-    /// Somebody is writing; true for 5 seconds.
+    /// Someone is typing. Show the indicator for 5 seconds.
     Typing {
-        /// Who.
+        /// Who is typing.
         #[schema(schema_with = author_schema)]
         author: Author,
     },
-    /// One side has seen the messages up to a number.
+    /// A read receipt for messages up to and including `seq`.
     Seen {
-        /// Which.
+        /// Who saw the messages.
         #[schema(schema_with = author_schema)]
         author: Author,
-        /// The number.
+        /// The sequence number of the last message seen.
         #[schema(minimum = 0)]
         seq: i64,
     },
-    /// How things stand: after `welcome`, and whenever it changes.
+    /// The chat's current status. Sent after `welcome` and whenever the status changes.
     Status {
-        /// Whether the company is open.
+        /// Whether the business is currently open.
         open: bool,
-        /// When it opens again, if it is closed and that is known (RFC 3339, UTC).
+        /// When the business reopens, if it's closed and the time is known (RFC 3339, UTC).
         open_again_at: Option<Timestamp>,
-        /// Whether the conversation is urgent, so that business hours don't apply.
+        /// Whether the chat is urgent, in which case business hours don't apply.
         alerted: bool,
         /// Whether an urgent message notifies staff right now.
         #[schema(required = false)]
         can_notify: bool,
-        /// Who answers.
+        /// The name of the teammate handling the chat.
         agent: Option<&'a str>,
-        /// Present once someone has claimed the conversation, even if `agent` is null.
+        /// Present once someone has claimed the chat, even if `agent` is null.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         claimed: bool,
-        /// The latest message with safety advice, if any. Keep it in view until someone replies.
+        /// The `seq` of the latest message with safety advice, if any. Keep it visible until someone replies.
         #[serde(skip_serializing_if = "Option::is_none")]
         safety_seq: Option<i64>,
-        /// Whether the conversation was ended; a further message opens it again.
+        /// Whether the chat is closed. A new message reopens it.
         closed: bool,
     },
-    /// Something was refused. The connection stays open unless it is closed after it.
+    /// Reports an error. The connection stays open unless a close frame follows.
     Error {
-        /// The kind of problem, as over HTTP.
+        /// A machine-readable error code, as in HTTP error responses.
         code: &'a str,
-        /// The message that was refused.
+        /// The client-generated ID of the rejected message.
         client_message_id: Option<ClientMessageId>,
-        /// What is wrong this time.
+        /// Details about this specific error.
         detail: &'a str,
     },
 }
