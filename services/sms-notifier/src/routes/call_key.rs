@@ -9,7 +9,9 @@ use uuid::Uuid;
 use super::{AppState, signed, storage_unavailable};
 use crate::providers::script;
 
-/// Handles a keypress during a call: 1 claims the chat, and any other key repeats the message.
+/// Handle a call keypress
+///
+/// Pressing 1 claims the chat. Any other key repeats the message.
 #[utoipa::path(
     post,
     path = "/twilio/call/{attempt_id}",

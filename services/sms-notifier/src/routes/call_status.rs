@@ -9,7 +9,7 @@ use super::{AppState, signed, storage_unavailable};
 use crate::engine::Report;
 use crate::providers::report_of_call;
 
-/// Records a call's final status.
+/// Record a call's final status
 #[utoipa::path(
     post,
     path = "/twilio/call/{attempt_id}/status",

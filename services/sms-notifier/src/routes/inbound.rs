@@ -12,7 +12,7 @@ use super::{AppState, signed};
 use crate::engine::StepError;
 use crate::providers::{ReceivedSms, received_by_webhook};
 
-/// Receives an inbound message.
+/// Receive an inbound message
 #[utoipa::path(
     post,
     path = "/twilio/inbound",

@@ -11,7 +11,9 @@ use super::{AppState, signed};
 use crate::engine::Report;
 use crate::providers::report_of;
 
-/// Records a message status. Duplicate, late, and out-of-order callbacks produce the same final state.
+/// Record a message status
+///
+/// Duplicate, late, and out-of-order callbacks produce the same final state.
 #[utoipa::path(
     post,
     path = "/twilio/status/{attempt_id}",
