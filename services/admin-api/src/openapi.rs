@@ -36,9 +36,21 @@ const TAGS: [(&str, &str); 11] = [
 #[openapi(
     info(
         title = "Deskbell admin API",
-        description = "Settings, recipients, chats and logs for the people of the company. Programs send a token, people \
-                       log in with `POST /api/v1/session`. Browsers may call it from the panel's own pages only, so keep \
-                       a token on your server. What webhooks send is the type `Webhook`."
+        description = "Use the admin API to reply to chats, manage recipients and settings, and read \
+                       logs.\n\n\
+                       **Authentication.** Create a token in the admin panel under Settings > \
+                       Integrations > API tokens, and send it with each request as \
+                       `Authorization: Bearer deskbell_...`. A token has the agent or admin role and acts \
+                       on behalf of the user who created it. Keep it on your server. Browsers can call \
+                       this API only from the admin panel.\n\n\
+                       **Sessions.** Some endpoints, such as those that manage users, logins, tokens, and \
+                       webhooks, don't accept API tokens. To use them, log in with `POST /api/v1/session` \
+                       and send the session cookie it sets. Each endpoint's description says who can call \
+                       it.\n\n\
+                       **Errors.** Errors use the `application/problem+json` format (RFC 9457) and \
+                       include a stable `code`. If you get a 429 response, wait for the number of seconds \
+                       in the `Retry-After` header.\n\n\
+                       **Webhooks.** See the `Webhook` schema for the payload format."
     ),
     components(schemas(ProblemBody, ClientFrame, ServerFrame, Webhook))
 )]
@@ -49,10 +61,11 @@ pub fn document() -> openapi::OpenApi {
     document.tags = Some(TAGS.map(tag).into());
     let cookie = ApiKey::Cookie(ApiKeyValue::with_description(
         "__Host-deskbell",
-        "Set by POST /api/v1/session; named `deskbell` where the panel is reached by plain http.",
+        "The session cookie set by `POST /api/v1/session`. Named `deskbell` when served over plain HTTP.",
     ));
     let token = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(
-        "Make one in the panel under Connections, and send it as `Authorization: Bearer deskbell_…`.",
+        "Create a token in the admin panel under Settings > Integrations > API tokens. Send it as \
+         `Authorization: Bearer deskbell_...`.",
     ));
     let components = document.components.get_or_insert_default();
     components.add_security_scheme(SCHEME, SecurityScheme::ApiKey(cookie));
@@ -80,12 +93,12 @@ fn tag((name, heading): (&str, &str)) -> Tag {
 
 fn describe_access(operation: &mut Operation, access: Access) {
     let (who, schemes): (_, &[_]) = match access {
-        Access::Anyone => ("Open to everybody.", &[]),
+        Access::Anyone => ("Open to anyone. No authentication required.", &[]),
         Access::User => ("For agents and admins.", &[SCHEME, TOKEN_SCHEME]),
         Access::Admin => ("For admins.", &[SCHEME, TOKEN_SCHEME]),
-        Access::UserInPerson => ("For agents and admins. Not with a token.", &[SCHEME]),
-        Access::AdminInPerson => ("For admins. Not with a token.", &[SCHEME]),
-        Access::Link => ("For the bearer of a link.", &[SCHEME]),
+        Access::UserInPerson => ("For agents and admins. API tokens aren't accepted.", &[SCHEME]),
+        Access::AdminInPerson => ("For admins. API tokens aren't accepted.", &[SCHEME]),
+        Access::Link => ("Requires a chat link.", &[SCHEME]),
     };
     let told = operation.description.take().map(|text| format!("{text}\n\n")).unwrap_or_default();
     operation.description = Some(format!("{told}{who}"));
@@ -99,7 +112,7 @@ fn describe_access(operation: &mut Operation, access: Access) {
 
 fn refused() -> Response {
     ResponseBuilder::new()
-        .description("Refused; the code says why.")
+        .description("The request failed. See `code` for the reason.")
         .content(deskbell_http::PROBLEM_JSON, Content::new(Some(Ref::from_schema_name("Problem"))))
         .build()
 }

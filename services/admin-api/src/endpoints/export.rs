@@ -7,13 +7,13 @@ pub(crate) mod messages;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-/// What stands between the cells of a CSV file.
+/// The CSV field separator.
 #[derive(Clone, Copy, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum Separator {
     #[default]
     Comma,
-    /// For Excel in countries that write 1,5 for one and a half.
+    /// For Excel in regions that use a decimal comma.
     Semicolon,
 }
 

@@ -6,17 +6,28 @@ use crate::access::{CurrentUser, same_origin};
 use crate::live::{Visit, visit};
 use crate::state::AppState;
 
-/// Follow everything that happens
+/// Stream live events
 ///
-/// A WebSocket: JSON in text frames, `ClientFrame` one way and `ServerFrame` the other. `hello` is said first. The server
-/// pings every 25 s and hangs up on a client that is silent for 60 s. After a lost connection the panel reads its lists
-/// again and follows its conversations after the last number that it has; nothing is missed or repeated then.
+/// Opens a WebSocket that carries JSON text frames. The client sends `ClientFrame` objects, starting with
+/// `hello`, and the server sends `ServerFrame` objects. The server pings every 25 seconds and disconnects
+/// clients that are silent for 60 seconds.
 ///
-/// Close codes: 1003 binary frame, 1007 not UTF-8, 1008 no `hello`, 1009 too big, 1012 the server restarts (come back
-/// after a random time of up to 5 s), 1013 something is away (come back later), 4401 the session has ended (log in),
-/// 4408 too slow (resume at once), 4429 too many frames or connections (come back after 30 s).
+/// After reconnecting, refetch your lists and send `follow` for each chat with the last `seq` you received.
+/// This ensures that no messages are missed or duplicated.
+///
+/// Close codes:
+///
+/// - `1003`: The client sent a binary frame.
+/// - `1007`: A frame wasn't valid UTF-8.
+/// - `1008`: The client didn't send `hello`.
+/// - `1009`: A frame was too large.
+/// - `1012`: The server is restarting. Reconnect after a random delay of up to 5 seconds.
+/// - `1013`: A dependency is unavailable. Reconnect later.
+/// - `4401`: The session ended. Log in again.
+/// - `4408`: The client was too slow. Reconnect immediately.
+/// - `4429`: Too many frames or connections. Reconnect after 30 seconds.
 #[utoipa::path(get, path = "/api/v1/live", operation_id = "live", tag = "conversations",
-    responses((status = 101, description = "The connection speaks WebSocket from here on."))
+    responses((status = 101, description = "The connection was upgraded to a WebSocket."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -24,94 +24,96 @@ const TURN_WITHIN: Duration = Duration::from_secs(10);
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ShowNumbers {
-    /// How many of the company's days, today among them: 1 to 366; 30 if absent.
+    /// The number of days to report on, including today, in the business's time zone. From 1 to 366. Defaults
+    /// to 30.
     #[validate(range(min = 1, max = 366))]
     days: Option<u16>,
 }
 
-/// Of the chats that began in a period, without blocked and imported ones. `GET /api/v1/conversations` lists those behind
-/// each number.
+/// Metrics for chats that started in a date range, excluding blocked and imported chats. Use
+/// `GET /api/v1/conversations` to list the chats behind each metric.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Numbers {
     #[schema(value_type = String, format = Date, example = "2026-11-23")]
     from: Date,
-    /// Today.
+    /// The last day of the range, which is always today.
     #[schema(value_type = String, format = Date, example = "2026-12-22")]
     to: Date,
     chats: i64,
-    /// Every class, the shortest wait first.
+    /// Chat counts for every response time bucket, fastest first.
     waited: Vec<WaitedCount>,
-    /// Those in which a chat began.
+    /// Chat counts by time of week. Includes only windows in which a chat started.
     cells: Vec<CellCount>,
-    /// Every step, the first one first.
+    /// Chat counts for every step, in order.
     steps: Vec<StepCount>,
     texts: TextCount,
-    /// The five with the most chats.
+    /// The five pages with the most chats.
     pages: Vec<PageCount>,
     ratings: RatingCount,
 }
 
-/// Chats that waited about as long for their first answer.
+/// The number of chats in a first response time bucket.
 #[derive(Serialize, ToSchema)]
 struct WaitedCount {
     waited: Waited,
-    /// The class's longest wait, if it has one.
+    /// The bucket's upper limit in seconds, if it has one.
     #[schema(required = true)]
     up_to_s: Option<u32>,
     chats: i64,
 }
 
-/// Three hours of the week, by the company's clock.
+/// Chat counts for a three-hour window of the week, in the business's time zone.
 #[derive(Serialize, ToSchema)]
 struct CellCount {
-    /// 1 is Monday.
+    /// The day of the week, where 1 is Monday.
     weekday: u8,
-    /// The first of them: 0, 3, … 21.
+    /// The first hour of the window: 0, 3, and so on up to 21.
     hour: u8,
     chats: i64,
-    /// Those whose `waited` is `hour`, `day`, `longer` or `never`.
+    /// The number of chats whose `waited` is `hour`, `day`, `longer`, or `never`.
     over_15_min: i64,
 }
 
-/// How far chats came.
+/// Chat counts for one step of the funnel.
 #[derive(Serialize, ToSchema)]
 struct StepCount {
     step: Step,
-    /// Those that came this far or further.
+    /// The number of chats that reached this step or a later one.
     reached: i64,
-    /// Those that came no further.
+    /// The number of chats that stopped at this step.
     stopped: i64,
 }
 
-/// The texts of the period, whatever they were about.
+/// SMS usage for the date range, across all types of texts.
 #[derive(Serialize, ToSchema)]
 struct TextCount {
     segments: u64,
-    /// Null when no price is set.
+    /// The total cost. Null if no price is set.
     #[schema(required = true)]
     cost: Option<Cost>,
 }
 
-/// Chats that began on one page.
+/// The number of chats that started on a page.
 #[derive(Serialize, ToSchema)]
 struct PageCount {
-    /// Without `?` and `#`; a stranger's text.
+    /// The page URL, without the query string or fragment. This is untrusted input, so render it as plain
+    /// text.
     page: String,
     chats: i64,
 }
 
-/// The answers to "Did we help you?"
+/// Customer rating totals.
 #[derive(Serialize, ToSchema)]
 struct RatingCount {
     good: i64,
     bad: i64,
 }
 
-/// Count the chats of the last days
+/// Get a report
 ///
-/// Counted anew each time, so what was deleted does not count.
+/// Returns metrics for recent chats. Metrics are calculated on each request, so they exclude deleted chats.
 #[utoipa::path(get, path = "/api/v1/numbers", operation_id = "show_numbers", tag = "numbers",
-    params(ShowNumbers), responses((status = 200, description = "The numbers.", body = Numbers))
+    params(ShowNumbers), responses((status = 200, description = "The report.", body = Numbers))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -8,142 +8,144 @@ use utoipa::ToSchema;
 use crate::view::conversation::{ConversationView, MessageView};
 use crate::view::user::Person;
 
-/// What a panel sends.
+/// A WebSocket frame sent by the client.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum ClientFrame {
-    /// The first frame, within 10 seconds.
+    /// Must be the first frame, sent within 10 seconds of connecting.
     Hello {},
-    /// Has everything that is new in a conversation sent: first what stands after `after_seq`, then what comes. At most
-    /// 20 conversations at once. Followed once more, a conversation begins again after the new number.
+    /// Subscribes to a chat. The server sends the messages after `after_seq`, then live updates. You can
+    /// follow up to 20 chats at a time. Following a chat again restarts from the new `after_seq`.
     Follow {
-        /// Which.
+        /// The ID of the chat.
         conversation_id: ConversationId,
-        /// The number of the last message that the panel has; 0 for none.
+        /// The `seq` of the last message you received, or 0 if none.
         #[schema(minimum = 0)]
         after_seq: i64,
     },
-    /// Ends `follow`.
+    /// Unsubscribes from a chat.
     Unfollow {
-        /// Which.
+        /// The ID of the chat.
         conversation_id: ConversationId,
     },
-    /// The agent is writing in a conversation that is followed. At most one in 3 seconds is passed on.
+    /// Signals that the agent is typing in a followed chat. Forwarded at most once every 3 seconds.
     Typing {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
     },
-    /// The company has seen the messages of a followed conversation up to this number.
+    /// Marks messages in a followed chat as seen by the team, up to and including `seq`.
     Seen {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
-        /// The number.
+        /// The `seq` of the last message seen.
         #[schema(minimum = 0)]
         seq: i64,
     },
-    /// Which conversation is on the screen, for the other agents.
+    /// Shows other agents which chat you're viewing.
     Looking {
-        /// Which; null for none.
+        /// The ID of the chat, or null if none.
         #[serde(deserialize_with = "Option::deserialize")]
         #[schema(required = true)]
         conversation_id: Option<ConversationId>,
     },
 }
 
-/// What the server sends.
+/// A WebSocket frame sent by the server.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub(crate) enum ServerFrame<'a> {
-    /// The answer to `hello`. An epoch other than that of the connection before means that an older state of the database
-    /// was brought back: whatever the panel has may be wrong.
+    /// The response to `hello`. If `epoch` differs from the previous connection's, the database was restored
+    /// to an earlier state and you should discard any cached data.
     Welcome {
-        /// Who is logged in.
+        /// The authenticated user.
         me: &'a Person,
-        /// The epoch of the numbers.
+        /// The database epoch that sequence numbers belong to.
         epoch: &'a str,
     },
-    /// A conversation that has changed, whether it is followed or not.
+    /// A chat was updated. Sent for all chats, including those you don't follow.
     Conversation {
-        /// As it is now.
+        /// The updated chat.
         conversation: &'a ConversationView,
     },
-    /// A conversation was deleted, with all that belonged to it.
+    /// A chat and all of its data were deleted.
     Deleted {
-        /// Which.
+        /// The ID of the chat.
         conversation_id: ConversationId,
     },
-    /// A message of a followed conversation; in order, each once.
+    /// A message in a followed chat. Each message is sent once, in order.
     Message {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
         /// The message.
         message: &'a MessageView,
     },
-    /// A file of a message has arrived or was removed: read that message again. This frame can be lost, so while a file is
-    /// `coming`, do so now and then.
+    /// A file was uploaded or deleted. Refetch its message. This frame can be lost, so also refetch
+    /// periodically while a file is `coming`.
     File {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
-        /// The message's number.
+        /// The `seq` of the message.
         #[schema(minimum = 1)]
         seq: i64,
     },
-    /// Somebody is writing in a followed conversation; true for 5 seconds. Agents are told of themselves, too.
+    /// Someone is typing in a followed chat. Expires after 5 seconds. Agents also receive their own typing
+    /// events.
     Typing {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
-        /// Who.
+        /// Who is typing.
         author: Author,
-        /// Which agent; null for visitors.
+        /// The agent who is typing. Null for customers.
         agent: Option<Person>,
     },
-    /// One side has seen the messages of a followed conversation up to a number. Also said when following begins.
+    /// The customer or the team has seen messages in a followed chat, up to and including `seq`. Also sent
+    /// when you start following a chat.
     Seen {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
-        /// Which side.
+        /// Who saw the messages.
         author: Author,
-        /// The number.
+        /// The `seq` of the last message seen.
         #[schema(minimum = 0)]
         seq: i64,
     },
-    /// A notice has moved: its deliveries are to be read again.
+    /// A notification's status changed. Refetch its deliveries.
     Delivery {
-        /// The conversation that it is about; null for a test.
+        /// The ID of the related chat. Null for a test.
         conversation_id: Option<ConversationId>,
-        /// The event that it tells of.
+        /// The ID of the event that triggered the notification.
         event_id: EventId,
     },
-    /// There is a new note: the conversation's notes are to be read again.
+    /// A note was added. Refetch the chat's notes.
     Note {
-        /// Where.
+        /// The ID of the chat.
         conversation_id: ConversationId,
     },
-    /// Users, absences or turns have changed: they are to be read again.
+    /// Users, time off, or rotations changed. Refetch them.
     People,
-    /// Who has the panel open; after `welcome`, and whenever it changes.
+    /// The users who have the admin panel open. Sent after `welcome` and whenever the list changes.
     Presence {
-        /// Each once, by name.
+        /// One entry per user, sorted by name.
         agents: &'a [PresentAgent],
     },
-    /// Something was refused. The connection stays open unless it is closed after it.
+    /// A request failed. The connection stays open unless a close frame follows.
     Error {
-        /// The kind of problem, as over HTTP.
+        /// The error code. Uses the same values as HTTP errors.
         code: &'a str,
-        /// What is wrong this time.
+        /// A human-readable description of the error.
         detail: &'a str,
-        /// The conversation that it is about.
+        /// The ID of the related chat, if any.
         conversation_id: Option<ConversationId>,
     },
 }
 
-/// Somebody who has the panel open.
+/// A user who has the admin panel open.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
 pub(crate) struct PresentAgent {
     pub(crate) id: UserId,
     pub(crate) name: String,
-    /// Until when they do not want to be asked (RFC 3339, UTC).
+    /// When the user's away status ends (RFC 3339, UTC).
     pub(crate) away_until: Option<Timestamp>,
-    /// The conversation on their screen.
+    /// The ID of the chat the user is viewing.
     pub(crate) looking_at: Option<ConversationId>,
 }

@@ -18,16 +18,16 @@ use crate::view::chat_line::{ChatLine, MESSAGES_MAX, Wording};
 
 const QUOTED_MAX: usize = 300;
 
-/// What a webhook sends, signed as the Standard Webhooks specification says.
+/// A webhook payload, signed according to the Standard Webhooks specification.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Webhook<'a> {
-    /// A `HookEvent`, or `test`.
+    /// The event type: a `HookEvent` value or `test`.
     r#type: &'a str,
-    /// When it happened. Webhooks can arrive in another order.
+    /// When the event occurred. Webhooks can arrive out of order.
     timestamp: Timestamp,
-    /// One sentence, for Mattermost and the like.
+    /// A one-sentence summary for chat apps such as Mattermost.
     text: &'a str,
-    /// The same again.
+    /// The same value as `text`.
     content: &'a str,
     data: ChatLine,
 }

@@ -10,36 +10,38 @@ use utoipa::ToSchema;
 use crate::access::CurrentUser;
 use crate::state::AppState;
 
-/// How one is alerted in the app.
+/// Your notification preferences and registered devices.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Alerts {
-    /// The key to subscribe with, in URL-safe Base64; null while alerts are off.
+    /// The public key for push subscriptions, in URL-safe Base64. Null if push notifications are disabled.
     public_key: Option<String>,
-    /// Why they are off, for whoever runs the server.
+    /// Why push notifications are disabled. Intended for the server administrator.
     off_because: Option<&'static str>,
-    /// The number that texts come from, in E.164, if it is known.
+    /// The number that texts are sent from, in E.164 format, if known.
     company_number: Option<String>,
-    /// Null until an admin links a number to this user. Nothing rings before.
+    /// Your linked recipient. Until an admin links a phone number to your account, this is null and you don't
+    /// receive notifications.
     recipient: Option<OwnRecipient>,
     devices: Vec<DeviceView>,
 }
 
-/// One's own place on the list of recipients.
+/// The recipient linked to your account.
 #[derive(Serialize, ToSchema)]
 struct OwnRecipient {
     id: RecipientId,
     name: String,
-    /// Masked.
+    /// Your phone number, masked.
     phone: String,
-    /// Only tests ring until an admin has confirmed the number.
+    /// Whether an admin has confirmed your number. Until then, you receive only test notifications.
     verified: bool,
-    /// How long an ordinary text waits for one to look at its alert; 0 sends both at once.
+    /// How long to delay a non-urgent text so you can open the push notification first, in seconds. If 0,
+    /// both are sent together.
     text_after_s: i32,
-    /// Null is whenever the company has them.
+    /// Your quiet hours. If null, the business's quiet hours apply.
     quiet_hours: Option<QuietHours>,
 }
 
-/// A browser or installed app that gets alerts.
+/// A browser or installed app that receives push notifications.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Device)]
 pub(crate) struct DeviceView {
@@ -47,11 +49,12 @@ pub(crate) struct DeviceView {
     #[schema(example = "iPhone")]
     name: String,
     created_at: Timestamp,
-    /// When it last showed an alert.
+    /// When the device last displayed a push notification.
     shown_at: Option<Timestamp>,
-    /// Since when its alerts are refused. After 7 days it is removed.
+    /// When the push service started rejecting notifications to this device. The device is removed after 7
+    /// days of failures.
     failing_since: Option<Timestamp>,
-    /// Whether it belongs to the login that asks.
+    /// Whether the device belongs to the current session.
     current: bool,
 }
 

@@ -22,41 +22,42 @@ pub(crate) const MESSAGES_MAX: i64 = 500;
 /// A cell of a spreadsheet holds 32,767.
 const TRANSCRIPT_MAX: usize = 30_000;
 
-/// A chat on one line. Every field is there, and null where nothing is known.
+/// A flat summary of a chat. Every field is always present, and unknown values are null.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct ChatLine {
     chat_id: ConversationId,
-    /// Opens it in the panel.
+    /// The URL of the chat in the admin panel.
     pub(crate) chat_url: String,
     status: ConversationStatus,
     pub(crate) started_at: Timestamp,
-    /// The same by the company's clock.
+    /// When the chat started, in the business's time zone.
     #[schema(example = "2026-12-22 14:01:00")]
     started_local: String,
     pub(crate) closed_at: Option<Timestamp>,
     closed_local: Option<String>,
     pub(crate) customer_name: Option<String>,
     customer_email: Option<String>,
-    /// In E.164 form if it is a number, else as it was typed.
+    /// The customer's phone number in E.164 format, or as entered if it can't be parsed.
     customer_phone: Option<String>,
-    /// The website's own id, if it has vouched for them.
+    /// The customer's ID on your website, if their identity was verified.
     customer_id: Option<String>,
     pub(crate) is_urgent: bool,
     is_blocked: bool,
     page_url: Option<String>,
-    /// BCP 47.
+    /// The customer's language, as a BCP 47 tag.
     language: Option<String>,
     pub(crate) first_message: String,
     messages: i64,
-    /// Until the first answer of a person, rounded up.
+    /// The time to the first human reply, in seconds, rounded up.
     answered_after_s: Option<u64>,
     answered_by: Option<String>,
     step: Step,
-    /// Segments of the texts about it.
+    /// The number of SMS segments sent for this chat.
     texts: i64,
     pub(crate) rating: Option<Rating>,
     pub(crate) rating_words: Option<String>,
-    /// Up to 500 messages and 30,000 characters, without notes; ends in `[…]` if there is more.
+    /// The transcript, excluding notes, up to 500 messages and 30,000 characters. Ends with `[…]` if
+    /// truncated.
     transcript: String,
 }
 

@@ -20,85 +20,90 @@ use super::user::{Names, Person};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// A conversation.
+/// A chat with a customer.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Conversation)]
 pub(crate) struct ConversationView {
     id: ConversationId,
     status: ConversationStatus,
-    /// What the customer calls themselves; a stranger's text, to be shown as text.
+    /// The customer's name. This is untrusted input, so render it as plain text.
     name: Option<String>,
-    /// As the customer wrote it; unchecked.
+    /// The customer's email address, as entered. Not verified.
     email: Option<String>,
-    /// To write to them: the mail address in `email`.
+    /// A `mailto:` URI for the address in `email`.
     #[schema(example = "mailto:ada@example.com")]
     email_uri: Option<String>,
-    /// As the customer wrote it; unchecked.
+    /// The customer's phone number, as entered. Not verified.
     phone: Option<String>,
-    /// To call them: the number in `phone`, in E.164 form where it is known which one is meant, without an extension.
+    /// A `tel:` URI for the number in `phone`, without any extension. Uses E.164 format when the number is
+    /// unambiguous.
     #[schema(example = "tel:+14155552671")]
     phone_uri: Option<String>,
-    /// Where they wrote from; a stranger's text.
+    /// The URL of the page where the chat started. This is untrusted input, so render it as plain text.
     page_url: Option<String>,
-    /// BCP 47.
+    /// The customer's language, as a BCP 47 tag.
     locale: Option<String>,
     created_at: Timestamp,
-    /// Number of the last message.
+    /// The `seq` of the latest message.
     last_seq: i64,
     last_message_at: Timestamp,
-    /// Since when the customer waits for an answer, also for one that has not reached them; null while it is closed.
+    /// When the customer started waiting for a reply. A reply that hasn't reached them doesn't end the wait.
+    /// Null while the chat is closed.
     waiting_since: Option<Timestamp>,
-    /// When it last rang as urgent, if the customer still waits.
+    /// When the chat last triggered an urgent notification, if the customer is still waiting.
     urgent_since: Option<Timestamp>,
-    /// Whether it stays closed and rings nobody, whatever the visitor writes.
+    /// Whether the chat is blocked. New customer messages don't reopen a blocked chat or trigger
+    /// notifications.
     blocked: bool,
-    /// Who has it.
+    /// The user assigned to the chat.
     assignee: Option<Person>,
-    /// Who looks after it by the link in a text message, by name, while no user has it.
+    /// The name of the recipient who claimed the chat through a link in a text, if no user is assigned.
     taker: Option<String>,
-    /// There from when a colleague hands it over until whoever got it claims it.
+    /// Present from when a teammate assigns the chat until the assignee claims it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     hand_over: Option<HandOverView>,
-    /// Set while it is offered to somebody at their desk. It is nobody's until they answer or claim it.
+    /// Present while auto-assignment is offering the chat to an agent. The chat stays unassigned until they
+    /// reply or claim it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     offer: Option<Offer>,
-    /// Set where there are several groups.
+    /// The ID of the chat's group. Present if there are multiple groups.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     group_id: Option<GroupId>,
-    /// Set once the customer has answered "Did we help you?"
+    /// Present after the customer rates the chat.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     rating: Option<RatingView>,
-    /// Set only if the website has vouched for them with a token, and that was checked.
+    /// Present only if the customer's identity was verified with a token from your website.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     known_customer: Option<KnownCustomerView>,
-    /// Present once the customer was asked "Did we help you?", which happens only once.
+    /// Present after the customer is asked for a rating, which happens only once.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     was_asked: bool,
     first_reply_at: Option<Timestamp>,
     closed_at: Option<Timestamp>,
-    /// How often people were told again that the customer waits.
+    /// The number of reminders sent to the team that the customer is waiting.
     reminders: i32,
-    /// Number of the last message that the visitor has seen; 0 for none.
+    /// The `seq` of the last message the customer has seen, or 0 if none.
     seen_by_visitor: i64,
-    /// Number of the last message that the company has seen; 0 for none.
+    /// The `seq` of the last message the team has seen, or 0 if none.
     seen_by_agent: i64,
-    /// Whether the customer has a page of the website open, and so reads an answer as it comes.
+    /// Whether the customer has your website open and can see replies in real time.
     visitor_online: bool,
-    /// When they left the website, if that is known.
+    /// When the customer left your website, if known.
     visitor_left_at: Option<Timestamp>,
-    /// The beginning of the last message.
+    /// A preview of the latest message.
     preview: Option<PreviewView>,
     reach: ReachView,
-    /// In the results of a search: the latest message that has the text, else the latest note.
+    /// The latest matching message or, if there's none, the latest matching note. Included only in search
+    /// results.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub(crate) hit: Option<Hit>,
-    /// Among a customer's other conversations: up to 120 characters of the first message.
+    /// Up to 120 characters of the first message. Included only when listing a customer's other chats.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub(crate) first_words: Option<String>,
@@ -107,47 +112,48 @@ pub(crate) struct ConversationView {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = HandOver)]
 struct HandOverView {
-    /// Another one for each handing over.
+    /// A unique ID for this assignment.
     id: EventId,
     by: Person,
 }
 
-/// What the customer thought of it.
+/// A customer's rating of a chat.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = GivenRating)]
 struct RatingView {
     rating: Rating,
-    /// A stranger's text.
+    /// The customer's comment. This is untrusted input, so render it as plain text.
     words: Option<String>,
     at: Timestamp,
 }
 
-/// Who is logged in on the website.
+/// A verified customer who is logged in to your website.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = KnownCustomer)]
 struct KnownCustomerView {
-    /// The website's own id for them.
+    /// The customer's ID on your website.
     id: String,
-    /// As the website has it.
+    /// The customer's name on your website.
     name: Option<String>,
 }
 
-/// The beginning of a message.
+/// A preview of a message.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Preview)]
 pub(crate) struct PreviewView {
     author: Author,
-    /// Who wrote it, by name; null for customers.
+    /// The author's name. Null for customer messages.
     by: Option<String>,
-    /// Up to 120 characters, behind a mark such as "(photo)" for files; to be shown as text.
+    /// Up to 120 characters of the message, prefixed with a label such as "(photo)" if it has files. Render
+    /// it as plain text.
     body: String,
 }
 
-/// A chat that was handed out.
+/// An auto-assignment offer to an agent.
 #[derive(Debug, Serialize, ToSchema)]
 struct Offer {
     to: Person,
-    /// When it goes on to the next.
+    /// When the offer expires and moves to the next agent.
     until: Timestamp,
 }
 
@@ -274,31 +280,32 @@ impl Presence {
     }
 }
 
-/// A message.
+/// A message in a chat.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Message)]
 pub(crate) struct MessageView {
     id: MessageId,
-    /// Its number in the conversation, from 1, without gaps.
+    /// The message's sequence number in the chat. Starts at 1 and has no gaps.
     seq: i64,
     author: Author,
-    /// Which agent wrote it; absent for visitors, and for answers through a link.
+    /// The agent who sent the message. Not set for customer messages or replies sent through a chat link.
     #[serde(skip_serializing_if = "Option::is_none")]
     agent: Option<Person>,
-    /// Who wrote it by the link in a text message, by name; absent for everything else.
+    /// The author's name. Set only for replies sent through a link in a text.
     #[serde(skip_serializing_if = "Option::is_none")]
     by_link: Option<String>,
-    /// How it came; absent for the chat window and for answers. The sender of an SMS can be forged.
+    /// The channel the message arrived on. Omitted for chat widget messages and team replies. SMS senders can
+    /// be spoofed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     via: Option<Via>,
-    /// Present if a machine said it for the company. It is no answer: the customer still waits.
+    /// Present if the message is an auto-reply. The chat still needs a reply after an auto-reply.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     automatic: bool,
     client_message_id: ClientMessageId,
-    /// To be shown as text, whoever wrote it. It may be empty beside files.
+    /// The message text. Always render it as plain text. Can be empty if the message has files.
     body: String,
-    /// Its photos, PDFs and voice messages; absent if it has none.
+    /// Attached photos, PDFs, and voice messages. Omitted if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     files: Vec<FileView>,
     created_at: Timestamp,

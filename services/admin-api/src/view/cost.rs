@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 /// An amount of money.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct Cost {
-    /// As a decimal number.
+    /// The amount, as a decimal string.
     #[schema(example = "0.0083")]
     amount: String,
     #[schema(example = "USD")]

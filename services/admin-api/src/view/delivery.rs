@@ -34,61 +34,64 @@ impl Detail {
     }
 }
 
-/// A notice to one recipient.
+/// A notification to a single recipient.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Delivery)]
 pub(crate) struct DeliveryView {
     id: DeliveryId,
     event_id: EventId,
     pub(crate) conversation_id: Option<ConversationId>,
-    /// In the log: the name of that conversation's customer, else their mail address or number, else empty.
+    /// The customer's name, falling back to their email address or phone number, then an empty string.
+    /// Included only in the delivery log.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub(crate) customer: Option<String>,
-    /// Null when there was nobody to tell.
+    /// The recipient. Null if there was no one to notify.
     recipient: Option<DeliveredTo>,
-    /// `twilio`, `dry_run`, `mail`, `call`, or `push` for an alert in the app. A call is delivered once 1 is pressed.
+    /// One of `twilio`, `dry_run`, `mail`, `call`, or `push`. A call counts as delivered when the recipient
+    /// presses 1.
     provider: String,
     kind: NoticeKind,
     state: DeliveryState,
-    /// How far it came, in one word for people.
+    /// A simplified delivery status for display.
     step: Step,
-    /// Why it was not sent, is not sent yet, or did not arrive.
+    /// Why the notification was skipped, delayed, or not delivered.
     reason: Option<DeliveryReason>,
-    /// The provider's error code, where there is one for the reason.
+    /// The provider's error code for `reason`, if any.
     #[schema(example = 30034)]
     code: Option<i32>,
-    /// What the reason or the code means, and what can be done.
+    /// A human-readable explanation of `reason` or `code`, with a suggested fix.
     explanation: Option<Explanation>,
     resend: Option<Resend>,
     due_at: Timestamp,
-    /// Whether it waits until its recipient is back. `due_at` is then only when that is looked at next.
+    /// Whether the notification is on hold while the recipient is away. If `true`, `due_at` is when their
+    /// availability is next checked.
     waits_for_return: bool,
     created_at: Timestamp,
-    /// When it came to stand where it stands.
+    /// When the status last changed.
     updated_at: Timestamp,
-    /// When somebody has seen to it, since nobody knew whether it arrived.
+    /// When someone acknowledged that the delivery status is unknown.
     acknowledged_at: Option<Timestamp>,
-    /// How long it stays behind its alert in the app; `due_at` includes that.
+    /// The delay between the push notification and the text, in seconds. Included in `due_at`.
     text_after_s: i32,
-    /// When a device showed the alert.
+    /// When a device displayed the push notification.
     shown_at: Option<Timestamp>,
-    /// When its recipient looked at the chat after the alert, or a colleague took it.
+    /// When the recipient viewed the chat after the push notification, or a teammate claimed it.
     seen_at: Option<Timestamp>,
     attempts: Vec<AttemptView>,
 }
 
-/// Who was told, as known then.
+/// The recipient's details at the time of the notification.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct DeliveredTo {
     id: Option<RecipientId>,
     name: String,
     role: AddresseeRole,
-    /// E.164, or the address of a mail; masked for an agent.
+    /// The phone number in E.164 format, or the address for an email. Masked for agents.
     phone: String,
 }
 
-/// What they are to the company.
+/// The recipient's relationship to the business.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum AddresseeRole {
@@ -97,12 +100,12 @@ enum AddresseeRole {
     Customer,
 }
 
-/// Plain words.
+/// A human-readable explanation of a delivery status.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct Explanation {
-    /// What happened.
+    /// A summary of what happened.
     title: String,
-    /// What can be done about it.
+    /// The suggested fix.
     remedy: &'static str,
     /// True if this is part of normal operation, so there's no need to show `remedy`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -115,24 +118,24 @@ impl Explanation {
     }
 }
 
-/// One request to the provider.
+/// A single send request to the provider.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Attempt)]
 pub(crate) struct AttemptView {
     id: AttemptId,
-    /// From 1.
+    /// The attempt number, starting at 1.
     number: i32,
-    /// How many segments it is billed as.
+    /// The number of billable SMS segments.
     segments: i32,
-    /// The text, for an admin; absent too when one of its customers was deleted.
+    /// The message text. Available only to admins, and removed if a customer it refers to is deleted.
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
     started_at: Timestamp,
     ended_at: Option<Timestamp>,
     outcome: Option<AttemptOutcome>,
-    /// The provider's id.
+    /// The provider's ID for the message.
     sid: Option<String>,
-    /// The provider's last word.
+    /// The latest status reported by the provider.
     status: Option<String>,
     code: Option<i32>,
 }

@@ -6,7 +6,7 @@ use deskbell_domain::{AbsenceId, GroupId, RecipientId, Timestamp};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A recipient by name.
+/// A recipient's ID and name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
 pub(crate) struct NamedRecipient {
     id: RecipientId,
@@ -19,14 +19,15 @@ impl From<&Recipient> for NamedRecipient {
     }
 }
 
-/// A time in which one person is on duty, cut off at the ends of the time that was asked for.
+/// An on-call shift, trimmed to the requested time range.
 #[derive(Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[schema(as = Shift)]
 pub(crate) struct ShiftView {
     group_id: GroupId,
-    /// Null if all members are away. The owner is told then, or else everybody.
+    /// The on-call recipient. Null if all group members are away. In that case, the owner is notified, with
+    /// all recipients as the fallback.
     recipient: Option<NamedRecipient>,
-    /// Whose turn it would be, if they were not away.
+    /// The originally scheduled recipient, if they're away.
     in_place_of: Option<NamedRecipient>,
     from: Timestamp,
     until: Timestamp,
@@ -54,13 +55,13 @@ impl ShiftView {
     }
 }
 
-/// A time in which a recipient is away.
+/// A recipient's time off.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Absence)]
 pub(crate) struct AbsenceView {
     id: AbsenceId,
     recipient: NamedRecipient,
-    /// Who has their turns meanwhile; null is the next in turn.
+    /// The recipient who covers the shifts. If null, the next person in the rotation covers them.
     instead: Option<NamedRecipient>,
     from: Timestamp,
     until: Timestamp,

@@ -9,13 +9,13 @@ use deskbell_twilio::explain;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// How one part stands, in words for people.
+/// A human-readable status for a system component.
 #[derive(Debug, PartialEq, Eq, Serialize, ToSchema)]
 pub(crate) struct HealthItem {
     part: Part,
     status: HealthStatus,
     title: String,
-    /// What to do about it.
+    /// The suggested fix.
     #[serde(skip_serializing_if = "Option::is_none")]
     remedy: Option<String>,
     /// Identifies a specific problem. Currently, the only value is `recipient_unreachable`.
@@ -23,7 +23,7 @@ pub(crate) struct HealthItem {
     code: Option<&'static str>,
 }
 
-/// A part of the system.
+/// A system component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum Part {
@@ -42,15 +42,15 @@ enum Part {
     Connections,
 }
 
-/// How a part stands.
+/// The status of a system component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum HealthStatus {
-    /// As it should.
+    /// Working normally.
     Ok,
-    /// Somebody should look at it.
+    /// Needs attention.
     Warning,
-    /// Customers or the owner notice it.
+    /// A problem is affecting customers or the owner.
     Alarm,
 }
 

@@ -4,23 +4,23 @@ use deskbell_store::model::connection::Outgoing;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// Another program that is told of chats.
+/// A webhook endpoint that receives chat events.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Hook)]
 pub(crate) struct HookView {
     id: HookId,
     url: String,
     events: Vec<HookEvent>,
-    /// What its calls are signed with.
+    /// The secret used to sign requests.
     #[schema(example = "whsec_…")]
     secret: String,
-    /// Until when the secret before signs too.
+    /// When the previous secret expires.
     old_secret_until: Option<Timestamp>,
-    /// Whether it is Slack, Discord or Google Chat, which get only the sentence.
+    /// Whether the endpoint receives only a one-sentence summary. Applies to Slack, Discord, and Google Chat.
     sentence_only: bool,
-    /// The first of the failures since the last success.
+    /// The time of the first failure since the last successful delivery.
     failing_since: Option<Timestamp>,
-    /// Null while it is on.
+    /// Why the webhook is disabled. Null if it's enabled.
     off_reason: Option<OffReason>,
     created_at: Timestamp,
 }
@@ -41,46 +41,46 @@ impl HookView {
     }
 }
 
-/// A webhook or a transcript, and what became of it.
+/// A webhook or transcript delivery.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Outgoing)]
 pub(crate) struct OutgoingView {
-    /// The `webhook-id`.
+    /// The ID of the delivery, sent in the `webhook-id` header.
     id: OutgoingId,
-    /// Null for a transcript.
+    /// The ID of the webhook. Null for transcripts.
     hook_id: Option<HookId>,
-    /// Where a transcript goes.
+    /// The destination email address, for transcripts.
     address: Option<String>,
-    /// A `HookEvent` or `test`. Of a transcript, who wanted it: `transcript.customer`, `transcript.agent` or
-    /// `transcript.setting`.
+    /// For webhooks, a `HookEvent` value or `test`. For transcripts, the source of the request:
+    /// `transcript.customer`, `transcript.agent`, or `transcript.setting`.
     event: String,
     conversation_id: Option<ConversationId>,
-    /// A stranger's text.
+    /// The customer's name. This is untrusted input, so render it as plain text.
     customer_name: Option<String>,
     state: OutgoingState,
-    /// Since it was planned, or sent again by hand.
+    /// The number of attempts since the delivery was created or manually resent.
     attempts: i32,
-    /// When it is tried next, while it waits.
+    /// When the next attempt is due, if the delivery is pending.
     next_at: Option<Timestamp>,
     /// When the last attempt ended.
     last_at: Option<Timestamp>,
-    /// Its HTTP status.
+    /// The HTTP status of the last attempt.
     last_status: Option<i32>,
-    /// What went wrong, as a sentence.
+    /// A human-readable error from the last attempt.
     last_error: Option<String>,
-    /// How long it took.
+    /// The duration of the last attempt, in milliseconds.
     last_ms: Option<i32>,
     created_at: Timestamp,
 }
 
-/// Where a webhook or transcript stands.
+/// The status of a webhook or transcript delivery.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum OutgoingState {
     Waiting,
-    /// The other side has taken it.
+    /// Accepted by the receiving server.
     Done,
-    /// It was given up, and can be sent again by hand.
+    /// Failed and won't be retried automatically. You can resend it manually.
     Failed,
 }
 

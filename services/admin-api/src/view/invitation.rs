@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::state::Site;
 
-/// Somebody who may become a user.
+/// An invitation to join the team.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Invitation)]
 pub(crate) struct InvitationView {
@@ -18,7 +18,7 @@ pub(crate) struct InvitationView {
     name: String,
     role: UserRole,
     created_at: Timestamp,
-    /// May lie in the past; then invite them again.
+    /// When the invitation expires. If it has already expired, invite the person again.
     expires_at: Timestamp,
 }
 
@@ -35,11 +35,11 @@ impl From<Invitation> for InvitationView {
     }
 }
 
-/// A link to hand to the one who is invited.
+/// An invitation link to share with the new user.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct InvitationLink {
     id: InvitationId,
-    /// Shown this once.
+    /// The link URL. Returned only once.
     #[schema(example = "https://panel.example/invite#…")]
     url: String,
     expires_at: Timestamp,
@@ -51,10 +51,10 @@ impl InvitationLink {
     }
 }
 
-/// A link to hand to the one who has lost their password.
+/// A password reset link to share with the user.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ResetLink {
-    /// Shown this once.
+    /// The link URL. Returned only once.
     #[schema(example = "https://panel.example/invite#…")]
     url: String,
     expires_at: Timestamp,

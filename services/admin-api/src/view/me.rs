@@ -8,18 +8,18 @@ use utoipa::ToSchema;
 use crate::access::CurrentUser;
 use crate::problems::store_problem;
 
-/// The user who is logged in.
+/// The authenticated user.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Me {
     id: UserId,
     email: String,
     name: String,
     role: UserRole,
-    /// Until when they do not want to be asked.
+    /// When the user's away status ends.
     away_until: Option<Timestamp>,
-    /// Whether logging in asks for the code of an authenticator app.
+    /// Whether two-factor authentication is enabled.
     totp: bool,
-    /// How many passkeys they have.
+    /// The number of passkeys the user has.
     passkeys: i64,
 }
 

@@ -5,14 +5,14 @@ use utoipa::ToSchema;
 
 use super::user::{Names, Person};
 
-/// A note. Visitors never see it.
+/// An internal note. Customers never see notes.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Note)]
 pub(crate) struct NoteView {
     id: NoteId,
     client_note_id: ClientNoteId,
     author: Person,
-    /// To be shown as text.
+    /// The note text. Render it as plain text.
     body: String,
     created_at: Timestamp,
 }

@@ -9,7 +9,7 @@ use crate::login::passkeys::{CHALLENGE_TTL, PasskeyCeremony};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// A passkey, as its user sees it.
+/// A passkey registered to your account.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Passkey)]
 pub(crate) struct PasskeyView {
@@ -30,12 +30,13 @@ impl From<Passkey> for PasskeyView {
     }
 }
 
-/// A ceremony for `navigator.credentials`.
+/// A WebAuthn challenge for `navigator.credentials`.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct PasskeyChallenge {
-    /// Goes back with the answer. Good once, for five minutes.
+    /// Send this ID back with the credential. It can be used once and expires after five minutes.
     challenge_id: ChallengeId,
-    /// `PublicKeyCredentialCreationOptionsJSON` or `PublicKeyCredentialRequestOptionsJSON` (WebAuthn, level 3).
+    /// A `PublicKeyCredentialCreationOptionsJSON` or `PublicKeyCredentialRequestOptionsJSON` object (WebAuthn
+    /// Level 3).
     #[schema(value_type = Object)]
     options: Value,
 }

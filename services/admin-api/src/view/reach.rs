@@ -9,19 +9,19 @@ use deskbell_store::model::reach::{Reach, ReachProgress};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// Whether and how far answers follow the customer.
+/// The availability and delivery status of offline replies for a chat.
 #[derive(Clone, Copy, Debug, Serialize, ToSchema)]
 #[schema(as = Reach)]
 pub(crate) struct ReachView {
-    /// Whether an answer that they do not see is texted to them.
+    /// Whether unread replies are texted to the customer.
     pub(crate) can_text: bool,
-    /// The way that the latest answers took, or else that an unseen one would take.
+    /// The channel used for the latest replies or, if none were sent, the channel an unread reply would use.
     pub(crate) by: Option<Via>,
-    /// Of the latest answers, while the customer has not seen them in the chat.
+    /// The delivery status of the latest replies. Set until the customer sees them in the chat.
     pub(crate) state: Option<ReachState>,
-    /// Since when it is so; with `night`, when the text goes.
+    /// When `state` last changed. If `state` is `night`, this is when the text will be sent.
     pub(crate) at: Option<Timestamp>,
-    /// Why they were not reached, or cannot be, in a sentence.
+    /// A human-readable explanation of why the customer wasn't or can't be reached.
     pub(crate) why: Option<&'static str>,
     /// Present if the latest reply was too long for its text, which links to the rest.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -34,19 +34,22 @@ pub(crate) struct ReachView {
 /// and limits.
 #[derive(Clone, Copy, Debug, Serialize, ToSchema)]
 pub(crate) struct NextReply {
-    /// Null if it can't be sent.
+    /// The channel the reply would use. Null if it can't be sent.
     pub(crate) by: Option<Via>,
-    /// Why it can't be sent.
+    /// Why the reply can't be sent.
     reason: Option<DeliveryReason>,
-    /// The reason as a sentence.
+    /// A human-readable version of `reason`.
     pub(crate) why: Option<&'static str>,
-    /// Whether the widget and emails leave it out, because the customer's number has texted.
+    /// Whether the reply is excluded from the widget and emails because a text was received from the
+    /// customer's number.
     pub(crate) text_only: bool,
-    /// A longer reply is shortened in a text.
+    /// The maximum length of a texted reply, in characters. Longer replies are shortened.
     max_chars: usize,
 }
 
-/// `follows`: a text or mail does, unless they read it first; `night`: it waits for the morning; `not_reached`: somebody has to call.
+/// The delivery status of an offline reply. `follows` means a text or email will be sent unless the customer
+/// reads the reply first. `night` means it's held until morning. `not_reached` means someone needs to call
+/// the customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum ReachState {

@@ -8,41 +8,43 @@ use deskbell_domain::{RecipientId, Timestamp, UserId};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// Someone whose phone is texted.
+/// A person who receives text notifications.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Recipient)]
 pub(crate) struct RecipientView {
     id: RecipientId,
     name: String,
-    /// Who they are in the panel; null if they do not use it, or nobody has said so.
+    /// The ID of the linked user. Null if the recipient isn't linked to a user.
     user_id: Option<UserId>,
-    /// E.164 for an admin, masked for an agent.
+    /// The phone number, in E.164 format. Masked for agents.
     #[schema(example = "+14155552671")]
     phone: String,
-    /// Masked for an agent.
+    /// The address for email notifications. Masked for agents.
     email: Option<String>,
     email_when: MailWhen,
     role: RecipientRole,
-    /// The types they want; null is all that are switched on.
+    /// The notification types the recipient receives. If null, they receive all enabled types.
     types: Option<BTreeSet<NoticeType>>,
-    /// When they want to be left alone; null is whenever the company does.
+    /// The recipient's quiet hours. If null, the business's quiet hours apply.
     quiet_hours: Option<QuietHours>,
-    /// Place in the list.
+    /// The recipient's position in the list.
     position: i32,
-    /// Whether the number was shown to be theirs. Nobody is texted before, except with a test.
+    /// Whether the phone number is confirmed. Until it is, the recipient receives only test texts.
     verified: bool,
     verified_at: Option<Timestamp>,
-    /// Why they are not texted any more, if they are not.
+    /// Why texts to this recipient are disabled. Null if they're enabled.
     disabled_reason: Option<DisabledReason>,
-    /// Whether texts to them do not arrive: three failed, or one is held up. They are texted all the same; one that arrives ends this.
+    /// Whether texts to this recipient are failing: three have failed, or one is delayed. Texts are still
+    /// sent, and a successful delivery clears this flag.
     texts_fail: bool,
-    /// Whether their user has alerts switched on somewhere.
+    /// Whether the linked user has push notifications enabled on any device.
     has_device: bool,
-    /// In the list: whether the push service refuses the alerts to one of those devices.
+    /// Whether the push service is rejecting notifications to any of the user's devices. Set only when
+    /// listing recipients.
     pub(crate) alerts_fail: bool,
-    /// How long an ordinary text waits for them to look at its alert.
+    /// How long to delay a non-urgent text so the recipient can open the push notification first, in seconds.
     text_after_s: i32,
-    /// Until when they are away, if they are now: see `GET /api/v1/duty`.
+    /// When the recipient returns, if they're currently away. See `GET /api/v1/duty`.
     pub(crate) away_until: Option<Timestamp>,
     created_at: Timestamp,
 }

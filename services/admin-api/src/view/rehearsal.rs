@@ -18,20 +18,20 @@ use crate::background::staff_reach;
 use crate::endpoints::notifications::preview::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
 use crate::state::AppState;
 
-/// What would happen, until somebody answers, takes the chat or presses 1.
+/// A preview of the notifications sent until someone replies, claims the chat, or presses 1 on a call.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Rehearsal)]
 pub(crate) struct RehearsalView {
-    /// When the customer writes.
+    /// When the simulated chat starts.
     at: Timestamp,
     kind: NoticeType,
-    /// The urgent word that the message has.
+    /// The urgent keyword found in the message, if any.
     word: Option<String>,
-    /// The name of the chat's group; null without groups.
+    /// The name of the chat's group. Null if there are no groups.
     group: Option<String>,
-    /// The automatic answers.
+    /// The auto-replies the customer would see.
     customer_reads: Vec<String>,
-    /// One for each notice, with everybody on the list.
+    /// One step per notification. Each step lists every recipient.
     steps: Vec<RehearsedStep>,
 }
 
@@ -48,10 +48,11 @@ struct RehearsedStep {
 struct Told {
     recipient: NamedRecipient,
     by: Way,
-    /// Later than its step if it waits for quiet hours to end. Who has the app is alerted then, and texted as they have chosen.
+    /// When the recipient would be notified. Later than the step's time if delayed by quiet hours. Recipients
+    /// with the app get a push notification at this time, and a text based on their preferences.
     at: Timestamp,
     text: String,
-    /// Why it probably wouldn't arrive.
+    /// Why the notification probably wouldn't be delivered.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     warning: Option<&'static str>,

@@ -7,7 +7,8 @@ use utoipa::ToSchema;
 
 use crate::state::AppState;
 
-/// Who is told of a chat, and who gets it. Without groups, everybody is told at once.
+/// Rules for notifying recipients and assigning chats. Without groups, all recipients are notified
+/// immediately.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = Routing)]
@@ -28,19 +29,20 @@ impl RoutingBody {
     }
 }
 
-/// The routing, and what it depends on.
+/// The routing settings and related configuration.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct StoredRouting {
-    /// That of the notification settings.
+    /// The settings version, shared with the notification settings.
     version: i64,
     routing: RoutingBody,
-    /// In which turns change and rehearsals are asked for; null is UTC, since the company has named none.
+    /// The time zone for shift changes and routing previews. Null if the business hasn't set one, in which
+    /// case UTC is used.
     time_zone: Option<String>,
-    /// Whether the notifier has a number to call from.
+    /// Whether a phone number is configured for outgoing calls.
     can_call: bool,
-    /// Whether Twilio can tell this server that somebody has pressed 1.
+    /// Whether Twilio can notify this server when a recipient presses 1.
     hears_keys: bool,
-    /// The number that calls, in E.164, if this service knows it.
+    /// The number that calls come from, in E.164 format, if known.
     call_number: Option<String>,
 }
 

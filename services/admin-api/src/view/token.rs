@@ -7,21 +7,21 @@ use utoipa::ToSchema;
 
 use super::user::Person;
 
-/// A token of a program.
+/// An API token.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ApiToken)]
 pub(crate) struct TokenView {
     id: ApiTokenId,
     name: String,
-    /// Never more than its maker has now.
+    /// The token's role. Never exceeds its creator's current role.
     role: UserRole,
-    /// It acts in their name.
+    /// The user who created the token. The token acts on their behalf.
     made_by: Person,
-    /// False once it has ended, and while its maker is switched off.
+    /// Whether the token can be used. `false` if it has expired or its creator is disabled.
     works: bool,
     created_at: Timestamp,
     expires_at: Timestamp,
-    /// To the minute.
+    /// When the token was last used, accurate to the minute.
     last_used_at: Option<Timestamp>,
 }
 

@@ -17,7 +17,7 @@ use crate::state::Site;
 /// Most users that are listed; a company with more needs another inbox.
 pub(crate) const USERS_MAX: i64 = 1_000;
 
-/// A user, as other users see them.
+/// A member of the team.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = User)]
 pub(crate) struct UserView {
@@ -25,16 +25,17 @@ pub(crate) struct UserView {
     pub(crate) name: String,
     pub(crate) email: String,
     pub(crate) role: UserRole,
-    /// Whether they may log in.
+    /// Whether the user can log in.
     pub(crate) active: bool,
     pub(crate) created_at: Timestamp,
-    /// Until when they do not want to be asked.
+    /// When the user's away status ends.
     pub(crate) away_until: Option<Timestamp>,
-    /// Whether logging in asks for a code. Null to an agent.
+    /// Whether two-factor authentication is enabled. Null when requested by an agent.
     totp: Option<bool>,
-    /// How many passkeys they have. Null to an agent.
+    /// The number of passkeys the user has. Null when requested by an agent.
     passkeys: Option<i64>,
-    /// When they last used the panel, to a minute or so, while they are logged in. Null to an agent.
+    /// When the user last used the admin panel, accurate to about a minute. Available only while they're
+    /// logged in. Null when requested by an agent.
     last_seen_at: Option<Timestamp>,
 }
 
@@ -64,7 +65,7 @@ impl From<User> for UserView {
     }
 }
 
-/// A user by name.
+/// A user's ID and name.
 #[derive(Clone, Debug, Serialize, ToSchema)]
 pub(crate) struct Person {
     pub(crate) id: UserId,

@@ -14,22 +14,25 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::alerts::Alerts;
 
-/// What to change.
+/// The fields to update. Omitted fields are unchanged.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EditAlerts {
-    /// How long an ordinary text waits for one to look at its alert; 0 sends both at once.
+    /// How long to delay a non-urgent text so you can open the push notification first, in seconds. If 0,
+    /// both are sent together.
     #[validate(range(min = 0, max = 300))]
     #[schema(minimum = 0, maximum = 300)]
     text_after_s: Option<i32>,
-    /// null is whenever the company does.
+    /// Your quiet hours. If null, the business's quiet hours apply.
     #[serde(default, deserialize_with = "given")]
     quiet_hours: Option<Option<QuietHours>>,
 }
 
-/// Change how long one's texts wait, or one's quiet hours
+/// Update your notification preferences
+///
+/// Updates your text delay or quiet hours.
 #[utoipa::path(patch, path = "/api/v1/me/alerts", operation_id = "edit_alerts", tag = "me", request_body = EditAlerts,
-    responses((status = 200, description = "As it is now.", body = Alerts))
+    responses((status = 200, description = "The updated preferences.", body = Alerts))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

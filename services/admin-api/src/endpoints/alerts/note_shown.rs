@@ -10,7 +10,7 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// As the alert names them.
+/// The delivery and device IDs from the push notification's payload.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AlertShown {
@@ -18,11 +18,13 @@ pub(crate) struct AlertShown {
     device: DeviceId,
 }
 
-/// Say that a device has shown an alert
+/// Mark a push notification as shown
 ///
-/// This takes no text back: only looking at the chat does.
+/// Records that a device displayed the notification. This doesn't cancel the pending text. Only viewing the
+/// chat does.
 #[utoipa::path(post, path = "/api/v1/me/alerts/shown", operation_id = "note_alert_shown", tag = "me",
-    request_body = AlertShown, responses((status = 204, description = "Noted."))
+    request_body = AlertShown,
+    responses((status = 204, description = "The notification was marked as shown."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

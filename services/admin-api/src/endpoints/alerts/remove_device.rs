@@ -7,9 +7,10 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// End the alerts on one of one's devices
+/// Remove a device
 #[utoipa::path(delete, path = "/api/v1/me/alerts/devices/{id}", operation_id = "remove_device", tag = "me",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "It gets none any more."))
+    params(("id" = Uuid, Path)),
+    responses((status = 204, description = "The device no longer receives push notifications."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

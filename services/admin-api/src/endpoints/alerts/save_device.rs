@@ -15,16 +15,17 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::alerts::DeviceView;
 
-/// A push subscription, as the browser gives it.
+/// A push subscription, as returned by the browser.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Subscription {
-    /// At the push service of Apple, Google, Microsoft or Mozilla, or at one that the operator has allowed.
+    /// The push endpoint URL. Must belong to Apple, Google, Microsoft, Mozilla, or a push service allowed by
+    /// the server administrator.
     endpoint: String,
     keys: SubscriptionKeys,
 }
 
-/// In URL-safe Base64.
+/// The subscription's keys, in URL-safe Base64.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct SubscriptionKeys {
@@ -32,11 +33,13 @@ struct SubscriptionKeys {
     auth: String,
 }
 
-/// Get alerts on this device
+/// Register a device
 ///
-/// A login has one device, which ends with it. A user may have ten.
+/// Enables push notifications on this device. Each session can have one device, which is removed when the
+/// session ends. Each user can have up to 10 devices.
 #[utoipa::path(put, path = "/api/v1/me/alerts/device", operation_id = "save_device", tag = "me",
-    request_body = Subscription, responses((status = 200, description = "The device.", body = DeviceView))
+    request_body = Subscription,
+    responses((status = 200, description = "The registered device.", body = DeviceView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

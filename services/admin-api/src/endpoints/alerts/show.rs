@@ -6,9 +6,10 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::alerts::Alerts;
 
-/// Show how one is alerted in the app
+/// Get your notification preferences
 #[utoipa::path(get, path = "/api/v1/me/alerts", operation_id = "show_alerts", tag = "me",
-    responses((status = 200, description = "One's devices, and how long texts wait.", body = Alerts))
+    responses((status = 200, description = "Your notification preferences and registered devices.",
+        body = Alerts))
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Alerts>, Problem> {
     Alerts::read(&state, &user).await.map(Json).map_err(store_problem)

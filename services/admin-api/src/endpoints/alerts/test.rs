@@ -16,27 +16,30 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// When to ring.
+/// Options for a test push notification.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TestAlert {
-    /// The seconds that one needs to lock the phone.
+    /// How long to wait before sending, in seconds, so you have time to lock your phone.
     #[validate(range(max = 30))]
     #[schema(maximum = 30)]
     in_s: u32,
 }
 
-/// A test alarm that is under way.
+/// A scheduled test push notification.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TestAlertPlanned {
     event_id: EventId,
-    /// It has arrived on a device whose `shown_at` is not earlier.
+    /// When the test is due. A device has received it if its `shown_at` is at or after this time.
     due_at: Timestamp,
 }
 
-/// Ring one's own devices, without a text
+/// Send a test push notification
+///
+/// Sends a push notification to your own devices. No text is sent.
 #[utoipa::path(post, path = "/api/v1/me/alerts/test", operation_id = "test_alert", tag = "me",
-    request_body = TestAlert, responses((status = 202, description = "Under way.", body = TestAlertPlanned))
+    request_body = TestAlert,
+    responses((status = 202, description = "The test is queued.", body = TestAlertPlanned))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

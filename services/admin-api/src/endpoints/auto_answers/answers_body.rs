@@ -16,35 +16,38 @@ use crate::state::AppState;
 #[serde(deny_unknown_fields)]
 #[schema(as = AutoAnswers)]
 pub(crate) struct AnswersBody {
-    /// Counts changes. Write back the one you have read: if somebody was faster, nothing is changed.
+    /// The version of these settings. When updating, send the version you last retrieved. If the settings
+    /// have changed since then, the request returns 409 and nothing is saved.
     #[validate(range(min = 0))]
     pub(super) version: i64,
     closed: AnswerBody,
     urgent: AnswerBody,
     late: AnswerBody,
-    /// Advice for gas, carbon monoxide and fire. `{emergency}` is the country's emergency number. Omit it to keep it.
+    /// Safety advice for gas, carbon monoxide, and fire. `{emergency}` is replaced with the country's
+    /// emergency number. Unchanged if omitted.
     #[schema(nullable = false)]
     safety: Option<AnswerBody>,
-    /// How long a new chat waits for `late`. An urgent one waits 5 minutes.
+    /// How long a new chat waits before the `late` auto-reply is sent, in minutes. Urgent chats wait 5
+    /// minutes.
     #[schema(minimum = 2, maximum = 120, example = 10)]
     late_after_min: u32,
 }
 
-/// One automatic answer. Its texts are by language: `en`, `es`, `fr`, `de`, `pt`, `ar`.
+/// An auto-reply. Messages are keyed by language: `en`, `es`, `fr`, `de`, `pt`, or `ar`.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = AutoAnswer)]
 struct AnswerBody {
-    /// Whether it is said.
+    /// Whether the auto-reply is enabled.
     on: bool,
-    /// The company's own, of 1 to 500 characters. `{phone}` is the number for emergencies, and in `closed`, `{opens}` is
-    /// the next opening. A sentence is left out if its blank is not known, and so is the first of `urgent` if nobody
-    /// could be alerted.
+    /// Custom messages, 1 to 500 characters each. `{phone}` is replaced with the business's emergency phone
+    /// number. In `closed`, `{opens}` is replaced with the next opening time. A sentence is omitted if its
+    /// placeholder has no value. The first sentence of `urgent` is omitted if no one could be notified.
     texts: BTreeMap<String, String>,
-    /// For the languages without a text of their own. Ignored when written.
+    /// The default messages, used for languages without a custom message. Ignored in requests.
     #[serde(default)]
     standard: BTreeMap<String, String>,
-    /// What a customer would read now. Ignored when written.
+    /// The messages as a customer would see them right now. Ignored in requests.
     #[serde(default)]
     reads_now: BTreeMap<String, String>,
 }

@@ -8,10 +8,11 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Change the automatic answers
+/// Update auto-replies
 #[utoipa::path(put, path = "/api/v1/auto-answers", operation_id = "save_auto_answers", tag = "conversations",
     request_body = AnswersBody,
-    responses((status = 200, description = "The automatic answers, with their new version.", body = AnswersBody))
+    responses((status = 200, description = "The updated auto-replies, including the new `version`.",
+        body = AnswersBody))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -11,10 +11,12 @@ use crate::state::AppState;
 
 /// Block a number
 ///
-/// The chats that it began are blocked too. It begins no new one, and gets no texts.
+/// Blocks the phone number and any chats it started. A blocked number can't start new chats and isn't sent
+/// texts.
 #[utoipa::path(put, path = "/api/v1/silenced/{number}", operation_id = "block_number", tag = "conversations",
-    params(("number" = String, Path, description = "Without + it is a number of the company's country.")),
-    responses((status = 204, description = "Blocked."))
+    params(("number" = String, Path,
+        description = "The phone number. Numbers without a leading `+` use the business's country.")),
+    responses((status = 204, description = "The number was blocked."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -21,7 +21,8 @@ pub(crate) struct BlockedNumber {
 
 /// List blocked numbers
 #[utoipa::path(get, path = "/api/v1/silenced", operation_id = "list_blocked_numbers", tag = "conversations",
-    responses((status = 200, description = "At most 5,000, the latest first.", body = BlockedNumbers))
+    responses((status = 200, description = "Up to 5,000 numbers, most recently blocked first.",
+        body = BlockedNumbers))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<BlockedNumbers>, Problem> {
     let numbers = state.store.blocked_numbers().await.map_err(store_problem)?;

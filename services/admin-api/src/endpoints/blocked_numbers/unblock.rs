@@ -11,10 +11,11 @@ use crate::state::AppState;
 
 /// Unblock a number
 ///
-/// Its chats ring again. If it has sent STOP, that still holds.
+/// Resumes notifications for the number's chats. If the number opted out by texting STOP, it stays opted out.
 #[utoipa::path(delete, path = "/api/v1/silenced/{number}", operation_id = "unblock_number", tag = "conversations",
-    params(("number" = String, Path, description = "Without + it is a number of the company's country.")),
-    responses((status = 204, description = "Unblocked."))
+    params(("number" = String, Path,
+        description = "The phone number. Numbers without a leading `+` use the business's country.")),
+    responses((status = 204, description = "The number was unblocked."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

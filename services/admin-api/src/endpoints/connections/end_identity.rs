@@ -6,11 +6,11 @@ use super::show_identity::{Identity, change};
 use crate::access::AdminUser;
 use crate::state::AppState;
 
-/// Remove the secret for customers who are logged in
+/// Delete the identity secret
 ///
-/// No token counts from now on.
+/// Disables identity verification. Customer identity tokens are no longer accepted.
 #[utoipa::path(delete, path = "/api/v1/identity", operation_id = "end_identity", tag = "connections",
-    responses((status = 200, description = "There is none.", body = Identity))
+    responses((status = 200, description = "The secret was deleted.", body = Identity))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

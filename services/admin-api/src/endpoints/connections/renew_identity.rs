@@ -5,9 +5,9 @@ use super::show_identity::{Identity, change};
 use crate::access::AdminUser;
 use crate::state::AppState;
 
-/// Make a new secret for customers who are logged in
+/// Generate an identity secret
 ///
-/// For 24 hours, the one before holds too.
+/// Creates a secret for verifying logged-in customers. The previous secret remains valid for 24 hours.
 #[utoipa::path(post, path = "/api/v1/identity", operation_id = "renew_identity", tag = "connections",
     responses((status = 200, description = "The new secret.", body = Identity))
 )]

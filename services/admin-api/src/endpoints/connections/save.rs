@@ -9,10 +9,11 @@ use crate::audit;
 use crate::problems::{no_mail, store_problem};
 use crate::state::AppState;
 
-/// Change what happens after a chat
+/// Update rating and transcript settings
 #[utoipa::path(put, path = "/api/v1/after-chat", operation_id = "save_after_chat", tag = "connections",
     request_body = AfterChatBody,
-    responses((status = 200, description = "The settings, with their new version.", body = AfterChatBody))
+    responses((status = 200, description = "The updated settings, including the new `version`.",
+        body = AfterChatBody))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -8,29 +8,30 @@ use validator::Validate;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// What happens after a chat.
+/// Rating and transcript settings.
 #[derive(Deserialize, Serialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = AfterChat)]
 pub(crate) struct AfterChatBody {
-    /// Send back what you have read: 409 if somebody has changed it meanwhile.
+    /// The version of these settings. When updating, send the version you last retrieved. If the settings
+    /// have changed since then, the request returns 409 and nothing is saved.
     pub(super) version: i64,
-    /// Whether customers are asked "Did we help you?" when a chat that was answered is closed.
+    /// Whether to ask the customer for a rating when a chat that received a reply is closed.
     pub(super) ask_rating: bool,
-    /// Offered after any rating, good or bad.
+    /// The review link shown after any rating, good or bad.
     pub(super) review_url: Option<String>,
-    /// Whether customers can have their chat mailed to them.
+    /// Whether customers can request a transcript by email.
     pub(super) customer_transcripts: bool,
-    /// Where every closed chat is mailed.
+    /// The email address that receives a transcript of every closed chat.
     pub(super) copies_to: Option<String>,
-    /// Whether this server can mail transcripts. It is not changed by sending it.
+    /// Whether the server can email transcripts. Ignored in requests.
     #[serde(default)]
     has_mail: bool,
 }
 
-/// Show what happens after a chat
+/// Get rating and transcript settings
 #[utoipa::path(get, path = "/api/v1/after-chat", operation_id = "show_after_chat", tag = "connections",
-    responses((status = 200, description = "The settings.", body = AfterChatBody))
+    responses((status = 200, description = "The current settings.", body = AfterChatBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<AfterChatBody>, Problem> {
     let (AfterChat { ask_rating, review_url, customer_transcripts, copies_to }, version) =

@@ -11,16 +11,16 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// What the website signs its customers' tokens with.
+/// The secret your website uses to sign customer identity tokens.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Identity {
-    /// The key for HS256, as the text that it is; null while there is none.
+    /// The HS256 signing key. Use the string as is, without decoding it. Null if there's no secret.
     secret: Option<String>,
-    /// Until when the secret before holds too.
+    /// When the previous secret expires.
     old_secret_until: Option<Timestamp>,
 }
 
-/// Show the secret for customers who are logged in
+/// Get the identity secret
 #[utoipa::path(get, path = "/api/v1/identity", operation_id = "show_identity", tag = "connections",
     responses((status = 200, description = "The secret.", body = Identity))
 )]

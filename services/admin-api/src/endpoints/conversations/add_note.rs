@@ -18,24 +18,24 @@ use crate::state::AppState;
 use crate::view::note::NoteView;
 use crate::view::user::Names;
 
-/// A note.
+/// The note to add.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AddNote {
-    /// Chosen by the client, so that a repeated request is recognised.
+    /// An ID that you generate. Retrying with the same ID doesn't create a duplicate note.
     client_note_id: ClientNoteId,
-    /// 1 to 4,000 characters.
+    /// The note text, 1 to 4,000 characters.
     body: String,
 }
 
-/// Note something for the other agents
+/// Add a note
 ///
-/// The visitor never sees it.
+/// Adds an internal note to the chat. Customers never see notes.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/notes", operation_id = "add_note", tag = "conversations",
     params(("id" = Uuid, Path)), request_body = AddNote,
     responses(
-        (status = 201, description = "Stored.", body = NoteView),
-        (status = 200, description = "It had been stored before.", body = NoteView)
+        (status = 201, description = "The new note.", body = NoteView),
+        (status = 200, description = "A note with this `client_note_id` already exists.", body = NoteView)
     )
 )]
 pub(crate) async fn handle(

@@ -15,16 +15,16 @@ use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// Who is to have it.
+/// The user or recipient to assign the chat to.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Assign {
-    /// A user's id; null for nobody. May be left out only beside `recipient_id`.
+    /// The ID of the user, or null to unassign the chat. Required unless you provide `recipient_id`.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<UserId>)]
     #[expect(clippy::option_option, reason = "an omitted field is an error, while null unassigns")]
     user_id: Option<Option<UserId>>,
-    /// In place of a user: somebody who is texted.
+    /// The ID of a recipient to assign the chat to instead of a user.
     recipient_id: Option<RecipientId>,
 }
 
@@ -32,12 +32,13 @@ fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(field: D) -> Result<Opt
     T::deserialize(field).map(Some)
 }
 
-/// Assign a conversation
+/// Assign a chat
 ///
-/// A colleague is texted: at once, or after two minutes if they have the panel open and do not claim it. Quiet hours hold.
+/// Assigning a chat to a teammate texts them immediately. If they have the admin panel open, they're only
+/// texted if they haven't claimed the chat after two minutes. Quiet hours apply.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/assign", operation_id = "assign_conversation",
     tag = "conversations", params(("id" = Uuid, Path)), request_body = Assign,
-    responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -9,12 +9,14 @@ use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// Block a conversation
+/// Block a chat
 ///
-/// It is closed, and what the visitor writes later is kept and rings nobody. If it began by text, that number is blocked too.
-/// Reopening, claiming, assigning or answering it undoes both.
+/// Closes the chat. Further messages from the customer are saved but don't trigger notifications. If the chat
+/// started by text, the phone number is also blocked. Reopening, claiming, assigning, or replying to the chat
+/// unblocks both.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/block", operation_id = "block_conversation", tag = "conversations",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -11,11 +11,14 @@ use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// Claim a conversation
+/// Claim a chat
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/claim", operation_id = "claim_conversation", tag = "conversations",
     params(("id" = Uuid, Path)), responses(
-        (status = 200, description = "It is yours.", body = ConversationView),
-        (status = 409, description = "`already_claimed`: the detail says by whom.", body = deskbell_http::ProblemBody,
+        (status = 200, description = "The chat, now assigned to you.", body = ConversationView),
+        (status = 409,
+            description = "Someone else has claimed the chat (`already_claimed`). `detail` includes their \
+                           name.",
+            body = deskbell_http::ProblemBody,
             content_type = "application/problem+json")
     )
 )]

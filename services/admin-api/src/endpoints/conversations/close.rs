@@ -17,17 +17,18 @@ use crate::view::conversation::ConversationView;
 #[derive(Deserialize, IntoParams, Validate)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Close {
-    /// Number of the last message that you have read. If the customer has written another one since and waits, nothing is
-    /// changed. Absent: it is closed whatever was written.
+    /// The `seq` of the last message you read. If the customer has sent a newer message and is waiting for a
+    /// reply, the chat stays open. Omit to close the chat regardless.
     #[validate(range(min = 0))]
     seen: Option<i64>,
-    /// `false` spares the customer the question "Did we help you?", where that is switched on.
+    /// Set to `false` to skip asking the customer for a rating. Applies only when ratings are enabled.
     ask: Option<bool>,
 }
 
-/// Close a conversation
+/// Close a chat
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/close", operation_id = "close_conversation", tag = "conversations",
-    params(("id" = Uuid, Path), Close), responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    params(("id" = Uuid, Path), Close),
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

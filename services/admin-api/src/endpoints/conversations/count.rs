@@ -7,23 +7,23 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// How many conversations there are that are not closed.
+/// Chat counts, excluding closed chats.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ConversationCounts {
-    /// Whose customer waits for an answer.
+    /// The number of chats that need a reply.
     waiting: i64,
-    /// All others.
+    /// The number of chats that don't need a reply.
     answered: i64,
-    /// That the caller has.
+    /// The number of chats assigned to you.
     mine: i64,
-    /// That nobody has.
+    /// The number of unassigned chats.
     unassigned: i64,
     urgent: i64,
 }
 
-/// Count conversations
+/// Count chats
 #[utoipa::path(get, path = "/api/v1/conversations/counts", operation_id = "count_conversations", tag = "conversations",
-    responses((status = 200, description = "How many are not closed.", body = ConversationCounts))
+    responses((status = 200, description = "Chat counts, excluding closed chats.", body = ConversationCounts))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -15,22 +15,25 @@ use crate::conversations::same_customer::{CONVERSATIONS_MAX, other_conversations
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 
-/// How much is deleted.
+/// Options for deleting a chat.
 #[derive(Deserialize, IntoParams, Validate)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct DeleteConversation {
-    /// `true`: also all other conversations of the customer, of which `/same-customer` lists the latest.
+    /// Set to `true` to also delete all of the customer's other chats. `/same-customer` lists the most recent
+    /// ones.
     #[serde(default)]
     same_customer: bool,
 }
 
-/// Delete a conversation
+/// Delete a chat
 ///
-/// Its messages, files, notes, texts and links go with it, and events about it that are on their way or were set aside. Texts that wait
-/// are not sent. It cannot be undone. What was texted stays on the phones, and in the provider's log.
+/// Permanently deletes the chat and its messages, files, notes, texts, links, and pending or failed events.
+/// Queued texts are canceled. This can't be undone. Texts that were already sent remain on phones and in the
+/// provider's log.
 #[utoipa::path(delete, path = "/api/v1/conversations/{id}", operation_id = "delete_conversation", tag = "conversations",
-    params(("id" = Uuid, Path), DeleteConversation), responses((status = 204, description = "Deleted."))
+    params(("id" = Uuid, Path), DeleteConversation),
+    responses((status = 204, description = "The chat was deleted."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

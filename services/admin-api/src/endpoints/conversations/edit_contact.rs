@@ -16,7 +16,7 @@ use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// What is absent stays as it is; an empty text removes it.
+/// The contact details to update. Omitted fields are unchanged. An empty string clears a field.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EditContact {
@@ -28,13 +28,14 @@ pub(crate) struct EditContact {
     email: Option<String>,
 }
 
-/// Correct a customer's details
+/// Update contact details
 ///
-/// The next answer goes to the new number; earlier ones are not sent again. Links that the old one got open nothing any more.
+/// If you change the customer's phone number, future replies go to the new number and links sent to the old
+/// number stop working. Earlier replies aren't resent.
 #[utoipa::path(put, path = "/api/v1/conversations/{id}/contact", operation_id = "edit_contact", tag = "conversations",
     params(("id" = Uuid, Path)),
     request_body = EditContact,
-    responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -17,16 +17,18 @@ use crate::view::conversation::ConversationView;
 #[derive(Deserialize, IntoParams, Validate)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct EndWait {
-    /// Number of the last message that you have read. If the customer has written another one since, nothing is changed.
+    /// The `seq` of the last message you read. If the customer has sent a newer message, the chat is
+    /// unchanged.
     #[validate(range(min = 0))]
     seen: i64,
 }
 
-/// Say that a customer need not be answered
+/// Mark as no reply needed
 ///
-/// The conversation stays open; the customer waits again as soon as they write again.
+/// The chat stays open. It needs a reply again when the customer sends another message.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/end-wait", operation_id = "end_wait", tag = "conversations",
-    params(("id" = Uuid, Path), EndWait), responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    params(("id" = Uuid, Path), EndWait),
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -21,84 +21,85 @@ use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
 
-/// Which conversations.
+/// Filter and pagination parameters.
 #[derive(Deserialize, IntoParams, Validate)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ListConversations {
-    /// Only those that stand there.
+    /// Only return chats with this status.
     status: Option<ConversationStatus>,
-    /// `true`: only those whose customer waits for an answer, also while somebody has the conversation. `false`: only the
-    /// others that are not closed.
+    /// If `true`, only return chats that need a reply, including assigned chats. If `false`, only return
+    /// chats that don't need a reply and aren't closed.
     needs_answer: Option<bool>,
-    /// Only those of one user: `me`, `none` (nobody's) or a user's id.
+    /// Only return chats with this assignee: `me`, `none` (unassigned), or a user ID.
     #[param(example = "me")]
     assignee: Option<String>,
-    /// `true`: only urgent ones.
+    /// If `true`, only return urgent chats.
     urgent: Option<bool>,
-    /// Only those whose customer's name, mail address or phone contains this, or a message or a note. Capitals and
-    /// accents do not matter.
+    /// Searches customer names, email addresses, phone numbers, messages, and notes for this text. Ignores
+    /// case and accents.
     #[validate(length(max = 100))]
     q: Option<String>,
-    /// With `to`: only those that `GET /api/v1/numbers` counts for these days of the company. The parameters from here
-    /// to `rating` narrow that down to the chats behind one number.
+    /// The first day of a date range, in the business's time zone. Use with `to` to return the chats that
+    /// `GET /api/v1/numbers` counts for that range. To list the chats behind a single metric, add `waited`,
+    /// `weekday`, `hour`, `reached`, `stopped_at`, `page`, or `rating`.
     #[param(value_type = Option<String>, format = Date)]
     from: Option<Date>,
-    /// The last of those days.
+    /// The last day of the date range, inclusive.
     #[param(value_type = Option<String>, format = Date)]
     to: Option<Date>,
-    /// Classes of the type `Waited`, with commas between.
+    /// A comma-separated list of response time buckets. See the `Waited` schema for values.
     #[param(example = "minute,five_minutes")]
     waited: Option<String>,
-    /// With `hour`: the day on which they began; 1 is Monday.
+    /// The day of the week the chat started, where 1 is Monday. Use with `hour`.
     #[validate(range(min = 1, max = 7))]
     weekday: Option<u8>,
-    /// The first of the three hours in which they began.
+    /// The first hour of the three-hour window in which the chat started.
     #[validate(range(max = 23))]
     hour: Option<u8>,
-    /// Those that came this far or further.
+    /// Only return chats that reached this step or a later one.
     reached: Option<Step>,
-    /// Those that came this far and no further.
+    /// Only return chats that stopped at this step.
     stopped_at: Option<Step>,
-    /// The page on which they began, without `?` and `#`.
+    /// The URL of the page where the chat started, without the query string or fragment.
     #[validate(length(max = 2_048))]
     page: Option<String>,
-    /// `good`, `bad` or `good,bad`.
+    /// Only return chats with this rating: `good`, `bad`, or `good,bad`.
     rating: Option<String>,
-    /// `waiting` goes with `needs_answer=true` only.
+    /// The sort order. `waiting` requires `needs_answer=true`.
     #[param(inline)]
     order: Option<Order>,
-    /// `next_cursor` of the page before; leads on in the same order.
+    /// The `next_cursor` value from the previous page. Results continue in the same order.
     cursor: Option<String>,
-    /// 1 to 200; 50 if absent.
+    /// The maximum number of results to return, from 1 to 200. Defaults to 50.
     #[validate(range(min = 1, max = 200))]
     limit: Option<u16>,
 }
 
-/// In which order.
+/// The sort order for chats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = ConversationOrder)]
 pub(crate) enum Order {
-    /// The one with the latest message first.
+    /// Most recent message first.
     #[default]
     Recent,
-    /// The one that has been waiting for longest first.
+    /// Longest wait first.
     Waiting,
 }
 
-/// A page of the inbox.
+/// A page of chats.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ConversationPage {
     conversations: Vec<ConversationView>,
-    /// Leads to the next page; null on the last.
+    /// Pass this as `cursor` to get the next page. Null on the last page.
     next_cursor: Option<String>,
 }
 
-/// List conversations
+/// List chats
 #[utoipa::path(get, path = "/api/v1/conversations", operation_id = "list_conversations", tag = "conversations",
     params(ListConversations),
-    responses((status = 200, description = "A page.", body = ConversationPage))
+    responses((status = 200, description = "A page of chats.", body = ConversationPage))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

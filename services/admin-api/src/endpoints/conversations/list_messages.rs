@@ -11,15 +11,15 @@ use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
 
-/// Which messages.
+/// Filter and pagination parameters.
 #[derive(Deserialize, IntoParams, Validate)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ListMessages {
-    /// Only those after this number; 0 if absent.
+    /// Only return messages with a `seq` greater than this value. Defaults to 0.
     #[validate(range(min = 0))]
     after_seq: Option<i64>,
-    /// 1 to 200; 50 if absent.
+    /// The maximum number of results to return, from 1 to 200. Defaults to 50.
     #[validate(range(min = 1, max = 200))]
     limit: Option<u16>,
 }
@@ -28,14 +28,14 @@ pub(crate) struct ListMessages {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Messages {
     messages: Vec<MessageView>,
-    /// Whether more follow.
+    /// Whether there are more messages after this page.
     has_more: bool,
 }
 
-/// List a conversation's messages
+/// List messages
 #[utoipa::path(get, path = "/api/v1/conversations/{id}/messages", operation_id = "list_messages", tag = "conversations",
     params(("id" = Uuid, Path), ListMessages),
-    responses((status = 200, description = "Messages by number.", body = Messages))
+    responses((status = 200, description = "A page of messages, ordered by `seq`.", body = Messages))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

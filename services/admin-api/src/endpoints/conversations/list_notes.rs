@@ -11,17 +11,17 @@ use crate::view::user::Names;
 
 const NOTES_MAX: i64 = 500;
 
-/// The latest notes.
+/// A list of notes.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Notes {
-    /// The latest 500, oldest first.
+    /// The 500 most recent notes, oldest first.
     notes: Vec<NoteView>,
 }
 
-/// List a conversation's notes
+/// List notes
 #[utoipa::path(get, path = "/api/v1/conversations/{id}/notes", operation_id = "list_notes", tag = "conversations",
     params(("id" = Uuid, Path)),
-    responses((status = 200, description = "The latest notes, oldest first.", body = Notes))
+    responses((status = 200, description = "The 500 most recent notes, oldest first.", body = Notes))
 )]
 pub(crate) async fn handle(state: Data<AppState>, id: Path<ConversationId>) -> Result<Json<Notes>, Problem> {
     let notes = state.store.notes(*id, NOTES_MAX).await.map_err(store_problem)?;

@@ -14,19 +14,19 @@ use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
 
-/// Other conversations of the same customer.
+/// The customer's other chats.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SameCustomer {
-    /// The latest first, up to 200.
+    /// Up to 200 chats, most recent first.
     conversations: Vec<ConversationView>,
 }
 
-/// List a customer's other conversations
+/// List a customer's other chats
 ///
-/// Those with the same mail address or phone number.
+/// Returns other chats with the same email address or phone number.
 #[utoipa::path(get, path = "/api/v1/conversations/{id}/same-customer", operation_id = "list_same_customer",
     tag = "conversations", params(("id" = Uuid, Path)),
-    responses((status = 200, description = "The others.", body = SameCustomer))
+    responses((status = 200, description = "The customer's other chats.", body = SameCustomer))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -14,7 +14,7 @@ use crate::audit;
 use crate::problems::{no_mail, no_such_conversation, store_problem};
 use crate::state::AppState;
 
-/// Where to.
+/// The email address to send the transcript to.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct MailTranscript {
@@ -22,11 +22,13 @@ pub(crate) struct MailTranscript {
     address: String,
 }
 
-/// Mail a conversation
+/// Email a transcript
 ///
-/// Its messages as plain text, without notes and files. The timeline says what became of it.
+/// Sends the chat's messages as plain text, without notes or files. The delivery status appears in the chat's
+/// timeline.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/transcript", operation_id = "mail_transcript", tag = "conversations",
-    params(("id" = Uuid, Path)), request_body = MailTranscript, responses((status = 202, description = "It is on its way."))
+    params(("id" = Uuid, Path)), request_body = MailTranscript,
+    responses((status = 202, description = "The transcript is queued."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -8,15 +8,16 @@ use deskbell_http::Problem;
 
 use crate::state::AppState;
 
-/// Send the bytes of a file that an answer has announced
+/// Upload a file
 ///
-/// Repeat it until it is answered. Limits and refusals are those of the chat API's `put_file`.
+/// Uploads the contents of a file listed in a reply's `files`. Retry until you get a response. Limits and
+/// errors are the same as for `put_file` in the chat API.
 #[utoipa::path(put, path = "/api/v1/conversations/{id}/files/{file_id}", operation_id = "put_file", tag = "conversations",
     params(("id" = Uuid, Path), ("file_id" = Uuid, Path)),
     request_body(content = FileBytes, content_type = "application/octet-stream"),
     responses(
-        (status = 201, description = "Stored.", body = FileView),
-        (status = 200, description = "It had been stored or removed before.", body = FileView)
+        (status = 201, description = "The uploaded file.", body = FileView),
+        (status = 200, description = "The file was already uploaded or deleted.", body = FileView)
     )
 )]
 pub(crate) async fn handle(

@@ -12,11 +12,13 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Remove a photo, PDF or voice message
+/// Delete a file
 ///
-/// Its message says so from then on. Its addresses end at once, and its bytes are deleted within a minute. It cannot be undone.
+/// Permanently deletes a photo, PDF, or voice message and marks it as removed in the chat. The file's URLs
+/// stop working immediately, and its contents are deleted within a minute. This can't be undone.
 #[utoipa::path(delete, path = "/api/v1/conversations/{id}/files/{file_id}", operation_id = "remove_file", tag = "conversations",
-    params(("id" = Uuid, Path), ("file_id" = Uuid, Path)), responses((status = 204, description = "Removed."))
+    params(("id" = Uuid, Path), ("file_id" = Uuid, Path)),
+    responses((status = 204, description = "The file was deleted."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

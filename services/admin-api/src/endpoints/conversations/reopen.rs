@@ -9,9 +9,10 @@ use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// Reopen a conversation
+/// Reopen a chat
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/reopen", operation_id = "reopen_conversation", tag = "conversations",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -21,34 +21,37 @@ use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
 
-/// An answer.
+/// The reply to send.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Reply {
-    /// Chosen by the client, so that a repeated request is recognised.
+    /// An ID that you generate. Retrying with the same ID doesn't create a duplicate message.
     client_message_id: ClientMessageId,
-    /// Up to 4,000 characters. It may be empty only beside files.
+    /// The message text, up to 4,000 characters. Can be empty only if the reply has files.
     body: String,
-    /// Photos, PDFs and voice messages whose bytes follow.
+    /// Photos, PDFs, and voice messages to attach. Upload their contents after sending the reply.
     #[serde(default)]
     #[schema(max_items = 10)]
     files: Vec<Attachment>,
-    /// For an answer that has waited: the last message that its author had seen. If the customer or a colleague has
-    /// written since, or the chat is closed, nothing is stored: 409, `answered_meanwhile`. A mere "thanks" doesn't count.
+    /// The `seq` of the last message the author saw. Use this to avoid sending a queued reply that's out of
+    /// date. If the customer or a teammate has sent a newer message, or the chat is closed, the reply isn't
+    /// saved and the request returns 409 `answered_meanwhile`. A simple "thanks" doesn't count as a newer
+    /// message.
     #[validate(range(min = 0))]
     #[schema(minimum = 0)]
     last_seen_seq: Option<i64>,
-    /// Whether the answer also claims the conversation, if nobody has it.
+    /// Whether to also claim the chat if it's unassigned.
     #[serde(default)]
     claim: bool,
 }
 
-/// Answer a customer
+/// Send a reply
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/messages", operation_id = "reply", tag = "conversations",
     params(("id" = Uuid, Path)), request_body = Reply,
     responses(
-        (status = 201, description = "Stored.", body = MessageView),
-        (status = 200, description = "It had been stored before.", body = MessageView)
+        (status = 201, description = "The new message.", body = MessageView),
+        (status = 200, description = "A message with this `client_message_id` already exists.",
+            body = MessageView)
     )
 )]
 pub(crate) async fn handle(

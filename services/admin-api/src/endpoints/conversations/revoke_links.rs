@@ -12,16 +12,17 @@ use crate::audit;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 
-/// What was withdrawn.
+/// The result of revoking a chat's links.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct RevokedLinks {
-    /// How many links were still good.
+    /// The number of active links that were revoked.
     revoked: usize,
 }
 
-/// Withdraw the links to a conversation
+/// Revoke chat links
 #[utoipa::path(delete, path = "/api/v1/conversations/{id}/links", operation_id = "revoke_links", tag = "conversations",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "Withdrawn.", body = RevokedLinks))
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The links were revoked.", body = RevokedLinks))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -11,12 +11,12 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// Text unseen answers now
+/// Text unread replies now
 ///
-/// Nothing is sent a second time.
+/// Texts the customer any replies they haven't seen. Replies that were already sent aren't resent.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/send-now", operation_id = "send_now", tag = "conversations",
     params(("id" = Uuid, Path)),
-    responses((status = 200, description = "The conversation, as it is now.", body = ConversationView))
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

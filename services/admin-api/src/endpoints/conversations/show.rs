@@ -6,9 +6,9 @@ use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
-/// Show a conversation
+/// Get a chat
 #[utoipa::path(get, path = "/api/v1/conversations/{id}", operation_id = "show_conversation", tag = "conversations",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "The conversation.", body = ConversationView))
+    params(("id" = Uuid, Path)), responses((status = 200, description = "The chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -22,17 +22,17 @@ use crate::view::user::Names;
 /// Per kind of entry.
 const SHOWN_MAX: u16 = 500;
 
-/// What happened.
+/// A chat's activity history.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Timeline {
     entries: Vec<TimelineEntry>,
-    /// Where it was mailed in the last 30 days, the latest first.
+    /// Transcripts emailed in the last 30 days, newest first.
     transcripts: Vec<OutgoingView>,
-    /// Whether there is more than is shown: earlier messages and notes, or later notices and changes.
+    /// Whether the timeline omits older messages and notes, or newer notifications and changes.
     truncated: bool,
 }
 
-/// Something that happened.
+/// An event in a chat's timeline.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TimelineEntry {
     at: Timestamp,
@@ -43,15 +43,15 @@ pub(crate) struct TimelineEntry {
 #[derive(Serialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
 enum TimelineEvent {
-    /// A message was written.
+    /// A message was sent.
     Message { message: MessageView },
-    /// An agent noted something for the others.
+    /// An agent added an internal note.
     Note { note: NoteView },
-    /// Somebody was to be notified.
+    /// A notification was created.
     Notice { delivery: Box<DeliveryView> },
-    /// Somebody did something with the conversation.
+    /// Someone performed an action on the chat.
     Change {
-        /// A mail address, or the recipient who opened a link.
+        /// The user's email address, or the recipient who opened a chat link.
         actor: String,
         #[schema(example = "conversation.claim")]
         action: String,
@@ -60,9 +60,10 @@ enum TimelineEvent {
     },
 }
 
-/// Show a conversation's timeline
+/// Get a chat's timeline
 #[utoipa::path(get, path = "/api/v1/conversations/{id}/timeline", operation_id = "show_timeline", tag = "conversations",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "What happened, oldest first.", body = Timeline))
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The timeline, oldest entry first.", body = Timeline))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -18,21 +18,22 @@ use crate::view::chat_line::ChatLine;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ExportChats {
-    /// `csv` if absent.
+    /// The file format. Defaults to `csv`.
     #[param(inline)]
     format: Option<Format>,
-    /// With `to`: only the chats that `GET /api/v1/numbers` counts for these days of the company.
+    /// The first day of a date range, in the business's time zone. Use with `to` to limit the export to the
+    /// chats that `GET /api/v1/numbers` counts for that range.
     #[param(value_type = Option<String>, format = Date)]
     from: Option<Date>,
-    /// The last of those days.
+    /// The last day of the date range, inclusive.
     #[param(value_type = Option<String>, format = Date)]
     to: Option<Date>,
-    /// `semicolon` is for Excel in countries that write 1,5 for one and a half.
+    /// The CSV field separator. Use `semicolon` for Excel in regions that use a decimal comma.
     #[param(inline)]
     separator: Option<Separator>,
 }
 
-/// What kind of file.
+/// The export file format.
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum Format {
@@ -40,9 +41,11 @@ enum Format {
     Json,
 }
 
-/// Download chats, one line each
+/// Export chats
 #[utoipa::path(get, path = "/api/v1/export/chats", operation_id = "export_chats", tag = "export", params(ExportChats),
-    responses((status = 200, description = "The oldest first. The last row of a CSV file has `end` in the column `end_of_file`.",
+    responses((status = 200,
+        description = "One record per chat, oldest first. In CSV files, the last row has `end` in the \
+                       `end_of_file` column.",
         content((Vec<ChatLine> = "application/json"), (String = "text/csv"))))
 )]
 pub(crate) async fn handle(

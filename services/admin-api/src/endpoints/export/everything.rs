@@ -7,12 +7,13 @@ use crate::export::download::start;
 use crate::export::everything;
 use crate::state::AppState;
 
-/// Download everything
+/// Export all data
 ///
-/// Settings, people, chats with their notes, and the delivery log; no passwords, keys, links or files. `deskbell import`
-/// reads it back.
+/// Exports settings, people, chats, notes, and the delivery log. Passwords, keys, links, and files aren't
+/// included. Use `deskbell import` to import the file.
 #[utoipa::path(get, path = "/api/v1/export/everything", operation_id = "export_everything", tag = "export",
-    responses((status = 200, description = "JSON Lines. The last one counts them.", body = String, content_type = "application/jsonl"))
+    responses((status = 200, description = "A JSON Lines file. The last line contains the line count.",
+        body = String, content_type = "application/jsonl"))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

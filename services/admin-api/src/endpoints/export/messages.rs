@@ -17,20 +17,23 @@ use crate::state::AppState;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ExportMessages {
-    /// With `to`: only the chats that `GET /api/v1/numbers` counts for these days of the company.
+    /// The first day of a date range, in the business's time zone. Use with `to` to limit the export to the
+    /// chats that `GET /api/v1/numbers` counts for that range.
     #[param(value_type = Option<String>, format = Date)]
     from: Option<Date>,
-    /// The last of those days.
+    /// The last day of the date range, inclusive.
     #[param(value_type = Option<String>, format = Date)]
     to: Option<Date>,
-    /// `semicolon` is for Excel in countries that write 1,5 for one and a half.
+    /// The CSV field separator. Use `semicolon` for Excel in regions that use a decimal comma.
     #[param(inline)]
     separator: Option<Separator>,
 }
 
-/// Download messages, one line each
+/// Export messages
 #[utoipa::path(get, path = "/api/v1/export/messages", operation_id = "export_messages", tag = "export", params(ExportMessages),
-    responses((status = 200, description = "Chat by chat. The last row has `end` in the column `end_of_file`.",
+    responses((status = 200,
+        description = "One row per message, grouped by chat. The last row has `end` in the `end_of_file` \
+                       column.",
         body = String, content_type = "text/csv"))
 )]
 pub(crate) async fn handle(

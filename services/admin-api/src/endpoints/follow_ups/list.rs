@@ -11,10 +11,11 @@ use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
 
-/// What the caller wants to be reminded of.
+/// Your follow-up reminders.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct FollowUps {
-    /// The earliest first, up to 200. Those that are due stay until the caller answers or closes the conversation, or removes them.
+    /// Up to 200 follow-ups, earliest first. A due follow-up stays listed until you reply to the chat, close
+    /// the chat, or remove the follow-up.
     follow_ups: Vec<FollowUpView>,
 }
 
@@ -25,9 +26,9 @@ struct FollowUpView {
     conversation: ConversationView,
 }
 
-/// List one's follow-ups
+/// List your follow-ups
 #[utoipa::path(get, path = "/api/v1/follow-ups", operation_id = "list_follow_ups", tag = "conversations",
-    responses((status = 200, description = "All of them.", body = FollowUps))
+    responses((status = 200, description = "Your follow-up reminders.", body = FollowUps))
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<FollowUps>, Problem> {
     let store = &state.store;

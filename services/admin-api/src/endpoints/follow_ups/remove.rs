@@ -8,10 +8,10 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// No longer be reminded of a conversation
+/// Remove a follow-up
 #[utoipa::path(delete, path = "/api/v1/conversations/{id}/follow-up", operation_id = "remove_follow_up",
     tag = "conversations", params(("id" = Uuid, Path)),
-    responses((status = 204, description = "There is none any more, and its text is not sent."))
+    responses((status = 204, description = "The follow-up was removed and its text was canceled."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -13,21 +13,23 @@ use crate::access::CurrentUser;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 
-/// When to be reminded.
+/// The follow-up to schedule.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct SetFollowUp {
-    /// An instant that has passed means now.
+    /// When to send the reminder. A time in the past makes it due immediately.
     due_at: Timestamp,
 }
 
-/// Be reminded of a conversation
+/// Schedule a follow-up
 ///
-/// When it is due, the caller's phone is texted: at once, or after two minutes if they have the panel open and do not remove
-/// it. Quiet hours hold. It replaces the caller's earlier one for this conversation, and changes nothing for a customer who waits.
+/// Texts you a reminder about the chat when the follow-up is due. If you have the admin panel open, you're
+/// only texted if you haven't removed the follow-up after two minutes. Quiet hours apply.
+///
+/// Replaces your existing follow-up for this chat. Doesn't affect whether the chat needs a reply.
 #[utoipa::path(put, path = "/api/v1/conversations/{id}/follow-up", operation_id = "set_follow_up",
     tag = "conversations", params(("id" = Uuid, Path)), request_body = SetFollowUp,
-    responses((status = 204, description = "It is noted."))
+    responses((status = 204, description = "The follow-up was scheduled."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

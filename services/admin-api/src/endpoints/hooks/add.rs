@@ -15,20 +15,21 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::hook::HookView;
 
-/// Whom to tell of what.
+/// The webhook to add.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewHook {
-    /// An https address outside private networks; else 422, `address_not_allowed`.
+    /// The endpoint URL. Must use HTTPS and can't be on a private network. Other URLs return 422
+    /// `address_not_allowed`.
     url: String,
-    /// At least one.
+    /// The events to subscribe to. At least one is required.
     #[validate(length(min = 1))]
     events: BTreeSet<HookEvent>,
 }
 
 /// Add a webhook
 #[utoipa::path(post, path = "/api/v1/hooks", operation_id = "add_hook", tag = "connections",
-    request_body = NewHook, responses((status = 201, description = "Added.", body = HookView))
+    request_body = NewHook, responses((status = 201, description = "The new webhook.", body = HookView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -13,21 +13,21 @@ use crate::problems::{no_such_hook, store_problem};
 use crate::state::AppState;
 use crate::view::hook::HookView;
 
-/// What is absent stays as it is.
+/// The fields to update. Omitted fields are unchanged.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EditHook {
     url: Option<String>,
     #[validate(length(min = 1))]
     events: Option<BTreeSet<HookEvent>>,
-    /// While it is off, it misses what happens.
+    /// Whether the webhook is enabled. Events that occur while it's disabled aren't sent later.
     on: Option<bool>,
 }
 
-/// Change a webhook
+/// Update a webhook
 #[utoipa::path(patch, path = "/api/v1/hooks/{id}", operation_id = "edit_hook", tag = "connections",
     params(("id" = Uuid, Path)), request_body = EditHook,
-    responses((status = 200, description = "The webhook, as it is now.", body = HookView))
+    responses((status = 200, description = "The updated webhook.", body = HookView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -7,7 +7,7 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::hook::HookView;
 
-/// At most ten.
+/// A list of webhooks. You can have up to 10.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Hooks {
     hooks: Vec<HookView>,
@@ -15,7 +15,7 @@ pub(crate) struct Hooks {
 
 /// List webhooks
 #[utoipa::path(get, path = "/api/v1/hooks", operation_id = "list_hooks", tag = "connections",
-    responses((status = 200, description = "All, the oldest first.", body = Hooks))
+    responses((status = 200, description = "All webhooks, oldest first.", body = Hooks))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Hooks>, Problem> {
     let hooks = state.store.hooks().await.map_err(store_problem)?;

@@ -15,30 +15,33 @@ use crate::view::hook::OutgoingView;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ListOutgoing {
-    /// Only those to this webhook.
+    /// Only return deliveries to this webhook.
     hook: Option<HookId>,
-    /// `true`: only transcripts.
+    /// If `true`, only return transcripts.
     transcripts: Option<bool>,
-    /// `true`: only those whose last attempt has failed, also if another follows.
+    /// If `true`, only return deliveries whose last attempt failed, including those that will be retried.
     failed: Option<bool>,
-    /// `next_cursor` of the page before.
+    /// The `next_cursor` value from the previous page.
     cursor: Option<String>,
-    /// 1 to 200; 50 if absent.
+    /// The maximum number of results to return, from 1 to 200. Defaults to 50.
     #[validate(range(min = 1, max = 200))]
     limit: Option<u16>,
 }
 
-/// A page of the log.
+/// A page of webhook and transcript deliveries.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct OutgoingPage {
     outgoing: Vec<OutgoingView>,
-    /// Leads to the next page; null on the last.
+    /// Pass this as `cursor` to get the next page. Null on the last page.
     next_cursor: Option<String>,
 }
 
-/// List the webhooks and transcripts of the last 30 days
+/// List webhook and transcript deliveries
+///
+/// Returns deliveries from the last 30 days.
 #[utoipa::path(get, path = "/api/v1/outgoing", operation_id = "list_outgoing", tag = "connections",
-    params(ListOutgoing), responses((status = 200, description = "A page, the latest first.", body = OutgoingPage))
+    params(ListOutgoing),
+    responses((status = 200, description = "A page of deliveries, newest first.", body = OutgoingPage))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -7,9 +7,11 @@ use crate::access::AdminUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Remove a webhook, with its log
+/// Delete a webhook
+///
+/// Also deletes the webhook's delivery history.
 #[utoipa::path(delete, path = "/api/v1/hooks/{id}", operation_id = "remove_hook", tag = "connections",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "Removed."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The webhook was deleted."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

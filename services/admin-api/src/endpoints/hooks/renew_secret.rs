@@ -8,11 +8,12 @@ use crate::problems::{no_such_hook, store_problem};
 use crate::state::AppState;
 use crate::view::hook::HookView;
 
-/// Give a webhook a new secret
+/// Rotate a webhook secret
 ///
-/// For 24 hours, the one before signs too.
+/// For the next 24 hours, requests are signed with both the new and the previous secret.
 #[utoipa::path(post, path = "/api/v1/hooks/{id}/secret", operation_id = "renew_hook_secret", tag = "connections",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "The webhook, as it is now.", body = HookView))
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The updated webhook.", body = HookView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -9,11 +9,11 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Send a webhook or transcript again
+/// Resend a webhook or transcript
 ///
-/// Now, with the same id and the same body. If it fails, it is repeated like a new one.
+/// Resends the delivery immediately with the same ID and body. If it fails, it's retried like a new delivery.
 #[utoipa::path(post, path = "/api/v1/outgoing/{id}/again", operation_id = "send_outgoing_again", tag = "connections",
-    params(("id" = Uuid, Path)), responses((status = 202, description = "It is on its way."))
+    params(("id" = Uuid, Path)), responses((status = 202, description = "The delivery is queued."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -8,18 +8,19 @@ use utoipa::ToSchema;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// A test that is on its way.
+/// A queued test event.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct HookTest {
-    /// Its line in `GET /api/v1/outgoing`.
+    /// The ID of the delivery in `GET /api/v1/outgoing`.
     id: OutgoingId,
 }
 
-/// Send a test to a webhook
+/// Test a webhook
 ///
-/// It has the type `test` and a made-up chat. It takes the way of all others, but is tried only once.
+/// Sends a `test` event with a sample chat. It's delivered like any other event but isn't retried.
 #[utoipa::path(post, path = "/api/v1/hooks/{id}/test", operation_id = "test_hook", tag = "connections",
-    params(("id" = Uuid, Path)), responses((status = 202, description = "It is on its way.", body = HookTest))
+    params(("id" = Uuid, Path)),
+    responses((status = 202, description = "The test is queued.", body = HookTest))
 )]
 pub(crate) async fn handle(state: Data<AppState>, id: Path<HookId>) -> Result<HttpResponse, Problem> {
     super::find(&state, *id).await?;

@@ -24,18 +24,18 @@ use crate::login::sessions::Proof;
 use crate::problems::{email_taken, store_problem};
 use crate::state::AppState;
 
-/// Who comes.
+/// The invitation token and account details.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = AcceptInvitation)]
 pub(crate) struct Accept {
-    /// What stands behind `/invite#`.
+    /// The token that follows `/invite#` in the link.
     #[validate(length(max = 100))]
     token: String,
-    /// If the one in the invitation is wrong. A reset leaves the name as it is.
+    /// Overrides the name on the invitation. Ignored for password resets.
     #[schema(value_type = Option<String>)]
     name: Option<PersonName>,
-    /// 8 characters to 256 bytes, and none of the first that are guessed.
+    /// The new password. Must be at least 8 characters and at most 256 bytes. Common passwords are rejected.
     #[schema(value_type = String, format = Password)]
     password: NewPassword,
 }
@@ -43,7 +43,7 @@ pub(crate) struct Accept {
 /// Accept an invitation
 #[utoipa::path(post, path = "/api/v1/invitations/accept", operation_id = "accept_invitation", tag = "users",
     request_body = Accept,
-    responses((status = 204, description = "Logged in; the session is the cookie."))
+    responses((status = 204, description = "Logged in. The response sets the session cookie."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

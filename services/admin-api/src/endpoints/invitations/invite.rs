@@ -23,7 +23,7 @@ use crate::view::invitation::InvitationLink;
 
 const GOOD_FOR: Duration = Duration::from_secs(7 * 86_400);
 
-/// Whom to invite.
+/// The person to invite.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Invite {
@@ -34,9 +34,9 @@ pub(crate) struct Invite {
     role: UserRole,
 }
 
-/// Invite somebody
+/// Invite a user
 #[utoipa::path(post, path = "/api/v1/invitations", operation_id = "invite", tag = "users", request_body = Invite,
-    responses((status = 201, description = "The link, good for 7 days.", body = InvitationLink))
+    responses((status = 201, description = "The invitation link, valid for 7 days.", body = InvitationLink))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -7,16 +7,16 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::invitation::InvitationView;
 
-/// Those who have not come yet.
+/// A list of invitations that haven't been accepted.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Invitations {
-    /// The newest first.
+    /// Invitations, newest first.
     invitations: Vec<InvitationView>,
 }
 
 /// List invitations
 #[utoipa::path(get, path = "/api/v1/invitations", operation_id = "list_invitations", tag = "users", responses(
-    (status = 200, description = "Those that have not been used.", body = Invitations)
+    (status = 200, description = "Invitations that haven't been accepted.", body = Invitations)
 ))]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Invitations>, Problem> {
     let invitations = state.store.invitations().await.map_err(store_problem)?;

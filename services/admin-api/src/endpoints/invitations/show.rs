@@ -12,7 +12,7 @@ use validator::Validate;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// What stands behind `/invite#`.
+/// The token that follows `/invite#` in the link.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ShowInvitation {
@@ -20,7 +20,7 @@ pub(crate) struct ShowInvitation {
     token: String,
 }
 
-/// Whom the link is for.
+/// Details of an invitation or password reset link.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct InvitationShown {
     email: String,
@@ -29,20 +29,20 @@ pub(crate) struct InvitationShown {
     purpose: InvitationPurpose,
 }
 
-/// What using the link does.
+/// The purpose of the link.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum InvitationPurpose {
-    /// Makes a user.
+    /// Creates a user.
     Invitation,
-    /// Gives a user a new password.
+    /// Resets a user's password.
     Reset,
 }
 
-/// Show an invitation
+/// Look up an invitation
 #[utoipa::path(post, path = "/api/v1/invitations/show", operation_id = "show_invitation", tag = "users",
     request_body = ShowInvitation,
-    responses((status = 200, description = "Whom it is for.", body = InvitationShown))
+    responses((status = 200, description = "The invitation details.", body = InvitationShown))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -10,9 +10,9 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Withdraw an invitation
+/// Revoke an invitation
 #[utoipa::path(delete, path = "/api/v1/invitations/{id}", operation_id = "withdraw_invitation", tag = "users",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "Withdrawn."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The invitation was revoked."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

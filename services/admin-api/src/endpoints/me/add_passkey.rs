@@ -16,22 +16,22 @@ use crate::problems::{challenge_gone, store_problem};
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;
 
-/// The answer of `navigator.credentials.create()`.
+/// The result of `navigator.credentials.create()`.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AddPasskey {
     challenge_id: ChallengeId,
-    /// What to call it.
+    /// A display name for the passkey.
     #[schema(value_type = String, example = "Phone")]
     name: PersonName,
-    /// `RegistrationResponseJSON` (WebAuthn, level 3): `credential.toJSON()`.
+    /// The `RegistrationResponseJSON` object (WebAuthn Level 3) returned by `credential.toJSON()`.
     #[schema(value_type = Object)]
     credential: RegisterPublicKeyCredential,
 }
 
 /// Add a passkey
 #[utoipa::path(post, path = "/api/v1/me/passkeys", operation_id = "add_passkey", tag = "me", request_body = AddPasskey,
-    responses((status = 201, description = "Added.", body = PasskeyView))
+    responses((status = 201, description = "The new passkey.", body = PasskeyView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

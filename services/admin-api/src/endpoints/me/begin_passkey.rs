@@ -13,7 +13,7 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyChallenge;
 
-/// One's password.
+/// Your current password.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct BeginPasskey {
@@ -21,10 +21,11 @@ pub(crate) struct BeginPasskey {
     password: Password,
 }
 
-/// Begin to add a passkey
+/// Start passkey registration
 #[utoipa::path(post, path = "/api/v1/me/passkeys/begin", operation_id = "begin_passkey", tag = "me",
     request_body = BeginPasskey,
-    responses((status = 200, description = "For navigator.credentials.create().", body = PasskeyChallenge))
+    responses((status = 200, description = "The challenge for `navigator.credentials.create()`.",
+        body = PasskeyChallenge))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -10,19 +10,19 @@ use crate::login::second_factor;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// What an authenticator app has to know.
+/// Setup details for an authenticator app.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TotpSecret {
-    /// In Base32, to be typed.
+    /// The Base32 secret, for manual entry.
     #[schema(example = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ")]
     secret: String,
-    /// The same as an address, to be shown as a QR code.
+    /// The secret as a URL, to display as a QR code.
     otpauth_url: String,
 }
 
-/// Begin to use an authenticator app
+/// Start two-factor setup
 #[utoipa::path(post, path = "/api/v1/me/totp", operation_id = "begin_totp", tag = "me", responses(
-    (status = 200, description = "The secret; confirm it with a code.", body = TotpSecret)
+    (status = 200, description = "The secret. Confirm it with a code to finish setup.", body = TotpSecret)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<TotpSecret>, Problem> {
     user.must_be_present(state.now())?;

@@ -14,7 +14,7 @@ use crate::login::second_factor;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// A code of the app.
+/// A code from your authenticator app.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ConfirmTotp {
@@ -23,17 +23,18 @@ pub(crate) struct ConfirmTotp {
     code: String,
 }
 
-/// What to keep for the day on which the phone is lost.
+/// Recovery codes for logging in without your authenticator app.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct RecoveryCodes {
-    /// Each logs in once in place of the app's code. Shown this once.
+    /// Single-use codes that work in place of an authenticator code. Returned only once.
     recovery_codes: Vec<String>,
 }
 
-/// Confirm the authenticator app
+/// Confirm two-factor setup
 #[utoipa::path(post, path = "/api/v1/me/totp/confirm", operation_id = "confirm_totp", tag = "me",
     request_body = ConfirmTotp,
-    responses((status = 200, description = "From now on logging in asks for a code.", body = RecoveryCodes))
+    responses((status = 200, description = "Your recovery codes. Two-factor authentication is now enabled.",
+        body = RecoveryCodes))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -14,18 +14,18 @@ use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 use crate::view::me::Me;
 
-/// What one may change about oneself.
+/// The profile fields to update.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EditMe {
-    /// As colleagues and visitors see it.
+    /// Your name, as shown to teammates and customers.
     #[schema(value_type = String)]
     name: PersonName,
 }
 
-/// Change one's name
+/// Update your profile
 #[utoipa::path(put, path = "/api/v1/me", operation_id = "edit_me", tag = "me", request_body = EditMe, responses(
-    (status = 200, description = "The user, as they are now.", body = Me)
+    (status = 200, description = "The updated user.", body = Me)
 ))]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -12,9 +12,9 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Log out one browser
+/// End a session
 #[utoipa::path(delete, path = "/api/v1/me/sessions/{id}", operation_id = "end_session", tag = "me",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "Logged out there."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The session was logged out."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

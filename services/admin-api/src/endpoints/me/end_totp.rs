@@ -15,7 +15,7 @@ use crate::login::passwords::Password;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// One's password.
+/// Your current password.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EndTotp {
@@ -23,9 +23,10 @@ pub(crate) struct EndTotp {
     password: Password,
 }
 
-/// Stop using the authenticator app
+/// Disable two-factor authentication
 #[utoipa::path(delete, path = "/api/v1/me/totp", operation_id = "end_totp", tag = "me", request_body = EndTotp,
-    responses((status = 204, description = "No code is asked for; the recovery codes are void."))
+    responses((status = 204,
+        description = "Two-factor authentication is disabled, and your recovery codes no longer work."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -8,16 +8,16 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;
 
-/// One's passkeys.
+/// Your passkeys.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct PasskeyList {
-    /// The first one first.
+    /// Passkeys, oldest first.
     passkeys: Vec<PasskeyView>,
 }
 
-/// List one's passkeys
+/// List your passkeys
 #[utoipa::path(get, path = "/api/v1/me/passkeys", operation_id = "list_passkeys", tag = "me", responses(
-    (status = 200, description = "All of them.", body = PasskeyList)
+    (status = 200, description = "Your passkeys.", body = PasskeyList)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<PasskeyList>, Problem> {
     let passkeys = state.store.passkeys_of(user.id).await.map_err(store_problem)?;

@@ -12,29 +12,29 @@ use crate::state::AppState;
 
 pub(super) const SESSIONS_MAX: i64 = 100;
 
-/// Where one is logged in.
+/// Your active sessions.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Sessions {
-    /// The newest first.
+    /// Sessions, newest first.
     sessions: Vec<SessionView>,
 }
 
-/// A browser that is logged in.
+/// A login session in a browser.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Session)]
 struct SessionView {
-    /// Names the session; opens nothing.
+    /// The ID of the session. It can't be used to authenticate.
     id: Uuid,
     created_at: Timestamp,
-    /// To a minute or so.
+    /// When the session was last active, accurate to about a minute.
     last_seen_at: Timestamp,
-    /// Whether it is the one that asks.
+    /// Whether this session made the current request.
     current: bool,
 }
 
-/// List one's sessions
+/// List your sessions
 #[utoipa::path(get, path = "/api/v1/me/sessions", operation_id = "list_sessions", tag = "me", responses(
-    (status = 200, description = "Where one is logged in.", body = Sessions)
+    (status = 200, description = "Your active sessions.", body = Sessions)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Sessions>, Problem> {
     let open = state.store.sessions_of(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;

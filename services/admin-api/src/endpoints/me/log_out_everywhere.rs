@@ -12,7 +12,7 @@ use crate::state::AppState;
 
 /// Log out everywhere
 #[utoipa::path(delete, path = "/api/v1/me/sessions", operation_id = "log_out_everywhere", tag = "me", responses(
-    (status = 204, description = "Logged out everywhere, here too.")
+    (status = 204, description = "All of your sessions were logged out, including this one.")
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<HttpResponse, Problem> {
     let entry =

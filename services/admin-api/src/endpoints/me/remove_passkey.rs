@@ -12,7 +12,7 @@ use crate::state::AppState;
 
 /// Remove a passkey
 #[utoipa::path(delete, path = "/api/v1/me/passkeys/{id}", operation_id = "remove_passkey", tag = "me",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "Removed."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The passkey was removed."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

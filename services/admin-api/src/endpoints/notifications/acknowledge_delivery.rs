@@ -10,10 +10,12 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Acknowledge a text that may not have arrived
+/// Acknowledge a delivery
+///
+/// Marks a text that may not have been delivered as resolved.
 #[utoipa::path(post, path = "/api/v1/notifications/deliveries/{id}/acknowledge", operation_id = "acknowledge_delivery",
     tag = "notifications", params(("id" = Uuid, Path)),
-    responses((status = 204, description = "Nobody is reminded of it any more."))
+    responses((status = 204, description = "The delivery is no longer flagged for attention."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

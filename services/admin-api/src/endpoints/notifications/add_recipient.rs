@@ -25,37 +25,38 @@ use crate::view::recipient::RecipientView;
 /// Every notice costs one SMS per recipient.
 const RECIPIENTS_MAX: usize = 50;
 
-/// A recipient to add.
+/// The recipient to add.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AddRecipient {
     #[validate(custom(function = "one_line"))]
     name: String,
-    /// Who they are in the panel.
+    /// The ID of the user to link to this recipient.
     #[serde(default)]
     user_id: Option<UserId>,
-    /// As people write it; without + it is a number of the default country.
+    /// The phone number, in any common format. Numbers without a leading `+` use the business's country.
     #[schema(example = "+1 415 555 2671")]
     phone: String,
-    /// Where mails go. They hold the same links as texts.
+    /// The address for email notifications. Emails contain the same chat links as texts.
     email: Option<String>,
     #[serde(default)]
     email_when: MailWhen,
     role: RecipientRole,
-    /// The types they want; null is all that are switched on.
+    /// The notification types the recipient receives. If null, they receive all enabled types.
     #[serde(default)]
     types: Option<BTreeSet<NoticeType>>,
-    /// When they want to be left alone; null is whenever the company does.
+    /// The recipient's quiet hours. If null, the business's quiet hours apply.
     #[serde(default)]
     quiet_hours: Option<QuietHours>,
-    /// Whether you confirm that the number is theirs.
+    /// Set to `true` to confirm that the phone number belongs to the recipient.
     #[serde(default)]
     verified: bool,
 }
 
 /// Add a recipient
 #[utoipa::path(post, path = "/api/v1/notifications/recipients", operation_id = "add_recipient", tag = "notifications",
-    request_body = AddRecipient, responses((status = 201, description = "Added.", body = RecipientView))
+    request_body = AddRecipient,
+    responses((status = 201, description = "The new recipient.", body = RecipientView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

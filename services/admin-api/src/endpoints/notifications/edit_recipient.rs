@@ -22,42 +22,43 @@ use crate::problems::{no_such_recipient, number_taken, store_problem};
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 
-/// What to change.
+/// The fields to update. Omitted fields are unchanged.
 #[derive(Clone, Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EditRecipient {
     #[validate(custom(function = "one_line"))]
     name: Option<String>,
-    /// Who they are in the panel; null is nobody.
+    /// The ID of the user to link to this recipient, or null to unlink them.
     #[serde(default, deserialize_with = "given")]
     user_id: Option<Option<UserId>>,
     phone: Option<String>,
-    /// null removes it. Replacing or removing an address withdraws the links that were sent to this recipient.
+    /// The address for email notifications, or null to remove it. Changing or removing the address revokes
+    /// the links sent to this recipient.
     #[serde(default, deserialize_with = "given")]
     email: Option<Option<String>>,
     email_when: Option<MailWhen>,
     role: Option<RecipientRole>,
-    /// null is all that are switched on.
+    /// The notification types the recipient receives. If null, they receive all enabled types.
     #[serde(default, deserialize_with = "given")]
     types: Option<Option<BTreeSet<NoticeType>>>,
-    /// null is whenever the company does.
+    /// The recipient's quiet hours. If null, the business's quiet hours apply.
     #[serde(default, deserialize_with = "given")]
     quiet_hours: Option<Option<QuietHours>>,
     #[validate(range(min = 0, max = 1_000))]
     position: Option<i32>,
-    /// Whether you confirm that the number is theirs.
+    /// Set to `true` to confirm that the phone number belongs to the recipient.
     verified: Option<bool>,
-    /// null switches the recipient on again; nothing else can be written.
+    /// Set to null to re-enable the recipient. No other value is accepted.
     #[serde(default, deserialize_with = "given")]
     #[validate(custom(function = "only_cleared"))]
     #[schema(value_type = Option<String>)]
     disabled_reason: Option<Option<String>>,
 }
 
-/// Change a recipient
+/// Update a recipient
 #[utoipa::path(patch, path = "/api/v1/notifications/recipients/{id}", operation_id = "edit_recipient",
     tag = "notifications", params(("id" = Uuid, Path)), request_body = EditRecipient,
-    responses((status = 200, description = "The recipient, as it is now.", body = RecipientView))
+    responses((status = 200, description = "The updated recipient.", body = RecipientView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -15,46 +15,48 @@ use crate::state::AppState;
 use crate::view::customers::customers_of;
 use crate::view::delivery::{DeliveryView, Detail, Step, step, with_attempts};
 
-/// Which deliveries.
+/// Filter and pagination parameters.
 #[derive(Deserialize, IntoParams, Validate)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ListDeliveries {
-    /// Only those about this conversation.
+    /// Only return deliveries for this chat.
     conversation_id: Option<ConversationId>,
-    /// Only those to this recipient.
+    /// Only return deliveries to this recipient.
     recipient_id: Option<RecipientId>,
-    /// Only those of this type, or tests.
+    /// Only return deliveries of this kind: a notification type or a test.
     kind: Option<NoticeKind>,
-    /// Only those that stand there.
+    /// Only return deliveries with this status.
     status: Option<DeliveryState>,
-    /// Only those that have come this far; not together with `status`.
+    /// Only return deliveries at this step. Can't be combined with `status`.
     step: Option<Step>,
-    /// Only those whose customer's name, mail address or phone contains this, or whose recipient's name does.
+    /// Searches customer names, email addresses, and phone numbers, as well as recipient names, for this
+    /// text.
     #[validate(length(max = 100))]
     q: Option<String>,
-    /// Only those that were planned at this instant or later.
+    /// Only return deliveries created at or after this time.
     from: Option<Timestamp>,
-    /// Only those that were planned before this instant.
+    /// Only return deliveries created before this time.
     until: Option<Timestamp>,
-    /// `next_cursor` of the page before.
+    /// The `next_cursor` value from the previous page.
     cursor: Option<String>,
-    /// 1 to 200; 50 if absent.
+    /// The maximum number of results to return, from 1 to 200. Defaults to 50.
     #[validate(range(min = 1, max = 200))]
     limit: Option<u16>,
 }
 
-/// A page of the log.
+/// A page of the delivery log.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct DeliveryPage {
     deliveries: Vec<DeliveryView>,
-    /// Leads to the next page; null on the last.
+    /// Pass this as `cursor` to get the next page. Null on the last page.
     next_cursor: Option<String>,
 }
 
 /// List deliveries
 #[utoipa::path(get, path = "/api/v1/notifications/deliveries", operation_id = "list_deliveries", tag = "notifications",
-    params(ListDeliveries), responses((status = 200, description = "A page, newest first.", body = DeliveryPage))
+    params(ListDeliveries),
+    responses((status = 200, description = "A page of deliveries, newest first.", body = DeliveryPage))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

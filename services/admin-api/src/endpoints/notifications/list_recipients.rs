@@ -16,19 +16,19 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 
-/// All recipients.
+/// A list of recipients. The response to a reorder request includes only `recipients`.
 #[derive(Default, Serialize, ToSchema)]
 pub(crate) struct Recipients {
     recipients: Vec<RecipientView>,
-    /// Whether a mail server is set up. This and what follows is absent after a change of order.
+    /// Whether an email server is configured.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     can_mail: Option<bool>,
-    /// Whether texts are sent, and not only shown.
+    /// Whether texts are actually sent rather than only logged.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     can_text: Option<bool>,
-    /// The number that customers can text (E.164), if it is known.
+    /// The number that customers can text, in E.164 format, if known.
     #[serde(skip_serializing_if = "Option::is_none")]
     company_number: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -38,7 +38,7 @@ pub(crate) struct Recipients {
 
 /// List recipients
 #[utoipa::path(get, path = "/api/v1/notifications/recipients", operation_id = "list_recipients", tag = "notifications",
-    responses((status = 200, description = "All recipients, the owner first.", body = Recipients))
+    responses((status = 200, description = "All recipients, starting with the owner.", body = Recipients))
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Recipients>, Problem> {
     let recipients = state.store.recipients().await.map_err(store_problem)?;

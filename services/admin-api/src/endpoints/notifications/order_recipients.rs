@@ -14,7 +14,7 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// All recipients, in the order wanted.
+/// The IDs of all recipients, in the new order.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OrderRecipients {
@@ -22,10 +22,10 @@ pub(crate) struct OrderRecipients {
     ids: Vec<RecipientId>,
 }
 
-/// Order the recipients
+/// Reorder recipients
 #[utoipa::path(put, path = "/api/v1/notifications/recipients/order", operation_id = "order_recipients",
     tag = "notifications", request_body = OrderRecipients,
-    responses((status = 200, description = "All recipients, as they are ordered now.", body = Recipients))
+    responses((status = 200, description = "All recipients, in the new order.", body = Recipients))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

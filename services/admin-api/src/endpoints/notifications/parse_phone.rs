@@ -7,32 +7,32 @@ use validator::Validate;
 use super::add_recipient::parse_phone;
 use crate::state::AppState;
 
-/// A number, as it is being typed.
+/// The phone number to parse.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TypedPhone {
-    /// Without + it is a number of the default country.
+    /// The phone number, in any common format. Numbers without a leading `+` use the business's country.
     #[schema(example = "(415) 555-2671")]
     phone: String,
 }
 
-/// The number that is meant.
+/// The parsed phone number.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ParsedPhone {
     #[schema(example = "+14155552671")]
     e164: String,
-    /// As its country writes it.
+    /// The number in national format.
     #[schema(example = "(415) 555-2671")]
     national: String,
-    /// Two letters; null for numbers of no single country.
+    /// The two-letter country code. Null if the number doesn't belong to a single country.
     #[schema(example = "US")]
     country: Option<String>,
 }
 
-/// Read a phone number
+/// Parse a phone number
 #[utoipa::path(post, path = "/api/v1/notifications/recipients/parse-phone", operation_id = "parse_phone",
     tag = "notifications", request_body = TypedPhone,
-    responses((status = 200, description = "The number that is meant.", body = ParsedPhone))
+    responses((status = 200, description = "The parsed phone number.", body = ParsedPhone))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

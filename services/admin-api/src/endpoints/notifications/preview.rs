@@ -18,12 +18,12 @@ pub(crate) const EXAMPLE_TOKEN: &str = "Ab3dEf6hIj9lMn2pQr5tUv";
 pub(crate) const EXAMPLE_CUSTOMER: &str = "Maria Lopez";
 const EXAMPLE_BODY: &str = "Hello, my sink is leaking. Can you come today?";
 
-/// What to word; what is left out is taken from the settings, or made up.
+/// The notification to preview. Omitted fields use your settings or sample values.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = NoticeToPreview)]
 pub(crate) struct Preview {
-    /// `new_chat` if absent.
+    /// The notification type. Defaults to `new_chat`.
     #[serde(rename = "type")]
     kind: Option<NoticeKind>,
     #[validate(length(max = 200))]
@@ -35,25 +35,25 @@ pub(crate) struct Preview {
     other_scripts: Option<OtherScripts>,
 }
 
-/// A text as it would be sent.
+/// A preview of a notification text.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Previewed {
-    /// With an example of a link.
+    /// The message text, with a sample link.
     text: String,
     encoding: Encoding,
-    /// How many segments it is billed as.
+    /// The number of billable SMS segments.
     segments: u32,
-    /// Septets in GSM-7, UTF-16 code units in UCS-2.
+    /// The message length, in septets for GSM-7 or UTF-16 code units for UCS-2.
     septets_or_units: u32,
-    /// As many fit into each of its segments.
+    /// The maximum number of septets or code units per segment.
     max_in_segment: u32,
-    /// What it costs for one recipient; null when no price is set.
+    /// The cost per recipient. Null if no price is set.
     cost: Option<Cost>,
 }
 
-/// Preview the text of a notice
+/// Preview a notification
 #[utoipa::path(post, path = "/api/v1/notifications/preview", operation_id = "preview_notice", tag = "notifications",
-    request_body = Preview, responses((status = 200, description = "The text.", body = Previewed))
+    request_body = Preview, responses((status = 200, description = "The preview.", body = Previewed))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

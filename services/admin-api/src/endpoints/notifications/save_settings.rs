@@ -11,10 +11,11 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
 
-/// Change the notification settings
+/// Update notification settings
 #[utoipa::path(put, path = "/api/v1/notifications/settings", operation_id = "save_settings", tag = "notifications",
     request_body = SettingsBody,
-    responses((status = 200, description = "The settings, with their new version.", body = SettingsBody))
+    responses((status = 200, description = "The updated settings, including the new `version`.",
+        body = SettingsBody))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -14,24 +14,24 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
 
-/// Whom to test.
+/// The recipient of the test notification.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct SendTest {
-    /// Absent: all recipients.
+    /// The ID of the recipient. Omit to send the test to all recipients.
     recipient_id: Option<RecipientId>,
 }
 
-/// A test that is under way.
+/// A queued test notification.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TestSent {
-    /// Names the test: see `GET /api/v1/notifications/test/{event_id}`.
+    /// The ID of the test. Pass it to `GET /api/v1/notifications/test/{event_id}` to check the status.
     pub(crate) event_id: EventId,
 }
 
 /// Send a test notification
 #[utoipa::path(post, path = "/api/v1/notifications/test", operation_id = "send_test", tag = "notifications",
-    request_body = SendTest, responses((status = 202, description = "Under way.", body = TestSent))
+    request_body = SendTest, responses((status = 202, description = "The test is queued.", body = TestSent))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

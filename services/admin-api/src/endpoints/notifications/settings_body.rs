@@ -16,78 +16,82 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-/// Who is told what, when, and for how much.
+/// The business's notification types, schedules, and limits.
 #[derive(Deserialize, Serialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 #[schema(as = NotificationSettings)]
 pub(crate) struct SettingsBody {
-    /// Counts changes. Write back the one you have read: if somebody was faster, nothing is changed.
+    /// The version of these settings. When updating, send the version you last retrieved. If the settings
+    /// have changed since then, the request returns 409 and nothing is saved.
     #[validate(range(min = 0))]
     pub(crate) version: i64,
-    /// Whether anybody is texted at all.
+    /// Whether texting is enabled. If `false`, no one is texted.
     enabled: bool,
-    /// The company's name, as texts begin with it; 1 to 60 characters.
+    /// The business name shown at the start of each text, 1 to 60 characters.
     business_name: String,
-    /// Where the company is, as an IANA name: in this zone texts and the pages that they open say times. Absent: where the
-    /// opening hours are, or else the country.
+    /// The business's IANA time zone, used for times in texts and on the pages they link to. Defaults to the
+    /// time zone of the business hours, then to that of the country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "America/New_York")]
     time_zone: Option<NamedTimeZone>,
-    /// The zone in which times are said, wherever it is known from; absent: it is not, and they are said in UTC. What is written
-    /// here is passed over.
+    /// The time zone in effect after defaults are applied. If there's none, times are shown in UTC. Ignored
+    /// in requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "America/New_York")]
     local_time_zone: Option<NamedTimeZone>,
-    /// The country (ISO 3166, two letters) of telephone numbers that are written without one. Absent: `DEFAULT_COUNTRY`.
+    /// The two-letter ISO 3166 country for phone numbers entered without a country code. Defaults to
+    /// `DEFAULT_COUNTRY`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "US")]
     country: Option<Country>,
-    /// The types that are switched on.
+    /// The enabled notification types.
     types: BTreeSet<NoticeType>,
-    /// Seconds in which a customer's further message can be read, until people are told of it; at most 3,600, and 30 if
-    /// absent. Whoever answered last from their phone is told at once.
+    /// How long a customer's reply can stay unread before recipients are notified, in seconds, up to 3,600.
+    /// Defaults to 30. The person who last replied from their phone is notified immediately.
     #[serde(default = "customer_reply_after_s")]
     #[schema(example = 30)]
     customer_reply_after_s: u32,
-    /// Seconds until an unanswered conversation counts as unassigned; 60 to 86,400.
+    /// How long a chat can go without a reply before it counts as unassigned, from 60 to 86,400 seconds.
     unassigned_after_s: u32,
-    /// Words that make a message urgent, by language. While they are those of `default-urgent-words`, a new release brings
-    /// its own.
+    /// Keywords that mark a message as urgent, by language. As long as they match `default-urgent-words`,
+    /// they're updated automatically with each release.
     #[schema(value_type = std::collections::HashMap<String, Vec<String>>, example = json!({"en": ["burst pipe"], "es": ["fuga de gas"]}))]
     urgent_words: UrgentWords,
-    /// What texts say of words that are not in the Latin script: `as_written`, which may take two segments, or `named` ("New
-    /// chat in Arabic"), which takes one. `as_written` if absent.
+    /// How texts show messages in non-Latin scripts. `as_written` (the default) quotes the message, which can
+    /// take two segments. `named` uses a description such as "New chat in Arabic", which takes one.
     #[serde(default)]
     other_scripts: OtherScripts,
-    /// Whether a visitor may mark a message as urgent.
+    /// Whether customers can mark a message as urgent.
     visitor_may_mark_urgent: bool,
-    /// When nobody wants to be woken; urgent notices pass. Absent: never.
+    /// The business's quiet hours. Urgent notifications are still sent. Omit for no quiet hours.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     quiet_hours: Option<QuietHours>,
-    /// When the company is open. Absent: always.
+    /// The business hours. If omitted, the business is always open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     opening_hours: Option<OpeningHours>,
-    /// Most segments sent in a day (UTC); at most 100,000.
+    /// The daily limit on SMS segments sent to recipients, up to 100,000. Resets at midnight in the
+    /// business's time zone.
     daily_cap_segments: u32,
-    /// Texts to customers who have not seen an answer. Absent: they stay as they are.
+    /// Settings for texting replies to customers who haven't seen them. Unchanged if omitted.
     #[schema(nullable = false)]
     pub(crate) customer_texts: Option<CustomerTexts>,
-    /// Whether customers whom no text reaches get the answer by mail. Absent: it stays as it is.
+    /// Whether to email replies to customers who can't be reached by text. Unchanged if omitted.
     #[schema(nullable = false)]
     pub(crate) mail_customers: Option<bool>,
-    /// Whether somebody who texts the company is told "We have it", once a day. Absent: it stays as it is.
+    /// Whether customers who text the business get an automatic confirmation, at most once a day. Unchanged
+    /// if omitted.
     #[schema(nullable = false)]
     pub(crate) acknowledge_texts: Option<bool>,
-    /// Whether no customer is texted until terms and privacy policy are given, as in the United States and Canada. What is written
-    /// here is passed over.
+    /// Whether you must provide terms and a privacy policy before texting customers, as in the United States
+    /// and Canada. Ignored in requests.
     #[serde(default)]
     needs_text_terms: bool,
-    /// What a segment costs, from 0 to 1,000 with at most 6 digits behind the point; null: costs are not shown. At first
-    /// what Twilio lists for a text within the United States, without the carriers' fees.
+    /// The price per SMS segment, from 0 to 1,000 with up to 6 decimal places. Set to null to hide costs. The
+    /// initial value is Twilio's list price for a US text, excluding carrier fees.
     #[serde(default)]
     #[schema(example = "0.0083")]
     price_per_segment: Option<String>,
-    /// The currency of that price (ISO 4217); `USD` if absent.
+    /// The ISO 4217 currency of `price_per_segment`. Defaults to `USD`.
     #[serde(default = "usd")]
     #[schema(example = "USD")]
     currency: String,

@@ -5,9 +5,9 @@ use super::settings_body::SettingsBody;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Show the notification settings
+/// Get notification settings
 #[utoipa::path(get, path = "/api/v1/notifications/settings", operation_id = "show_settings", tag = "notifications",
-    responses((status = 200, description = "The settings in force.", body = SettingsBody))
+    responses((status = 200, description = "The current settings.", body = SettingsBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<SettingsBody>, Problem> {
     let stored = state.store.settings().await.map_err(store_problem)?;

@@ -15,40 +15,40 @@ use crate::view::cost::Cost;
 
 const DAYS: i64 = 30;
 
-/// What was sent.
+/// SMS usage and costs.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Spend {
     today: SpentToday,
     month: SpentInMonth,
-    /// The last 30 days, today among them; the earliest first.
+    /// Daily usage for the last 30 days, including today, oldest first.
     days: Vec<SpentOnDay>,
-    /// What a segment costs; null when no price is set, and then costs are null too.
+    /// The price per SMS segment. If no price is set, this and all costs are null.
     price_per_segment: Option<Cost>,
 }
 
-/// Since midnight.
+/// Usage since midnight in the business's time zone.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SpentToday {
     segments: u64,
-    /// Those of them that went to customers.
+    /// The portion of `segments` sent to customers.
     customer_segments: u64,
-    /// Most segments sent to recipients in a day.
+    /// The daily limit on segments sent to recipients.
     cap_segments: u32,
-    /// Most sent to customers.
+    /// The daily limit on segments sent to customers.
     customer_cap_segments: u32,
     cost: Option<Cost>,
 }
 
-/// Since the month began.
+/// Usage for the month to date.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SpentInMonth {
     segments: u64,
-    /// Those of them that went to customers.
+    /// The portion of `segments` sent to customers.
     customer_segments: u64,
     cost: Option<Cost>,
 }
 
-/// From midnight to midnight.
+/// Usage for one calendar day.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SpentOnDay {
     #[schema(value_type = String, format = Date, example = "2026-05-28")]
@@ -57,9 +57,10 @@ pub(crate) struct SpentOnDay {
     cost: Option<Cost>,
 }
 
-/// Show what was spent
+/// Get usage and costs
 #[utoipa::path(get, path = "/api/v1/notifications/spend", operation_id = "show_spend", tag = "notifications",
-    responses((status = 200, description = "Today, this month and the last 30 days.", body = Spend))
+    responses((status = 200, description = "Usage for today, this month, and the last 30 days.",
+        body = Spend))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Spend>, Problem> {
     let settings = state.store.settings().await.map_err(store_problem)?.settings;

@@ -12,20 +12,20 @@ use crate::view::delivery::{DeliveryView, Detail, with_attempts};
 
 const DELIVERIES_MAX: i64 = 200;
 
-/// How far a test has come.
+/// The status of a test notification.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TestStatus {
     event_id: EventId,
-    /// Whether nothing more is expected. Without delivery receipts a text stays `sent`, and this false.
+    /// Whether the test is complete. Without delivery receipts, texts stay `sent` and this stays `false`.
     done: bool,
-    /// A text for each recipient, and their mails; none while the notifier has not heard of the test yet.
+    /// One text per recipient, plus any emails. Empty until the notifier processes the test.
     deliveries: Vec<DeliveryView>,
 }
 
-/// Show how far a test notification has come
+/// Get test notification status
 #[utoipa::path(get, path = "/api/v1/notifications/test/{event_id}", operation_id = "show_test", tag = "notifications",
     params(("event_id" = Uuid, Path)),
-    responses((status = 200, description = "How far it has come.", body = TestStatus))
+    responses((status = 200, description = "The status of the test.", body = TestStatus))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -10,9 +10,9 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Dismiss a dead letter
+/// Dismiss a failed event
 #[utoipa::path(delete, path = "/api/v1/dead-letters/{id}", operation_id = "dismiss_dead_letter", tag = "operations",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "It is gone."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The event was dismissed."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -13,14 +13,14 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::customers::customers_of;
 
-/// Which lines.
+/// Pagination parameters.
 #[derive(Deserialize, IntoParams, Validate)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct ListAudit {
-    /// `next_cursor` of the page before.
+    /// The `next_cursor` value from the previous page.
     cursor: Option<String>,
-    /// 1 to 200; 50 if absent.
+    /// The maximum number of results to return, from 1 to 200. Defaults to 50.
     #[validate(range(min = 1, max = 200))]
     limit: Option<u16>,
 }
@@ -29,34 +29,35 @@ pub(crate) struct ListAudit {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct AuditPage {
     entries: Vec<AuditLine>,
-    /// Leads to the next page; null on the last.
+    /// Pass this as `cursor` to get the next page. Null on the last page.
     next_cursor: Option<String>,
 }
 
-/// A line of the audit log.
+/// An audit log entry.
 #[derive(Serialize, ToSchema)]
 struct AuditLine {
     id: AuditId,
     at: Timestamp,
     actor_id: Option<UserId>,
-    /// A mail address, or what it was instead of a user.
+    /// The user's email address, or a description of the actor if it wasn't a user.
     actor: String,
     #[schema(example = "settings.update")]
     action: String,
     #[schema(example = "settings:notifications")]
     target: String,
-    /// If the target is a conversation that still exists: its customer's name, else their mail address or number, else empty.
+    /// The customer's name, falling back to their email address or phone number, then an empty string.
+    /// Included only if the target is a chat that still exists.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     customer: Option<String>,
-    /// What changed; never a secret.
+    /// Details of the change. Never includes secrets.
     #[schema(value_type = Object)]
     detail: Value,
 }
 
-/// List the audit log
+/// List audit log entries
 #[utoipa::path(get, path = "/api/v1/audit", operation_id = "list_audit", tag = "operations", params(ListAudit),
-    responses((status = 200, description = "A page, newest first.", body = AuditPage))
+    responses((status = 200, description = "A page of entries, newest first.", body = AuditPage))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -10,29 +10,30 @@ use crate::state::AppState;
 
 const SHOWN_MAX: i64 = 200;
 
-/// The latest of them.
+/// The most recent failed events.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct DeadLetters {
     dead_letters: Vec<DeadLetter>,
 }
 
-/// A message that could not be handled.
+/// An event that couldn't be processed.
 #[derive(Serialize, ToSchema)]
 struct DeadLetter {
     id: DeadLetterId,
     received_at: Timestamp,
-    /// If it could be read.
+    /// The ID of the event, if it could be parsed.
     event_id: Option<EventId>,
-    /// The event's name, as the broker knew it.
+    /// The event name reported by the message broker.
     name: String,
-    /// Why it could not be handled.
+    /// Why the event couldn't be processed.
     reason: String,
     size_bytes: usize,
 }
 
-/// List dead letters
+/// List failed events
 #[utoipa::path(get, path = "/api/v1/dead-letters", operation_id = "list_dead_letters", tag = "operations",
-    responses((status = 200, description = "Those that were not replayed, newest first; at most 200.", body = DeadLetters))
+    responses((status = 200, description = "Up to 200 failed events that haven't been retried, newest first.",
+        body = DeadLetters))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<DeadLetters>, Problem> {
     let letters = state.store.dead_letters(SHOWN_MAX).await.map_err(store_problem)?;

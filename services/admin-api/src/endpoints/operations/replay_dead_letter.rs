@@ -11,9 +11,9 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Replay a dead letter
+/// Retry a failed event
 #[utoipa::path(post, path = "/api/v1/dead-letters/{id}/replay", operation_id = "replay_dead_letter", tag = "operations",
-    params(("id" = Uuid, Path)), responses((status = 202, description = "On its way once more."))
+    params(("id" = Uuid, Path)), responses((status = 202, description = "The event is queued."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -8,13 +8,13 @@ use utoipa::ToSchema;
 
 use crate::state::AppState;
 
-/// What was found.
+/// The diagnostic results.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Diagnosis {
     checks: Vec<CheckView>,
 }
 
-/// What was found about one thing.
+/// The result of a diagnostic check.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Check)]
 struct CheckView {
@@ -22,28 +22,30 @@ struct CheckView {
     #[schema(example = "Twilio account")]
     name: &'static str,
     status: CheckStatus,
-    /// What was found.
+    /// A summary of the result.
     title: String,
-    /// What to do about it.
+    /// The suggested fix.
     #[serde(skip_serializing_if = "Option::is_none")]
     remedy: Option<String>,
 }
 
-/// How a thing stands.
+/// The status of a diagnostic check.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum CheckStatus {
-    /// It works.
+    /// The check passed.
     Ok,
-    /// It works, but somebody should know.
+    /// The check passed with a warning.
     Warning,
-    /// It does not work.
+    /// The check failed.
     Failed,
 }
 
-/// Look at everything an installation needs
+/// Run diagnostics
+///
+/// Checks the installation's configuration and dependencies.
 #[utoipa::path(get, path = "/api/v1/doctor", operation_id = "run_doctor", tag = "operations",
-    responses((status = 200, description = "What was found.", body = Diagnosis))
+    responses((status = 200, description = "The diagnostic results.", body = Diagnosis))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Diagnosis>, Problem> {
     state.limits.doctor.check(&())?;

@@ -16,53 +16,55 @@ use crate::view::health::{HealthFacts, HealthItem};
 /// Under heavy load, sms-notifier may take this long to pick up an event.
 const TAKEN_UP_WITHIN: Duration = Duration::from_secs(30);
 
-/// How the notices stand.
+/// The health of notification delivery and the services it depends on.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Health {
-    /// `ok`, or `alarm` when the database takes nothing new, a service is missing, a due notice is too old, sms-notifier takes up no events, texts are held back, nobody can be texted, no phone can open the links in texts, or the broker is away.
+    /// Either `ok` or `alarm`. The status is `alarm` if the database is rejecting writes, a service is down,
+    /// a notification is overdue, `sms-notifier` isn't consuming events, texts are on hold, no one can be
+    /// texted, phones can't open the links in texts, or the message broker is unavailable.
     #[schema(example = "ok")]
     status: &'static str,
-    /// When the oldest notice became due that is not settled yet.
+    /// When the oldest pending notification became due.
     oldest_due_at: Option<Timestamp>,
     oldest_due_age_s: Option<f64>,
-    /// Notices that are due and not settled.
+    /// The number of notifications that are due and still pending.
     unsettled: i64,
-    /// Notices that wait for the next day, as the daily cap is reached.
+    /// The number of notifications held until the next day because the daily limit was reached.
     over_cap: i64,
-    /// Notices of which nobody knows whether they arrived.
+    /// The number of notifications with an unknown delivery status.
     unknown: i64,
-    /// Messages that could not be handled: `GET /api/v1/dead-letters`.
+    /// The number of failed events. See `GET /api/v1/dead-letters`.
     dead_letters: i64,
-    /// Events that the broker has not taken yet.
+    /// The number of events not yet published to the message broker.
     unpublished: i64,
-    /// Until when nothing is sent, because the provider's account or settings are not right.
+    /// When sending resumes, if it's paused because of a problem with the provider account or settings.
     circuit_open_until: Option<Timestamp>,
-    /// Whether the broker takes events.
+    /// Whether the message broker is accepting events.
     broker_ready: bool,
     #[schema(required = false)]
     staff_reach: StaffReach,
-    /// Absent if there is no place for files.
+    /// File storage usage. Omitted if file storage isn't configured.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     files: Option<FileStorage>,
-    /// The same for people: a sentence for each part.
+    /// A human-readable status for each component.
     words: Vec<HealthItem>,
 }
 
-/// The room for photos, PDFs and voice messages.
+/// Storage for photos, PDFs, and voice messages.
 #[derive(Serialize, ToSchema)]
 struct FileStorage {
     used_bytes: i64,
     max_bytes: i64,
-    /// For how many days backups keep what was deleted; 0 where Deskbell makes none.
+    /// The number of days that deleted data remains in backups, or 0 if Deskbell doesn't create backups.
     backup_days: u16,
-    /// Whether photos may be in HEIC.
+    /// Whether HEIC photos are supported.
     reads_heic: bool,
 }
 
-/// Show whether notices get out
+/// Get system health
 #[utoipa::path(get, path = "/api/v1/health", operation_id = "show_health", tag = "operations",
-    responses((status = 200, description = "How the notices stand.", body = Health))
+    responses((status = 200, description = "The current health status.", body = Health))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
     let now = state.now();

@@ -16,7 +16,7 @@ use crate::problems::{email_taken, store_problem};
 use crate::state::AppState;
 use crate::view::user::UserView;
 
-/// A user to add.
+/// The user to add.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AddUser {
@@ -25,14 +25,14 @@ pub(crate) struct AddUser {
     #[schema(value_type = String)]
     name: PersonName,
     role: UserRole,
-    /// 8 characters to 256 bytes, and none of the first that are guessed.
+    /// The new password. Must be at least 8 characters and at most 256 bytes. Common passwords are rejected.
     #[schema(value_type = String, format = Password)]
     password: NewPassword,
 }
 
 /// Add a user
 #[utoipa::path(post, path = "/api/v1/users", operation_id = "add_user", tag = "users", request_body = AddUser, responses(
-    (status = 201, description = "Added.", body = UserView)
+    (status = 201, description = "The new user.", body = UserView)
 ))]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -19,24 +19,25 @@ use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 use crate::view::user::UserView;
 
-/// What to change; what is left out stays.
+/// The fields to update. Omitted fields are unchanged.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct EditUser {
     #[schema(value_type = Option<String>)]
     name: Option<PersonName>,
     role: Option<UserRole>,
-    /// False: they can't log in, are logged out everywhere, and their API tokens are deleted.
+    /// Set to `false` to disable the user. This prevents them from logging in, ends their sessions, and
+    /// deletes their API tokens.
     active: Option<bool>,
-    /// True: their phone is not texted any more until its number is confirmed again, and its links are withdrawn. Left out,
-    /// that is so for whoever may not log in any more.
+    /// Set to `true` to revoke the user's chat links and stop texting them until their number is confirmed
+    /// again. Defaults to `true` when the user is disabled.
     stop_texts: Option<bool>,
 }
 
-/// Change a user
+/// Update a user
 #[utoipa::path(patch, path = "/api/v1/users/{id}", operation_id = "edit_user", tag = "users",
     params(("id" = Uuid, Path)), request_body = EditUser,
-    responses((status = 200, description = "The user, as they are now.", body = UserView))
+    responses((status = 200, description = "The updated user.", body = UserView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

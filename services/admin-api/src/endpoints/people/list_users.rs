@@ -16,7 +16,7 @@ pub(crate) struct Users {
 
 /// List users
 #[utoipa::path(get, path = "/api/v1/users", operation_id = "list_users", tag = "users", responses(
-    (status = 200, description = "All users, the first one first.", body = Users)
+    (status = 200, description = "All users, oldest first.", body = Users)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Users>, Problem> {
     let users = state.store.users(USERS_MAX).await.map_err(store_problem)?;

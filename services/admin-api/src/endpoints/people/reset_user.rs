@@ -8,10 +8,10 @@ use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 use crate::view::invitation::ResetLink;
 
-/// Let a user choose a new password
+/// Create a password reset link
 #[utoipa::path(post, path = "/api/v1/users/{id}/reset", operation_id = "reset_user", tag = "users",
     params(("id" = Uuid, Path)),
-    responses((status = 200, description = "The link, shown this once.", body = ResetLink))
+    responses((status = 200, description = "The reset link. Returned only once.", body = ResetLink))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
@@ -28,10 +28,7 @@ pub(crate) async fn handle(
     }
     let user = state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
     if user.disabled_at.is_some() {
-        return Err(Problem::conflict(
-            "user_disabled",
-            "This teammate is disabled. Enable them first.",
-        ));
+        return Err(Problem::conflict("user_disabled", "This teammate is disabled. Enable them first."));
     }
     let (token, expires_at) =
         reset::begin(&state.store, &*state.clock, user, &admin.actor()).await.map_err(store_problem)?;

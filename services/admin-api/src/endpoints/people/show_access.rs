@@ -45,11 +45,13 @@ struct WebhookHost {
     host: String,
 }
 
-/// List what a user has set up to receive chats
+/// Review a user's access
 ///
-/// Review this before disabling someone. It's based on the audit log.
+/// Lists the tokens, accounts, and destinations that a user set up, based on the audit log. Review these
+/// before disabling the user.
 #[utoipa::path(get, path = "/api/v1/users/{id}/access", operation_id = "show_user_access", tag = "users",
-    params(("id" = Uuid, Path)), responses((status = 200, description = "Their tokens and destinations.", body = UserAccess))
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The user's tokens and destinations.", body = UserAccess))
 )]
 pub(crate) async fn handle(state: Data<AppState>, id: Path<UserId>) -> Result<Json<UserAccess>, Problem> {
     state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;

@@ -8,30 +8,31 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-/// All quick replies, in their order.
+/// All quick replies, in display order.
 #[derive(Deserialize, Serialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 #[schema(as = QuickReplies)]
 pub(crate) struct RepliesBody {
-    /// Counts changes. Write back the one you have read: if somebody was faster, nothing is changed.
+    /// The version of these settings. When updating, send the version you last retrieved. If the settings
+    /// have changed since then, the request returns 409 and nothing is saved.
     #[validate(range(min = 0))]
     pub(super) version: i64,
-    /// At most 50.
+    /// Up to 50 quick replies.
     #[schema(max_items = 50)]
     replies: Vec<ReplyBody>,
 }
 
-/// A text that agents answer with at one tap.
+/// A saved message that agents can use to reply with one tap.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = QuickReply)]
 struct ReplyBody {
-    /// Chosen by whoever adds it.
+    /// An ID that you generate when adding the quick reply.
     id: QuickReplyId,
-    /// 1 to 40 characters.
+    /// The title, 1 to 40 characters.
     #[schema(min_length = 1, max_length = 40, example = "On my way")]
     title: String,
-    /// 1 to 1,000 characters.
+    /// The message text, 1 to 1,000 characters.
     #[schema(min_length = 1, max_length = 1000)]
     body: String,
 }

@@ -10,10 +10,11 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Change the quick replies
+/// Update quick replies
 #[utoipa::path(put, path = "/api/v1/quick-replies", operation_id = "save_quick_replies", tag = "conversations",
     request_body = RepliesBody,
-    responses((status = 200, description = "The quick replies, with their new version.", body = RepliesBody))
+    responses((status = 200, description = "The updated quick replies, including the new `version`.",
+        body = RepliesBody))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

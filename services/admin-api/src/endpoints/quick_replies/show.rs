@@ -5,9 +5,9 @@ use super::replies_body::RepliesBody;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Show the quick replies
+/// List quick replies
 #[utoipa::path(get, path = "/api/v1/quick-replies", operation_id = "show_quick_replies", tag = "conversations",
-    responses((status = 200, description = "The quick replies, in their order.", body = RepliesBody))
+    responses((status = 200, description = "All quick replies, in display order.", body = RepliesBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<RepliesBody>, Problem> {
     let stored = state.store.quick_replies().await.map_err(store_problem)?;

@@ -20,32 +20,36 @@ use crate::view::duty::{AbsenceView, ShiftView};
 
 const AHEAD_MAX: Duration = Duration::from_secs(2 * 365 * 86_400);
 
-/// To take over is to enter an absence of whoever is on duty, with oneself as `instead_id`. That ends one's own absence.
+/// The time off to add. To cover a shift, add time off for the on-call recipient and set `instead_id` to your
+/// own recipient ID. This also ends your own time off.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewAbsence {
     recipient_id: RecipientId,
-    /// Who has their turns meanwhile; absent is the next in turn.
+    /// The ID of the recipient who covers the shifts. Defaults to the next person in the rotation.
     instead_id: Option<RecipientId>,
-    /// Now if it is absent or has passed.
+    /// When the time off starts. If omitted or in the past, it starts now.
     from: Option<Timestamp>,
-    /// Within two years.
+    /// When the time off ends. Must be within two years.
     until: Timestamp,
 }
 
-/// An absence, and what follows from it.
+/// The new time off and the shifts it affects.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct AbsenceAdded {
     absence: AbsenceView,
-    /// The shifts that it has changed; empty if it changes none.
+    /// The shifts that changed. Empty if none did.
     shifts: Vec<ShiftView>,
 }
 
-/// Say that somebody is away
+/// Add time off
 ///
-/// Where there are groups, they are told of no chat meanwhile, unless nobody else can be. Without groups, emergencies still ring.
+/// If you use groups, the recipient isn't notified about any chats during their time off unless no one else
+/// is available. Without groups, they're still notified about urgent chats.
 #[utoipa::path(post, path = "/api/v1/absences", operation_id = "add_absence", tag = "notifications",
-    request_body = NewAbsence, responses((status = 201, description = "Entered.", body = AbsenceAdded))
+    request_body = NewAbsence,
+    responses((status = 201, description = "The new time off and the shifts it affects.",
+        body = AbsenceAdded))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

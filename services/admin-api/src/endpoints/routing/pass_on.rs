@@ -13,18 +13,20 @@ use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::{audit, events};
 
-/// Whose it is to be.
+/// The group to transfer the chat to.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct PassOn {
     group_id: GroupId,
 }
 
-/// Pass a conversation on to another group
+/// Transfer a chat
 ///
-/// It is nobody's then, and the group is told of it as of a new chat. If it is theirs already, nothing happens.
+/// Moves the chat to another group, unassigns it, and notifies the group as if it were a new chat. Has no
+/// effect if the chat is already in that group.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/pass-on", operation_id = "pass_conversation_on", tag = "conversations",
-    params(("id" = Uuid, Path)), request_body = PassOn, responses((status = 200, description = "It is theirs.", body = ConversationView))
+    params(("id" = Uuid, Path)), request_body = PassOn,
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

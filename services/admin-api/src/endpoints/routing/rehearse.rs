@@ -10,12 +10,12 @@ use crate::state::AppState;
 use crate::view::rehearsal::RehearsalView;
 use crate::view::routing::RoutingBody;
 
-/// A customer who writes, and is never answered.
+/// A simulated chat that never gets a reply.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = RehearsalQuestion)]
 pub(crate) struct Asked {
-    /// On the company's wall clock; now if absent.
+    /// When the chat starts, in the business's local time. Defaults to now.
     #[schema(example = "2026-12-27T03:00")]
     at: Option<String>,
     #[validate(length(max = 4000))]
@@ -24,18 +24,20 @@ pub(crate) struct Asked {
     #[validate(length(max = 2000))]
     #[schema(max_length = 2000)]
     page_url: Option<String>,
-    /// Whether they mark it as urgent.
+    /// Whether the customer marks the chat as urgent.
     #[serde(default)]
     urgent: bool,
-    /// In place of the stored one.
+    /// Routing settings to use instead of the saved ones.
     routing: Option<RoutingBody>,
 }
 
-/// Ask who would be told
+/// Preview routing
 ///
-/// The rules that tell people answer it. Nothing is stored or sent.
+/// Shows who would be notified about a chat, using the same rules as real notifications. Nothing is saved or
+/// sent.
 #[utoipa::path(post, path = "/api/v1/routing/rehearse", operation_id = "rehearse", tag = "notifications",
-    request_body = Asked, responses((status = 200, description = "What would happen.", body = RehearsalView))
+    request_body = Asked,
+    responses((status = 200, description = "The routing preview.", body = RehearsalView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

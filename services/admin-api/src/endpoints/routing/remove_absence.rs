@@ -11,9 +11,11 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::duty::AbsenceView;
 
-/// Take an absence back, or end it early
+/// Remove time off
+///
+/// Cancels upcoming time off, or ends current time off early.
 #[utoipa::path(delete, path = "/api/v1/absences/{id}", operation_id = "remove_absence", tag = "notifications",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "It is not there any more."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The time off was removed."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

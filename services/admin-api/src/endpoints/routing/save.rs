@@ -13,11 +13,12 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::routing::{RoutingBody, StoredRouting};
 
-/// The routing as it is to be.
+/// The routing settings to save.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct SaveRouting {
-    /// As it was read; 409 if somebody was faster.
+    /// The version of these settings. When updating, send the version you last retrieved. If the settings
+    /// have changed since then, the request returns 409 and nothing is saved.
     version: i64,
     routing: RoutingBody,
     /// Unless false, changing a group's `members` without its `turns` adjusts `turns.since` to keep the current shift.
@@ -25,9 +26,10 @@ pub(crate) struct SaveRouting {
     keep_current_shift: Option<bool>,
 }
 
-/// Change who is told of a chat
+/// Update routing settings
 #[utoipa::path(put, path = "/api/v1/routing", operation_id = "save_routing", tag = "notifications",
-    request_body = SaveRouting, responses((status = 200, description = "As it is now.", body = StoredRouting))
+    request_body = SaveRouting,
+    responses((status = 200, description = "The updated routing settings.", body = StoredRouting))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -5,9 +5,10 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::routing::StoredRouting;
 
-/// Show who is told of a chat
+/// Get routing settings
 #[utoipa::path(get, path = "/api/v1/routing", operation_id = "show_routing", tag = "notifications",
-    responses((status = 200, description = "Groups, steps and handing out.", body = StoredRouting))
+    responses((status = 200, description = "Groups, escalation steps, and auto-assignment settings.",
+        body = StoredRouting))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<StoredRouting>, Problem> {
     StoredRouting::read(&state).await.map(Json).map_err(store_problem)

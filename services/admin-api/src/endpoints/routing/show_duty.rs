@@ -14,24 +14,24 @@ use crate::view::duty::{AbsenceView, ShiftView};
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Span {
-    /// Now if absent.
+    /// The start of the time range. Defaults to now.
     from: Option<Timestamp>,
-    /// At most 100 days later, which it is if absent.
+    /// The end of the time range. The default and maximum is 100 days after `from`.
     until: Option<Timestamp>,
 }
 
-/// Who is on duty, and who is away.
+/// On-call shifts and time off.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Duty {
-    /// Empty if no group takes turns.
+    /// The shifts in the time range. Empty if no group has a rotation.
     shifts: Vec<ShiftView>,
-    /// All that have not ended by `from`.
+    /// All time off that ends after `from`.
     absences: Vec<AbsenceView>,
 }
 
-/// Show who is on duty
+/// Get the on-call schedule
 #[utoipa::path(get, path = "/api/v1/duty", operation_id = "show_duty", tag = "notifications",
-    params(Span), responses((status = 200, description = "Shifts and absences.", body = Duty))
+    params(Span), responses((status = 200, description = "On-call shifts and time off.", body = Duty))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

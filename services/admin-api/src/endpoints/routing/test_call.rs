@@ -13,11 +13,12 @@ use crate::endpoints::notifications::send_test::TestSent;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Call a recipient, to try it out
+/// Place a test call
 ///
-/// It counts towards the tests of an hour.
+/// Calls the recipient. Counts toward the hourly test limit.
 #[utoipa::path(post, path = "/api/v1/notifications/recipients/{id}/call", operation_id = "test_call", tag = "notifications",
-    params(("id" = Uuid, Path)), responses((status = 202, description = "Under way.", body = TestSent))
+    params(("id" = Uuid, Path)),
+    responses((status = 202, description = "The call is queued.", body = TestSent))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -4,9 +4,10 @@ use deskbell_http::{ClientIp, Problem};
 use crate::state::AppState;
 use crate::view::passkey::PasskeyChallenge;
 
-/// Begin to log in with a passkey
+/// Start a passkey login
 #[utoipa::path(post, path = "/api/v1/session/passkey/begin", operation_id = "begin_passkey_login", tag = "session",
-    responses((status = 200, description = "For navigator.credentials.get().", body = PasskeyChallenge))
+    responses((status = 200, description = "The challenge for `navigator.credentials.get()`.",
+        body = PasskeyChallenge))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -17,20 +17,21 @@ use crate::login::passwords::{NewPassword, Password};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Both passwords.
+/// Your current and new passwords.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ChangePassword {
     #[schema(value_type = String, format = Password)]
     current: Password,
-    /// 8 characters to 256 bytes, and none of the first that are guessed.
+    /// The new password. Must be at least 8 characters and at most 256 bytes. Common passwords are rejected.
     #[schema(value_type = String, format = Password)]
     new: NewPassword,
 }
 
-/// Change one's password
+/// Change your password
 #[utoipa::path(put, path = "/api/v1/me/password", operation_id = "change_password", tag = "session",
-    request_body = ChangePassword, responses((status = 204, description = "Changed; log in again."))
+    request_body = ChangePassword,
+    responses((status = 204, description = "The password was changed. Log in again."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -16,21 +16,21 @@ use crate::login::passwords::Password;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// One of the two.
+/// Provide either `password` or `passkey`.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ConfirmSession {
-    /// One's password.
+    /// Your current password.
     #[schema(value_type = Option<String>, format = Password)]
     password: Option<Password>,
-    /// One's passkey, asked for as when logging in: `POST /api/v1/session/passkey/begin`.
+    /// Your passkey's response to a challenge from `POST /api/v1/session/passkey/begin`.
     passkey: Option<LogInWithPasskey>,
 }
 
-/// Confirm who one is
+/// Confirm your identity
 #[utoipa::path(post, path = "/api/v1/session/confirm", operation_id = "confirm_session", tag = "session",
     request_body = ConfirmSession,
-    responses((status = 204, description = "For the next 10 minutes nobody asks again."))
+    responses((status = 204, description = "Your identity is confirmed for the next 10 minutes."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -18,7 +18,7 @@ use crate::login::{known_browser, second_factor, sessions};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Who wants to log in.
+/// Login credentials.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct LogIn {
@@ -27,7 +27,7 @@ pub(crate) struct LogIn {
     email: String,
     #[schema(value_type = String, format = Password)]
     password: Password,
-    /// Of the authenticator app, or a recovery code. Asked for by a 401 with the code `code_required`.
+    /// An authenticator code or a recovery code. Required if logging in returns 401 `code_required`.
     #[validate(length(max = 32))]
     #[schema(example = "287082")]
     code: Option<String>,
@@ -35,7 +35,7 @@ pub(crate) struct LogIn {
 
 /// Log in
 #[utoipa::path(post, path = "/api/v1/session", operation_id = "log_in", tag = "session", request_body = LogIn, responses(
-    (status = 204, description = "Logged in; the session is the cookie.")
+    (status = 204, description = "Logged in. The response sets the session cookie.")
 ))]
 pub(crate) async fn handle(
     state: Data<AppState>,

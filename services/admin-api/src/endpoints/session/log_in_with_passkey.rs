@@ -16,12 +16,12 @@ use crate::login::sessions::Proof;
 use crate::problems::{challenge_gone, store_problem};
 use crate::state::AppState;
 
-/// The answer of `navigator.credentials.get()`.
+/// The result of `navigator.credentials.get()`.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct LogInWithPasskey {
     challenge_id: ChallengeId,
-    /// `AuthenticationResponseJSON` (WebAuthn, level 3): `credential.toJSON()`.
+    /// The `AuthenticationResponseJSON` object (WebAuthn Level 3) returned by `credential.toJSON()`.
     #[schema(value_type = Object)]
     credential: PublicKeyCredential,
 }
@@ -29,7 +29,7 @@ pub(crate) struct LogInWithPasskey {
 /// Log in with a passkey
 #[utoipa::path(post, path = "/api/v1/session/passkey", operation_id = "log_in_with_passkey", tag = "session",
     request_body = LogInWithPasskey,
-    responses((status = 204, description = "Logged in; the session is the cookie."))
+    responses((status = 204, description = "Logged in. The response sets the session cookie."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

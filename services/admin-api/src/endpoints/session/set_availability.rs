@@ -12,22 +12,22 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::me::Me;
 
-/// Until when.
+/// Your availability.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct SetAvailability {
-    /// Null, or an instant that has passed: available.
+    /// When you'll be back. Null or a time in the past marks you as available.
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required = true)]
     away_until: Option<Timestamp>,
 }
 
-/// Say until when one is away
+/// Set your availability
 ///
-/// Ordinary notices about chats rest until then, unless nobody else would be told.
+/// Pauses your non-urgent chat notifications while you're away, unless no one else would be notified.
 #[utoipa::path(put, path = "/api/v1/me/availability", operation_id = "set_availability", tag = "session",
     request_body = SetAvailability,
-    responses((status = 200, description = "The user, as they are now.", body = Me))
+    responses((status = 200, description = "The updated user.", body = Me))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

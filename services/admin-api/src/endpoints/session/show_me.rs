@@ -5,9 +5,9 @@ use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::me::Me;
 
-/// Show who is logged in
+/// Get the current user
 #[utoipa::path(get, path = "/api/v1/me", operation_id = "show_me", tag = "session", responses(
-    (status = 200, description = "The user.", body = Me)
+    (status = 200, description = "The authenticated user.", body = Me)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Me>, Problem> {
     Me::read(&state.store, user).await.map(Json)

@@ -28,33 +28,35 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, bootstrap, events};
 
-/// The first user and the business.
+/// Details of the business and its first user.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct FinishSetup {
-    /// What stands behind `/setup#` in the log of the service.
+    /// The code that follows `/setup#` in the setup link, which is printed in the server log.
     #[validate(length(max = 100))]
     code: String,
     #[schema(example = "Acme Plumbing")]
     business_name: String,
-    /// Where the company is, as an IANA name.
+    /// The business's IANA time zone.
     #[schema(value_type = Option<String>, example = "America/New_York")]
     time_zone: Option<NamedTimeZone>,
-    /// The country of telephone numbers that are written without one: two letters (ISO 3166).
+    /// The two-letter ISO 3166 country for phone numbers entered without a country code.
     #[schema(value_type = Option<String>, example = "US")]
     country: Option<Country>,
     #[schema(value_type = String)]
     name: PersonName,
     #[schema(value_type = String, example = "owner@example.com")]
     email: MailAddress,
-    /// 8 characters to 256 bytes, and none of the first that are guessed.
+    /// The new password. Must be at least 8 characters and at most 256 bytes. Common passwords are rejected.
     #[schema(value_type = String, format = Password)]
     password: NewPassword,
 }
 
-/// Make the first user
+/// Complete setup
+///
+/// Creates the first user and logs them in.
 #[utoipa::path(post, path = "/api/v1/setup", operation_id = "finish_setup", tag = "setup", request_body = FinishSetup,
-    responses((status = 204, description = "Made, and logged in; the session is the cookie."))
+    responses((status = 204, description = "The user was created. The response sets the session cookie."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

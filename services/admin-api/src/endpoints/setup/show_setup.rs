@@ -6,17 +6,17 @@ use utoipa::ToSchema;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Whether there is something to set up.
+/// The setup status and business name.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SetupState {
-    /// There is no user yet.
+    /// Whether the first user still needs to be created.
     needed: bool,
     business_name: String,
 }
 
-/// Show whether the first user is still to be made
+/// Get setup status
 #[utoipa::path(get, path = "/api/v1/setup", operation_id = "show_setup", tag = "setup", responses(
-    (status = 200, description = "Whether, and for which business.", body = SetupState)
+    (status = 200, description = "The setup status and business name.", body = SetupState)
 ))]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<SetupState>, Problem> {
     let needed = state.store.count_users().await.map_err(store_problem)? == 0;

@@ -9,28 +9,28 @@ use utoipa::ToSchema;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Where the chat was seen; at most 100 websites.
+/// Up to 100 websites where the chat widget was detected.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Installations {
     installations: Vec<InstallationView>,
 }
 
-/// A website that has loaded the chat.
+/// A website that has loaded the chat widget.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Installation)]
 struct InstallationView {
     #[schema(example = "https://www.example.com")]
     origin: String,
-    /// Whether its pages could use the chat when it was last seen.
+    /// Whether the website was allowed to use the widget when it was last detected.
     allowed: bool,
     first_seen_at: Timestamp,
-    /// To the minute.
+    /// When the widget was last detected, accurate to the minute.
     last_seen_at: Timestamp,
 }
 
-/// List where the chat was seen
+/// List widget installations
 #[utoipa::path(get, path = "/api/v1/site/installations", operation_id = "list_installations", tag = "site",
-    responses((status = 200, description = "Websites, the one seen last first.", body = Installations))
+    responses((status = 200, description = "Websites, most recently detected first.", body = Installations))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Installations>, Problem> {
     let known = state.store.installations().await.map_err(store_problem)?;

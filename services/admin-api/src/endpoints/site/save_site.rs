@@ -11,9 +11,10 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
 
-/// Change the chat on websites
+/// Update widget settings
 #[utoipa::path(put, path = "/api/v1/site", operation_id = "save_site", tag = "site", request_body = SiteBody,
-    responses((status = 200, description = "The settings, with their new version.", body = SiteBody))
+    responses((status = 200, description = "The updated settings, including the new `version`.",
+        body = SiteBody))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

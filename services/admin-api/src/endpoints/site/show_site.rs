@@ -5,9 +5,9 @@ use super::site_body::SiteBody;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Show the chat on websites
+/// Get widget settings
 #[utoipa::path(get, path = "/api/v1/site", operation_id = "show_site", tag = "site",
-    responses((status = 200, description = "The settings in force.", body = SiteBody))
+    responses((status = 200, description = "The current settings.", body = SiteBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<SiteBody>, Problem> {
     Ok(Json(state.store.site().await.map_err(store_problem)?.into()))

@@ -8,25 +8,25 @@ use utoipa::ToSchema;
 
 use crate::state::AppState;
 
-/// The same chat for two kinds of websites.
+/// Installation code for the chat widget.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Snippet {
-    /// One line for any page.
+    /// A script tag that works on any page.
     #[schema(example = "<script src=\"https://chat.example.com/widget.js\" async></script>")]
     html: String,
-    /// For React and Next.js.
+    /// The code for React and Next.js.
     react: String,
-    /// The commands that put the package for it into a project.
+    /// The commands to install the React package.
     react_install: String,
-    /// The chat on a page of its own: for mails, QR codes, and websites without scripts.
+    /// The URL of a standalone chat page, for emails, QR codes, and websites that don't allow scripts.
     page_url: String,
-    /// Whether it works on the server's own computer only, because `PUBLIC_CHAT_URL` is `localhost`.
+    /// Whether the widget works only on the server itself, because `PUBLIC_CHAT_URL` points to `localhost`.
     local_only: bool,
 }
 
-/// Show what puts the chat on a website
+/// Get the installation code
 #[utoipa::path(get, path = "/api/v1/site/snippet", operation_id = "show_snippet", tag = "site",
-    responses((status = 200, description = "To be copied into a page.", body = Snippet))
+    responses((status = 200, description = "The code to add to your website.", body = Snippet))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Json<Snippet> {
     Json(Snippet::new(&state.site.chat_url))

@@ -11,55 +11,58 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-/// The chat on the company's websites.
+/// Chat widget settings.
 #[derive(Deserialize, Serialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 #[schema(as = Site)]
 pub(crate) struct SiteBody {
-    /// Grows with every change. Write back the one you have read: if somebody was faster, nothing is changed.
+    /// The version of these settings. When updating, send the version you last retrieved. If the settings
+    /// have changed since then, the request returns 409 and nothing is saved.
     #[validate(range(min = 0))]
     pub(crate) version: i64,
-    /// The company's name, as customers read it and texts begin with it; 1 to 60 characters.
+    /// The business name shown to customers and at the start of each text, 1 to 60 characters.
     business_name: String,
-    /// Websites whose pages may hold the chat, beside those of `ALLOWED_ORIGINS`; at most 50.
+    /// Up to 50 origins that can embed the widget, in addition to those in `ALLOWED_ORIGINS`.
     #[schema(example = json!(["https://www.example.com"]))]
     allowed_origins: Vec<String>,
-    /// The number that customers call in an emergency, as they are to read it; null: none is shown.
+    /// The number customers can call in an emergency, formatted for display. If null, no number is shown.
     #[serde(default)]
     #[schema(example = "(415) 555-2671")]
     emergency_phone: Option<String>,
     widget: LookBody,
 }
 
-/// How the chat looks and speaks.
+/// The widget's appearance and behavior.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = WidgetLook)]
 struct LookBody {
-    /// The accent.
+    /// The accent color.
     #[schema(example = "#0f6b66")]
     colour: String,
     position: WidgetPosition,
-    /// What is said before the customer has written, at most 200 characters; null: the chat's own words.
+    /// The greeting shown before the customer's first message, up to 200 characters. If null, the default
+    /// greeting is used.
     #[serde(default)]
     greeting: Option<String>,
-    /// A language tag; null: the page's language.
+    /// The widget's language tag. If null, the widget uses the page's language.
     #[serde(default)]
     #[schema(example = "en")]
     locale: Option<String>,
-    /// Whether customers are asked for their name and number before they write; false if absent: afterwards.
+    /// Whether to ask for the customer's name and phone number before their first message rather than after
+    /// it. Defaults to `false`.
     #[serde(default)]
     contact_first: bool,
-    /// A few words beside the button, at most 40 characters; null: none.
+    /// The label next to the chat button, up to 40 characters. If null, no label is shown.
     #[serde(default)]
     #[schema(example = "Ask us anything")]
     label: Option<String>,
-    /// Pages without the button, at most 50: paths or whole addresses. Each also means the pages below it, except that `/` is
-    /// only the home page; `*` stands for anything.
+    /// Up to 50 paths or full URLs where the chat button is hidden. Each entry also matches its subpages,
+    /// except `/`, which matches only the home page. Use `*` as a wildcard.
     #[serde(default)]
     #[schema(example = json!(["/checkout"]))]
     hidden_on: Vec<String>,
-    /// Whether customers may send photos, PDFs and voice messages; true if absent.
+    /// Whether customers can send photos, PDFs, and voice messages. Defaults to `true`.
     #[serde(default = "allowed")]
     files_allowed: bool,
 }

@@ -16,32 +16,33 @@ use crate::access::{AdminUser, token};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// For which program, and for how long.
+/// The API token to create.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewApiToken {
-    /// Up to 60 characters. The audit log names it.
+    /// A name for the token, up to 60 characters. Appears in the audit log.
     #[validate(length(max = 60))]
     #[schema(example = "Our website")]
     name: String,
     role: UserRole,
-    /// 1 to 1,100.
+    /// The number of days until the token expires, from 1 to 1,100.
     #[validate(range(min = 1, max = 1_100))]
     days: u32,
 }
 
-/// A new token.
+/// The new API token.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ApiTokenMade {
     id: ApiTokenId,
-    /// Shown only now; its hash is stored.
+    /// The secret token. Returned only once, because Deskbell stores only its hash.
     token: String,
     expires_at: Timestamp,
 }
 
-/// Make a token
+/// Create an API token
 #[utoipa::path(post, path = "/api/v1/tokens", operation_id = "add_token", tag = "connections",
-    request_body = NewApiToken, responses((status = 201, description = "Made.", body = ApiTokenMade))
+    request_body = NewApiToken,
+    responses((status = 201, description = "The new API token.", body = ApiTokenMade))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

@@ -7,15 +7,15 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::token::TokenView;
 
-/// At most twenty.
+/// A list of API tokens. You can have up to 20.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ApiTokens {
     tokens: Vec<TokenView>,
 }
 
-/// List tokens
+/// List API tokens
 #[utoipa::path(get, path = "/api/v1/tokens", operation_id = "list_tokens", tag = "connections",
-    responses((status = 200, description = "All, the oldest first.", body = ApiTokens))
+    responses((status = 200, description = "All API tokens, oldest first.", body = ApiTokens))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<ApiTokens>, Problem> {
     let mut tokens = Vec::new();

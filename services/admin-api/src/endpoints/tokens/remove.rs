@@ -7,9 +7,9 @@ use crate::access::AdminUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Remove a token
+/// Revoke an API token
 #[utoipa::path(delete, path = "/api/v1/tokens/{id}", operation_id = "remove_token", tag = "connections",
-    params(("id" = Uuid, Path)), responses((status = 204, description = "It works no more."))
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The token was revoked."))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,

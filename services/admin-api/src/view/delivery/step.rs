@@ -2,25 +2,25 @@ use deskbell_domain::delivery::DeliveryState;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// How far a notice came, as people follow it.
+/// A simplified delivery status for display.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Step {
-    /// Waits for its turn.
+    /// Waiting to be sent.
     Queued,
-    /// On its way to the provider, or being looked up there.
+    /// Being sent to the provider, or being checked with the provider.
     Sending,
-    /// The provider has it, or the carrier.
+    /// Accepted by the provider or the carrier.
     Sent,
-    /// It is on the phone.
+    /// Delivered to the phone.
     Delivered,
-    /// It did not and will not arrive.
+    /// Permanently failed.
     Failed,
-    /// Nobody knows, and it was not repeated.
+    /// The outcome is unknown, and the notification wasn't resent.
     Unknown,
-    /// It was not to be sent.
+    /// Intentionally skipped.
     NotSent,
-    /// There is no provider: the text stands in the log.
+    /// Logged only, because no provider is configured.
     Simulated,
 }
 
