@@ -27,6 +27,7 @@ methods! {
     pub change seed_auto_answers(answers: &AutoAnswers, now: Timestamp) -> () = auto_rules::seed;
 
     pub read quick_replies() -> VersionedReplies = quick_replies::read;
+    pub change seed_quick_replies(replies: &QuickReplies) -> () = quick_replies::seed;
     pub change change_quick_replies(replies: &QuickReplies, version: i64, entry: &AuditEntry) -> Option<i64>
         = quick_replies::change;
 

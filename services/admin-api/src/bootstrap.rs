@@ -6,6 +6,7 @@ mod later_start;
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, bail};
+use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::people::token::SetupCode;
@@ -56,7 +57,7 @@ pub async fn create_admin(
 ) -> anyhow::Result<()> {
     let email =
         MailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
-    let password = NewPassword::try_from(password).context("the password")?;
+    let password = NewPassword::try_from(password).context("invalid password")?;
     if add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password"))
         .await?
         .is_none()
@@ -173,6 +174,7 @@ async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) ->
     let first = &settings.notifications;
     let content = first_settings(first)?;
     let people = without_repeats(first.first_recipients()?, clock);
+    store.seed_quick_replies(&QuickReplies::initial(clock)).await?;
     if store.seed(&content, &people, clock.now()).await? {
         tracing::info!(
             recipients = people.len(),

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Clock;
 use crate::QuickReplyId;
 
 /// More would be hard to find on a phone.
@@ -38,6 +39,22 @@ pub enum QuickReplyError {
 }
 
 impl QuickReplies {
+    /// The quick replies that a new installation starts with.
+    pub fn initial(clock: &dyn Clock) -> Self {
+        let replies = [
+            ("On my way", "We're on our way."),
+            ("Please send a photo", "Could you send us a photo of the problem?"),
+            ("What's your address?", "What's your address?"),
+            ("We'll call you shortly", "Thanks! We'll call you shortly."),
+        ];
+        let reply = |(title, body): (&str, &str)| QuickReply {
+            id: QuickReplyId::mint(clock),
+            title: title.to_owned(),
+            body: body.to_owned(),
+        };
+        Self(replies.map(reply).into())
+    }
+
     /// Trims titles and bodies.
     pub fn parse(mut replies: Vec<QuickReply>) -> Result<Self, QuickReplyError> {
         if replies.len() > QUICK_REPLIES_MAX {

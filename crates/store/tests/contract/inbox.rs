@@ -265,6 +265,7 @@ async fn quick_replies_are_there_from_the_start_and_kept_by_version(db: Db) {
     assert_eq!(changed, Some(stored.version + 1));
     let late = db.entry("quick_replies.update");
     assert_eq!(db.store.change_quick_replies(&mine, stored.version, &late).await.unwrap(), None);
+    db.store.seed_quick_replies(&QuickReplies::initial(&db.clock)).await.unwrap();
     assert_eq!(db.store.quick_replies().await.unwrap().replies, mine);
     assert_eq!(db.store.audit_log(None, 10).await.unwrap().len(), 1, "what was refused leaves no trace");
 }

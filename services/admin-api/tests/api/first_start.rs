@@ -127,7 +127,7 @@ async fn an_admin_can_be_added_from_the_command_line() {
     for (email, password, wrong) in [
         ("second@example.com", "a long password", "already exists"),
         ("nobody", "a long password", "not a valid email address"),
-        ("third@example.com", "short", "the password"),
+        ("third@example.com", "short", "invalid password"),
     ] {
         let error = add(email, password).await.unwrap_err().to_string();
         assert!(error.contains(wrong), "{error}");

@@ -50,3 +50,13 @@ pub(crate) async fn change(
     })
     .await
 }
+
+/// Replaces the initial migration's quick replies, unless they have been edited.
+pub(crate) async fn seed(conn: &mut Conn, replies: &QuickReplies) -> QueryResult<()> {
+    let unedited = table::table.filter(table::section.eq(QUICK_REPLIES)).filter(table::version.eq(1));
+    diesel::update(unedited)
+        .set(table::value.eq(SqlJson(serde_json::json!(replies))))
+        .execute(conn)
+        .await
+        .map(drop)
+}
