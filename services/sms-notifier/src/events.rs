@@ -100,8 +100,11 @@ fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
         }
         Event::ChatTaken(taken) => {
             let chat = Some(id(&taken.conversation_id, "conversation_id")?);
-            let what =
-                format!("{} {}", kept(&taken.taken_by), if taken.closed { "closed it" } else { "has it" });
+            let what = format!(
+                "{} {}",
+                kept(&taken.taken_by),
+                if taken.closed { "closed it" } else { "claimed it" }
+            );
             let facts = NoticeFacts { customer_name: name(&taken.customer_name), ..says(what) };
             to(NoticeKind::ChatTaken, Some(id(&taken.recipient_id, "recipient_id")?), chat, facts)
         }

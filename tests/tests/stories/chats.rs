@@ -154,7 +154,7 @@ async fn an_urgent_chat_rings_again_until_somebody_has_it(deskbell: &mut Deploym
 
     answer(deskbell, &chat, "On our way").await;
     let claimed = deskbell.texts(MANAGER, 3).await.remove(2).body;
-    assert!(claimed.contains("Urgent chat with Maria: ") && claimed.contains(" has it "), "{claimed}");
+    assert!(claimed.contains("Urgent chat with Maria: ") && claimed.contains(" claimed it "), "{claimed}");
     deskbell.settled().await;
     assert_eq!(deskbell.phone(OWNER).len(), 2, "the owner is the admin who replied");
 }

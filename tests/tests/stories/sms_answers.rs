@@ -118,7 +118,7 @@ async fn a_one_takes_the_chat(deskbell: &mut Deployment) {
     let taken = deskbell.texts(OWNER, 2).await.remove(1);
     assert!(taken.body.contains("Your reply: you claimed the chat with Ada"), "{}", taken.body);
     let told = deskbell.texts(MANAGER, 2).await.remove(1);
-    assert!(told.body.contains("Owner has it"), "{}", told.body);
+    assert!(told.body.contains("Owner claimed it"), "{}", told.body);
     reads(&chat, &[]).await;
 }
 

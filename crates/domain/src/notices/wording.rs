@@ -134,7 +134,7 @@ impl<'a> ComposeInput<'a> {
         let minutes = (self.waiting_s.saturating_add(30) / 60).clamp(1, u32::MAX.into());
         let wait = if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) };
         let claimed =
-            self.claimed_by.map(|name| format!(" ({} has it)", unlink(&to_gsm7(name, TEAMMATE_CHARS))));
+            self.claimed_by.map(|name| format!(" (claimed by {})", unlink(&to_gsm7(name, TEAMMATE_CHARS))));
         self.headline().words.replace("{wait}", &wait) + &claimed.unwrap_or_default()
     }
 }

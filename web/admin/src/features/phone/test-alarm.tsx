@@ -173,7 +173,7 @@ function Sample() {
       </span>
       <b>Test notification</b>
       <small>now</small>
-      <p>This is how you'll be notified of new chats.</p>
+      <p>It works! You'll be notified of new chats like this.</p>
     </div>
   );
 }
