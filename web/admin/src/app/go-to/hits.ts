@@ -126,7 +126,7 @@ function person(key: string, label: string, hint: string, link: NavigateOptions)
   return { key, group: "People", icon: "person", label, hint, link };
 }
 
-/** Pages, and once something is typed the settings on them. Those whose label has it come first. */
+/** Pages, and once something is typed the settings on them. Label matches come first: pages, then settings from A to Z. */
 function settings(typed: string, isAdmin: boolean): readonly Hit[] {
   const pages = [...groupsFor(isAdmin).flatMap((group) => group.places), ...PERSONAL];
   const searched = typed ? SETTINGS.filter(({ adminOnly }) => isAdmin || !adminOnly) : [];
@@ -139,6 +139,8 @@ function settings(typed: string, isAdmin: boolean): readonly Hit[] {
       ),
   ]);
   const byLabel = all.filter(({ label }) => matches(label, typed));
+  if (typed)
+    byLabel.sort((a, b) => Number(a.hint !== "") - Number(b.hint !== "") || a.label.localeCompare(b.label));
   const others = all.filter((one) => !byLabel.includes(one) && matches(`${one.label} ${one.also}`, typed));
   return [...byLabel, ...others].map((one) => ({ ...one, key: one.label, group: "Settings" }));
 }

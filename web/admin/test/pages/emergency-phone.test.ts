@@ -1,0 +1,45 @@
+import { waitFor } from "@testing-library/react";
+import { expect } from "vitest";
+import { officeOf } from "../../../e2e/fake/admin/office.ts";
+import { open, test } from "./panel.tsx";
+import { expectFieldError, expectGone, fill, press } from "./user.ts";
+
+const PHONE = "Emergency phone number";
+
+async function save(): Promise<void> {
+  await press("Save");
+  await expectGone("group", "Unsaved changes");
+}
+
+test("the emergency phone is saved and undone together with the rest of the page", async ({ desk }) => {
+  const office = officeOf(desk);
+  const stored = () => [office.settings.business_name, office.site.emergency_phone ?? null];
+  const before = stored();
+  await open("/business");
+  await fill("Business name", "Ace Plumbing");
+  await fill(PHONE, "415 555 0111");
+  await save();
+  expect(stored()).toEqual(["Ace Plumbing", "415 555 0111"]);
+  await press("Undo");
+  await waitFor(() => expect(stored()).toEqual(before));
+});
+
+test("a teammate's number is only replaced after a warning, and their other changes stay", async ({
+  desk,
+}) => {
+  const office = officeOf(desk);
+  await open("/business");
+  await fill(PHONE, "415 555 0111");
+  const allowed_origins = ["https://ace.example"];
+  office.site = {
+    ...office.site,
+    allowed_origins,
+    emergency_phone: "415 555 0122",
+    version: office.site.version + 1,
+  };
+  await press("Save");
+  await expectFieldError(PHONE, /A teammate just changed this to 415 555 0122/);
+  expect(office.site.emergency_phone).toBe("415 555 0122");
+  await save();
+  expect(office.site).toMatchObject({ emergency_phone: "415 555 0111", allowed_origins });
+});
