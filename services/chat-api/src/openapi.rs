@@ -68,7 +68,7 @@ impl IntoResponses for MessageProblems {
             (
                 "503",
                 "`storage_unavailable`, `overloaded`: The request may not have been saved. Retry with the \
-                 same IDs.",
+                 same request body.",
             ),
         ])
     }
