@@ -67,7 +67,7 @@ impl Transcript<'_> {
             "de" => [
                 "Ihr Chatverlauf",
                 "Sie",
-                "Hier ist Ihr Chatverlauf. Falls Sie ihn nicht angefordert haben, ignorieren Sie die E-Mail.",
+                "Hier ist Ihr Chatverlauf. Falls Sie ihn nicht angefordert haben, ignorieren Sie diese E-Mail.",
             ],
             "pt" => [
                 "Histórico da sua conversa",

@@ -39,7 +39,7 @@ export const words = {
   chat_files_full: "Este chat alcanzó el límite de archivos. Escríbenos un mensaje.",
   off: "No podemos recibir archivos ahora. Escríbenos un mensaje.",
   offCall: "No podemos recibir archivos ahora. Escríbenos un mensaje o llama al %.",
-  unreadableVoice: "No podemos abrir la grabación. Grábala de nuevo o escríbenos un mensaje.",
+  unreadableVoice: "No podemos abrir la grabación. Vuelve a grabar o escríbenos un mensaje.",
   denied:
     "El acceso al micrófono está bloqueado. Permítelo en los ajustes del navegador o escríbenos un mensaje.",
   noMicrophone: "No hay ningún micrófono disponible. Escríbenos un mensaje.",
