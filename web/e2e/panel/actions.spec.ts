@@ -11,7 +11,7 @@ test("taking a chat is exclusive: the second one is told who has it", { tag: "@q
 }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  const take = page.getByRole("button", { name: "Take it" });
+  const take = page.getByRole("button", { name: "Claim chat" });
   await expect(take).toBeVisible();
   // A colleague takes it in the moment in which it is clicked.
   await page.route("**/claim", (route) => {
@@ -19,8 +19,10 @@ test("taking a chat is exclusive: the second one is told who has it", { tag: "@q
     return route.continue();
   });
   await take.click();
-  await expect(page.getByText("Luis Ortega has it", { exact: false }).first()).toBeVisible();
-  await expect(chatOf(page).locator("header")).toContainText("With Luis Ortega");
+  await expect(
+    page.getByText("Luis Ortega has already claimed this chat", { exact: false }).first(),
+  ).toBeVisible();
+  await expect(chatOf(page).locator("header")).toContainText("Assigned to Luis Ortega");
   await expect(take).toBeHidden();
 });
 
@@ -31,13 +33,13 @@ test("whoever took a chat from the road is shown, and it can be taken over", asy
 }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  const take = page.getByRole("button", { name: "Take it" });
+  const take = page.getByRole("button", { name: "Claim chat" });
   await expect(take).toBeVisible();
   desk.change(maria, { taker: "Olga", status: "open", urgent_since: null });
-  await expect(chatOf(page).locator("header")).toContainText("With Olga");
+  await expect(chatOf(page).locator("header")).toContainText("Assigned to Olga");
   await expect(take).toBeHidden();
   desk.recipientSays(maria, "On my way", "Olga");
-  await expect(chatOf(page)).toContainText("Olga (by SMS)On my way");
+  await expect(chatOf(page)).toContainText("Olga (by text)On my way");
   await giveTo(page, "You");
   await expect(keeperOf(page)).toContainText("You");
 });
@@ -49,19 +51,19 @@ test("a chat is taken, handed over, closed, taken back and reopened", { tag: "@q
 }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  await page.getByRole("button", { name: "Take it" }).click();
+  await page.getByRole("button", { name: "Claim chat" }).click();
   await expect(keeperOf(page)).toContainText("You");
   await giveTo(page, "Luis Ortega");
-  await expect(chatOf(page).locator("header")).toContainText("With Luis Ortega");
+  await expect(chatOf(page).locator("header")).toContainText("Assigned to Luis Ortega");
 
   const name = chatOf(page).locator("h1");
   await closeAnyway(page);
-  await expect(name, "the next one who waits").toHaveText("Visitor");
+  await expect(name, "the next one who waits").toHaveText("Customer");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(name).toHaveText("Maria Keller");
   await expect.poll(() => desk.find(maria).status).toBe("waiting");
   await closeAnyway(page);
-  await expect(name).toHaveText("Visitor");
+  await expect(name).toHaveText("Customer");
   await page.goto(`${server.url}/inbox/${maria}`);
   await page.getByRole("button", { name: "Reopen" }).click();
   await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
@@ -71,22 +73,22 @@ test("what needs no answer waits no longer", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(chatOf(page).locator("header")).toContainText("Waiting");
-  await more(page, "No answer needed");
-  await expect(chatOf(page).locator("header")).toContainText("Answered");
+  await more(page, "No reply needed");
+  await expect(chatOf(page).locator("header")).toContainText("Replied");
   await chatOf(page).getByRole("button", { name: "More" }).click();
   await expect(page.getByRole("menu")).toBeVisible();
-  await expect(page.getByRole("menuitem", { name: "No answer needed" })).toHaveCount(0);
+  await expect(page.getByRole("menuitem", { name: "No reply needed" })).toHaveCount(0);
 });
 
 test("an answer opens a closed chat again", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   desk.change(maria, { status: "closed", waiting_since: null, closed_at: ago(1) });
   await page.goto(`${server.url}/inbox/${maria}`);
-  await expect(page.getByText("An answer opens it again.")).toBeVisible();
-  await page.getByRole("textbox", { name: "Answer" }).fill("Is the tap still dry?");
+  await expect(page.getByText("Replying reopens it.")).toBeVisible();
+  await page.getByRole("textbox", { name: "Reply" }).fill("Is the tap still dry?");
   await page.getByRole("button", { name: "Send" }).click();
   await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
-  await expect(page.getByText("An answer opens it again.")).toBeHidden();
+  await expect(page.getByText("Replying reopens it.")).toBeHidden();
 });
 
 test("it shows where the customer is, and what was written can go another way", async ({
@@ -104,14 +106,14 @@ test("it shows where the customer is, and what was written can go another way", 
   await expect(away).toBeHidden();
   desk.change(maria, { visitor_online: false, visitor_left_at: ago(4) });
   await expect(header).toContainText("Left the website 4 min ago");
-  await page.getByRole("textbox", { name: "Answer" }).fill("On my way & soon there");
+  await page.getByRole("textbox", { name: "Reply" }).fill("On my way & soon there");
   const text = page.getByRole("link", { name: "Text them yourself" });
   await expect(text).toHaveAttribute("href", "sms:+14155552671?body=On%20my%20way%20%26%20soon%20there");
   await expectAccessibleEverywhere(page);
 
   desk.change(jonas, { visitor_left_at: ago(4), email_uri: null });
   await page.getByRole("link", { name: /^Jonas/ }).click();
-  await expect(page.getByText("and sees an answer when they come back")).toBeVisible();
+  await expect(page.getByText("and will see your reply if they return")).toBeVisible();
 });
 
 test("an admin deletes a chat for good, and everybody sees that it is gone", async ({
@@ -123,20 +125,20 @@ test("an admin deletes a chat for good, and everybody sees that it is gone", asy
   const { maria } = fill(desk);
   const other = await context.newPage();
   for (const tab of [page, other]) await tab.goto(`${server.url}/inbox/${maria}`);
-  await more(page, "Delete the chat…");
+  await more(page, "Delete chat…");
   const question = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
   await expectAccessibleEverywhere(page);
-  await question.getByRole("button", { name: "Delete for good" }).click();
+  await question.getByRole("button", { name: "Delete permanently" }).click();
   await expect(page).toHaveURL(/\/inbox$/);
   for (const tab of [page, other])
     await expect(tab.getByRole("link", { name: /^Maria Keller/ })).toHaveCount(0);
-  await expect(other.getByText("This chat is not there any more")).toBeVisible();
+  await expect(other.getByText("Chat not found")).toBeVisible();
 
   desk.me = { ...desk.me, role: "agent" };
   await page.reload();
   await page.getByRole("link", { name: /^Tom Baker/ }).click();
   await chatOf(page).getByRole("button", { name: "More" }).click();
-  await expect(page.getByRole("menuitem", { name: "Withdraw links in texts" })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: "Revoke chat links" })).toBeVisible();
   await expect(page.getByRole("menuitem", { name: /Delete/ })).toHaveCount(0);
 });
 
@@ -144,12 +146,12 @@ test("a customer can be deleted with all their chats", async ({ page, server, de
   const { maria } = fill(desk);
   desk.begins("M. Keller", "Thank you for the new tap!", { email: "maria.keller@example.org" });
   await page.goto(`${server.url}/inbox/${maria}`);
-  await more(page, "Delete the chat…");
+  await more(page, "Delete chat…");
   const question = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
   await expect(question).toContainText("M. Keller");
   await expectAccessibleEverywhere(page);
   await question.getByRole("checkbox", { name: "Delete their other chat too" }).check();
-  await question.getByRole("button", { name: "Delete for good" }).click();
+  await question.getByRole("button", { name: "Delete permanently" }).click();
   await expect(page.getByRole("link", { name: /Keller/ })).toHaveCount(0);
   await expect(page.getByRole("link", { name: /^Tom Baker/ })).toBeVisible();
 });
@@ -157,17 +159,17 @@ test("a customer can be deleted with all their chats", async ({ page, server, de
 test("the links in texts can be withdrawn", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  await more(page, "Withdraw links in texts");
-  await expect(page.getByText("The links in texts open this chat no more")).toBeVisible();
-  await expect(page.getByRole("log")).toContainText("withdrew the links to the chat");
+  await more(page, "Revoke chat links");
+  await expect(page.getByText("Chat links revoked")).toBeVisible();
+  await expect(page.getByRole("log")).toContainText("revoked the chat links");
 });
 
 test("a closed chat can be taken back from the next one", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  await expect(page.getByRole("button", { name: "Take it" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Claim chat" })).toBeVisible();
   await page.route("**/close?*", async (route) => {
-    await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
+    await expect(chatOf(page).locator("h1")).toHaveText("Customer");
     await route.continue();
   });
   await closeAnyway(page);

@@ -42,13 +42,13 @@ test("it opens without a network, says so, and goes on when the server is back",
   await page.goto(`${server.url}/team`);
   await untilKept(page);
   server.die();
-  await page.goto(`${server.url}/hours`);
+  await page.goto(`${server.url}/business`);
   // It tries a few times before it gives up.
-  const trouble = page.getByRole("heading", { name: "The server cannot be reached" });
+  const trouble = page.getByRole("heading", { name: "Can't connect to the server" });
   await expect(trouble).toBeVisible({ timeout: 20_000 });
   await expectAccessible(page);
   server.down = false;
-  await expect(page.getByRole("heading", { name: "Opening hours", level: 1 })).toBeVisible({
+  await expect(page.getByRole("heading", { name: "Business", exact: true, level: 1 })).toBeVisible({
     timeout: 15_000,
   });
 });
@@ -67,7 +67,7 @@ test.describe("over plain HTTP, where the browser keeps nothing", () => {
     await expect(row).toBeVisible();
     server.die();
     await row.click();
-    await expect(page.getByRole("heading", { name: "The server cannot be reached" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Can't connect to the server" })).toBeVisible();
     await expectAccessible(page);
     server.down = false;
     await expect(page.getByRole("log")).toContainText("Hello?");
@@ -79,9 +79,9 @@ test.describe("over plain HTTP, where the browser keeps nothing", () => {
     await page.goto(`${server.url}/inbox/${id}`);
     await (await loaded).finished();
     server.die();
-    await page.getByRole("button", { name: "Take it" }).click();
+    await page.getByRole("button", { name: "Claim chat" }).click();
     const told = page.getByRole("region", { name: "Notifications" });
-    await expect(told).toContainText("The chat could not be taken");
+    await expect(told).toContainText("Couldn't claim the chat");
   });
 
   test("a part that is missing takes nothing else with it", async ({ page, server, desk }) => {
@@ -143,7 +143,7 @@ test("a new release is offered, and taken when the person says so", async ({ pag
 
   server.files.set("/index.html", html);
   expect(await isTaken()).toBe(true);
-  await expect(page.getByText("A new version of Deskbell is ready")).toBeVisible();
+  await expect(page.getByText("A new version of Deskbell is available")).toBeVisible();
   const loaded = page.waitForEvent("load");
   await page.getByRole("button", { name: "Reload" }).click();
   await loaded;

@@ -9,7 +9,7 @@ test("an agent blocks a chat, reads what comes later, and unblocks it", async ({
   const { id } = desk.begins("Pest", "Buy this");
   await page.goto(`${server.url}/inbox/${id}?view=closed`);
   await more(page, "Block…");
-  await expect(page.getByRole("dialog")).toContainText("kept and rings nobody");
+  await expect(page.getByRole("dialog")).toContainText("saved, but no one is notified");
   await page.getByRole("dialog").getByRole("button", { name: "Block" }).click();
   await expect(page.getByRole("log")).toContainText("blocked the chat");
   desk.visitorSays(id, "Buy that");
@@ -23,10 +23,10 @@ test("an agent blocks a chat, reads what comes later, and unblocks it", async ({
 test("an agent blocks a number as it is typed, and unblocks it", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   officeOf(desk).settings.country = "US";
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/replies/blocked`);
   const card = page.getByRole("region", { name: "Blocked numbers" });
   for (const [typed, shown] of [
-    ["", "Enter a number."],
+    ["", "Enter a phone number."],
     ["415", "not a valid phone number"],
     ["(415) 555/0199", "(415) 555-0199"],
   ] as const) {

@@ -8,7 +8,7 @@ import { noteButton } from "./live-chat.ts";
 import { expectUnharmed } from "./office.ts";
 import { fill } from "./scene.ts";
 
-const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 const note = (page: Page) => page.getByRole("textbox", { name: "Internal note" });
 const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
 
@@ -29,7 +29,7 @@ test("an answer goes out, is stored and seen; the visitor's words come in and ar
   desk.visitorSees(id);
   await expect(page.getByRole("log")).toContainText("Seen");
   // What is typed is told for a few seconds only: she goes on until it is seen.
-  const typing = page.getByText("Maria is writing…");
+  const typing = page.getByText("Maria is typing…");
   await expect
     .poll(() => {
       desk.visitorTypes(id);
@@ -55,8 +55,8 @@ test("nothing is lost, doubled or mixed up when the server is killed", { tag: "@
     await answer(page).fill(text);
     await page.keyboard.press("Control+Enter");
   }
-  await expect(page.getByText("Waits for a network").first()).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByText("No connection.", { exact: false })).toBeVisible();
+  await expect(page.getByText("Waiting for connection").first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("Reconnecting…", { exact: false })).toBeVisible();
   await page.goto("about:blank");
   desk.visitorSays(id, "Are you there?");
   server.down = false;
@@ -244,10 +244,10 @@ test("a note is saved once when the answer to it was lost, and can be changed th
   await writeNote.click();
   await note(page).fill("Pays late");
   await save.click();
-  await expect(page.getByText("The note was not saved").first()).toBeVisible();
+  await expect(page.getByText("Couldn't save the note").first()).toBeVisible();
   await page.reload();
   await save.click();
-  await expect(page.getByText("The note was not saved").first()).toBeVisible();
+  await expect(page.getByText("Couldn't save the note").first()).toBeVisible();
   expect(notes()).toEqual(["Pays late"]);
   await note(page).fill("Pays late, but pays");
   await save.click();
@@ -271,7 +271,7 @@ test("10,000 messages: the end shows at once, the beginning is read while scroll
     return Number((await bubbles(page).first().textContent())?.replace("message ", ""));
   };
   await expect.poll(scrolledTo).toBeLessThan(9_500);
-  await expect(page.getByText("Earlier messages are being read")).toBeHidden();
+  await expect(page.getByText("Loading older messages…")).toBeHidden();
   expect(await bubbles(page).count()).toBeLessThan(60);
   await expect(page.getByRole("button", { name: "Latest" })).toBeVisible();
   // What is being read stays where it is while news arrive.

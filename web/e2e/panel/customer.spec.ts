@@ -27,7 +27,7 @@ test("an agent sees the customer's earlier chats, and taps what is in a message"
     "href",
     /maps.*12%20Mill%20Road$/,
   );
-  await expect(customerOf(page)).toContainText("LeaksThe page Ada wrote from");
+  await expect(customerOf(page)).toContainText("LeaksWhere Ada started the chat");
   const earlier = customerOf(page).getByRole("link", { name: "Bath tap drips" });
   await expect(earlier).toContainText("as A. Whitcombe · Luis Ortega");
   await earlier.click();
@@ -47,26 +47,26 @@ test("a reminder waits under Later, rings when it is due, and follows another de
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${id}`);
   await more(page, "Remind me in an hour");
-  await expect(chatOf(page)).toContainText(/You will be reminded .* Only here/);
-  await expect(page.locator(LIST)).toHaveText(["Answered", "Tom", "Later", "Wei"]);
+  await expect(chatOf(page)).toContainText(/We'll remind you .* You'll only see it here/);
+  await expect(page.locator(LIST)).toHaveText(["Replied", "Tom", "Later", "Wei"]);
   await page.getByRole("link", { name: /^Tom\b/ }).click();
   await page.clock.fastForward("59:00");
-  await expect(page.locator(LIST)).toHaveText(["Answered", "Tom", "Later", "Wei"]);
+  await expect(page.locator(LIST)).toHaveText(["Replied", "Tom", "Later", "Wei"]);
   await page.clock.fastForward("01:05");
-  await expect(page.locator(LIST)).toHaveText(["Reminders", "Wei", "Answered", "Tom"]);
-  await expect.poll(() => told(page)).toEqual(["Wei: You wanted to be reminded of Wei", "sound"]);
+  await expect(page.locator(LIST)).toHaveText(["Reminders", "Wei", "Replied", "Tom"]);
+  await expect.poll(() => told(page)).toEqual(["Wei: Reminder: follow up with Wei", "sound"]);
   await page.getByRole("button", { name: "Open", exact: true }).click();
-  await expect(chatOf(page)).toContainText("You wanted to be reminded.");
+  await expect(chatOf(page)).toContainText("Reminder: follow up on this chat.");
   desk.followUps.delete(id);
   desk.change(id, {});
-  await expect(page.locator(LIST)).toHaveText(["Answered", /Wei|Tom/, /Wei|Tom/]);
+  await expect(page.locator(LIST)).toHaveText(["Replied", /Wei|Tom/, /Wei|Tom/]);
 });
 
 test("a reminder does not put off a customer who waits", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await more(page, "Remind me tomorrow");
-  await expect(chatOf(page)).toContainText(/You will be reminded (tomorrow )?at 8:00/);
+  await expect(chatOf(page)).toContainText(/We'll remind you (tomorrow )?at 8:00/);
   await expect(page.locator(LIST).nth(1)).toHaveText("Maria Keller");
   await expect(page.getByRole("heading", { name: "Later" })).toBeHidden();
   await chatOf(page).getByRole("button", { name: "Cancel" }).click();

@@ -36,7 +36,9 @@ test("files are chosen, dropped and pasted, and go without words", { tag: "@quic
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await choose(page, sink, { name: "page.jpg", mimeType: "image/jpeg", buffer: Buffer.from("<html>") });
-  await expect(page.getByText("page.jpg: This is not a photo or a PDF.")).toBeVisible();
+  await expect(
+    page.getByText("page.jpg: This file type isn't supported. Choose a photo or PDF."),
+  ).toBeVisible();
   await hand(page.getByRole("link", { name: "Maria" }), "drop", PDF);
   await hand(page.getByRole("log"), "drop", PDF);
   await hand(answer(page), "paste", sink);
@@ -50,7 +52,7 @@ test("files are chosen, dropped and pasted, and go without words", { tag: "@quic
   await expect.poll(() => keptBytes(page)).toBe(0);
 
   await choose(page, ...Array(11).fill(PDF));
-  await expect(page.getByText("Ten at a time, please.")).toBeVisible();
+  await expect(page.getByText("You can attach up to 10 files at a time.")).toBeVisible();
   await expect(chosen(page)).toHaveCount(10);
 });
 
@@ -60,7 +62,7 @@ test("chosen files stay with their chat, over a reload too", async ({ page, serv
   await choose(page, PDF);
   await page.getByRole("link", { name: /^Tom\b/ }).click();
   await expect(page.getByRole("link", { name: "Maria" })).toContainText("Draft");
-  await page.getByPlaceholder("Answer Tom").fill("Hello Tom");
+  await page.getByPlaceholder("Reply to Tom").fill("Hello Tom");
   await send(page);
   await expect.poll(() => desk.messagesOf(tom).length).toBe(2);
   expect(filesIn(desk, tom)).toEqual([]);
@@ -86,7 +88,7 @@ test("an answer keeps its photo without a network and over a reload", async ({
   server.answers.set(path, problem(503, "unavailable"));
   await context.setOffline(true);
   await send(page);
-  await expect(page.getByText("The photo goes when you are online again.")).toBeVisible();
+  await expect(page.getByText("We'll send the photo when you're back online.")).toBeVisible();
   await context.setOffline(false);
   await page.reload();
   await expectLoaded(page.getByRole("img", { name: "Your photo" }));
@@ -116,11 +118,11 @@ test("each file fails, is tried again and is given up by itself", async ({ page,
   await expect(page.getByRole("log")).not.toContainText("· Sent");
   const failure = (text: string) => page.getByRole("alert").filter({ hasText: text });
   await expectAccessible(page);
-  await failure("This photo could not be sent: The server has no room")
+  await failure("Couldn't send this photo. File storage is full")
     .getByRole("button", { name: "Try again" })
     .click();
-  await failure("This PDF could not be sent").getByRole("button", { name: "Remove" }).click();
-  await expect(page.getByRole("log")).toContainText("The PDF did not arrive.");
+  await failure("Couldn't send this PDF").getByRole("button", { name: "Remove" }).click();
+  await expect(page.getByRole("log")).toContainText("The PDF didn't upload.");
   await expect.poll(() => filesIn(desk, id)).toEqual(["photo here", "document coming", "photo here"]);
   await expect.poll(() => keptBytes(page)).toBe(0);
 });
@@ -132,7 +134,9 @@ test("files beside a note go to the customer only when that is asked for", async
   await noteButton(page).click();
   const note = page.getByRole("textbox", { name: "Internal note" });
   await hand(note, "paste", PDF);
-  await expect(page.getByText("Notes take no files. These are kept here, and not sent.")).toBeVisible();
+  await expect(
+    page.getByText("Notes can't include attachments. These files will stay here, unsent."),
+  ).toBeVisible();
   await note.fill("What we paid for the part");
   await note.press("Enter");
   await answer(page).press("Enter");
@@ -140,7 +144,7 @@ test("files beside a note go to the customer only when that is asked for", async
   await send(page);
   await expect.poll(() => desk.messagesOf(id).at(-1)?.body).toBe("One moment");
   expect(filesIn(desk, id)).toEqual([]);
-  await page.getByRole("button", { name: "Add to the answer" }).click();
+  await page.getByRole("button", { name: "Attach to reply" }).click();
   await send(page);
   await expect.poll(() => filesIn(desk, id)).toEqual(["document here", "document here"]);
 });

@@ -11,9 +11,9 @@ test("a photo is on its way, comes and is removed, and nothing moves", async ({ 
   desk.files.visitorSends(id, "", [{ kind: "document" }], 61);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log).toContainText("The PDF did not arrive. Ask for it again.");
+  await expect(log).toContainText("The PDF didn't upload. Ask for it again.");
   const [file = ""] = desk.files.visitorSends(id, "", [{ kind: "photo" }]);
-  await expect(log).toContainText("A photo is on its way.");
+  await expect(log).toContainText("A photo is uploading…");
   await expect(page.locator("[aria-live=polite] p")).toHaveText("Maria: (photo)");
   const frame = log.locator("[data-kind=photo]");
   const height = (await frame.boundingBox())?.height;
@@ -22,10 +22,10 @@ test("a photo is on its way, comes and is removed, and nothing moves", async ({ 
   await expectLoaded(log.getByRole("img", { name: "Photo from Maria" }));
   expect((await frame.boundingBox())?.height).toBe(height);
 
-  await log.getByRole("button", { name: "Options of this photo" }).click();
+  await log.getByRole("button", { name: "Options for this photo" }).click();
   await page.getByRole("menuitem", { name: "Remove photo…" }).click();
-  await expect(page.getByRole("dialog")).toContainText("within a minute, and from the backups after 7 days.");
-  await page.getByRole("button", { name: "Remove for good" }).click();
+  await expect(page.getByRole("dialog")).toContainText("within a minute, and from backups after 7 days.");
+  await page.getByRole("button", { name: "Remove permanently" }).click();
   await expect(log).toContainText("Photo removed");
   await expect(log).toBeFocused();
   await expect(log).toContainText("Dana Whitfield removed a photo");
@@ -61,7 +61,7 @@ test("photos open over the panel, PDFs are saved and recordings play, hours late
   await expect(viewer.getByRole("img")).toHaveJSProperty("naturalWidth", 500);
   await expectAccessible(page);
   const saved = page.waitForEvent("download");
-  await viewer.getByRole("button", { name: "Save" }).click();
+  await viewer.getByRole("button", { name: "Download" }).click();
   expect((await saved).url()).toMatch(/full-2\?download$/);
   await page.keyboard.press("Escape");
   await expect(first).toBeFocused();
@@ -72,7 +72,7 @@ test("photos open over the panel, PDFs are saved and recordings play, hours late
   expect((await download).url()).toMatch(/full-3\?download$/);
 
   desk.files.hour += 1;
-  const slider = page.getByRole("slider", { name: "Played" });
+  const slider = page.getByRole("slider", { name: "Playback position" });
   await slider.fill("10");
   await slider.press("ArrowRight");
   await expect(slider).toHaveValue("12");
@@ -90,17 +90,17 @@ test("a recording that cannot be played says so; agents remove nothing", async (
   await page.goto(`${server.url}/inbox/${id}`);
   await page.getByRole("button", { name: "Play voice message" }).click();
   await expect(page.getByRole("log")).toContainText(
-    "This browser cannot play it. Ask for a few words, or call.",
+    "Your browser can't play this voice message. Ask the sender to type it, or call them.",
   );
-  await expect(page.getByRole("button", { name: "Options of this" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Options for this" })).toHaveCount(0);
 });
 
 test("deleting a chat says when its files are gone, without backups too", async ({ page, server, desk }) => {
   desk.files.storage = { used_bytes: 0, max_bytes: 1e9, backup_days: 0, reads_heic: false };
   await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
-  await more(page, "Delete the chat…");
+  await more(page, "Delete chat…");
   await expect(page.getByRole("dialog")).toContainText(
-    "The chat and its files are gone from the server within a minute.",
+    "The chat and its files will be deleted from the server within a minute.",
   );
 });
 
@@ -110,9 +110,9 @@ test("without a place for files there are no buttons, and the switch says why", 
   desk,
 }) => {
   desk.files.storage = undefined;
-  await page.goto(`${server.url}/website`);
-  const allowed = page.getByRole("switch", { name: "Customers may send photos, files and voice messages" });
-  await expect(allowed).toHaveAccessibleDescription(/has to set DESKBELL__FILES__STORE\./);
+  await page.goto(`${server.url}/widget`);
+  const allowed = page.getByRole("switch", { name: "Let customers send photos, files, and voice messages" });
+  await expect(allowed).toHaveAccessibleDescription(/administrator to set DESKBELL__FILES__STORE\./);
   await expect(allowed).toBeChecked();
   await allowed.click();
   await page.getByRole("button", { name: "Save", exact: true }).click();
@@ -122,6 +122,6 @@ test("without a place for files there are no buttons, and the switch says why", 
   await page.getByRole("link", { name: "Live Chat" }).click();
   await page.getByRole("link", { name: "Maria" }).click();
   await hand(answer(page), "drop", PDF);
-  await expect(page.getByText("There is no place for files yet. Tell whoever")).toBeVisible();
+  await expect(page.getByText("File storage isn't set up. Contact your")).toBeVisible();
   await expect(page.getByRole("button", { name: /Photo or PDF|Voice message/ })).toHaveCount(0);
 });

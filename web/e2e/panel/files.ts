@@ -51,10 +51,10 @@ export function sound(seconds: number): Buffer {
   return wav;
 }
 
-export const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+export const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 export const send = (page: Page) => page.getByRole("button", { name: "Send", exact: true }).click();
 export const chosen = (page: Page) =>
-  page.getByRole("list", { name: "Chosen files" }).getByRole("button", { name: /^(Remove|Delete)/ });
+  page.getByRole("list", { name: "Attachments" }).getByRole("button", { name: /^(Remove|Delete)/ });
 
 export async function choose(page: Page, ...files: Made[]): Promise<void> {
   const chooser = page.waitForEvent("filechooser");

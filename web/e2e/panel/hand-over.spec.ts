@@ -21,7 +21,7 @@ test("whoever is handed a chat hears and sees it, until they have opened it", as
   const { id, name } = desk.me;
   desk.change(tom, { assignee: { id, name }, hand_over: { id: randomUUID(), by: desk.colleague } });
   desk.visitorSees(tom);
-  const words = "Luis Ortega handed you the chat with Tom Baker";
+  const words = "Luis Ortega assigned you the chat with Tom Baker";
   await expect.poll(() => told(page)).toEqual([`Tom Baker: ${words}`, "sound"]);
   await expect(page.getByRole("dialog", { name: words })).toHaveCount(1);
   const row = page.getByRole("link", { name: "Tom Baker" });
@@ -42,10 +42,10 @@ test("people with only a phone can be chosen, if it is texted", async ({ page, s
   notices.recipient("Luis's phone", "+14155552672", { user_id: desk.colleague.id });
   notices.recipient("Uli", "+14155552673", { verified: false });
   await page.goto(`${server.url}/inbox/${jonas}`);
-  await page.getByRole("button", { name: "Give to…" }).click();
+  await page.getByRole("button", { name: "Assign…" }).click();
   const choices = page.getByRole("dialog").getByRole("button").filter({ hasText: /./ });
-  await expect(choices).toHaveText([/Luis OrtegaAvailable$/, /SamGets a text$/, /NobodyAnybody/]);
+  await expect(choices).toHaveText([/Luis OrtegaAvailable$/, /SamWill be texted$/, /UnassignedAnyone/]);
   await expectAccessible(page);
   await choices.nth(1).click();
-  await expect(chatOf(page).locator("header")).toContainText("With Sam");
+  await expect(chatOf(page).locator("header")).toContainText("Assigned to Sam");
 });

@@ -18,7 +18,7 @@ test("emergencies stand first, then who waits longest, with counters that run", 
   const names = page.locator(`${rows} bdi`);
   await expect(names).toHaveText([
     "Maria Keller",
-    "Visitor",
+    "Customer",
     "Priya Raman",
     "Tom Baker",
     "Jonas",
@@ -30,7 +30,7 @@ test("emergencies stand first, then who waits longest, with counters that run", 
   await expect(maria.locator("[data-late]")).toBeHidden();
   await page.clock.runFor(60_000);
   await expect(maria.locator("[data-late]"), "as long as until the reminder").toContainText("5 min");
-  await expect(page.getByRole("heading", { name: "Need an answer (4)" })).toHaveCount(1);
+  await expect(page.getByRole("heading", { name: "Needs reply (4)" })).toHaveCount(1);
   await expect(page).toHaveTitle("(4) Live Chat · Deskbell");
 });
 
@@ -76,16 +76,16 @@ test("the list shows nobody's chats, a colleague's, or the urgent ones, as they 
     await page.getByRole("button", { name: "Filter" }).click();
     await page.getByRole("menuitemradio", { name }).click();
   };
-  await page.getByRole("button", { name: "Nobody's" }).click();
-  await expect(names).toHaveText(["Maria Keller", "Visitor", "Priya Raman"]);
+  await page.getByRole("button", { name: "Unassigned" }).click();
+  await expect(names).toHaveText(["Maria Keller", "Customer", "Priya Raman"]);
   desk.change(maria, { taker: "Olga" });
-  await expect(names).toHaveText(["Visitor", "Priya Raman"]);
-  await filter("Luis Ortega's");
+  await expect(names).toHaveText(["Customer", "Priya Raman"]);
+  await filter("Assigned to Luis Ortega");
   await page.reload();
   await expect(names).toHaveText(["Tom Baker"]);
   desk.change(maria, { assignee: desk.colleague, taker: null });
   await expect(names).toHaveText(["Maria Keller", "Tom Baker"]);
-  await filter("Only urgent");
+  await filter("Urgent only");
   await expect(names).toHaveText(["Maria Keller"]);
 });
 
@@ -100,7 +100,7 @@ test("rows wait while the mouse aims at one, and no longer", async ({ page, serv
   await names.nth(1).hover();
   desk.begins("Ben", "Hello?", { urgent_since: ago(0) });
   await expect.poll(() => page.clock.runFor(10).then(() => page.title())).toContain("(5)");
-  await expect(names.nth(1)).toHaveText("Visitor");
+  await expect(names.nth(1)).toHaveText("Customer");
   await page.clock.runFor(1_000);
   await expect(names.nth(1)).toHaveText("Ben");
 });
@@ -113,7 +113,7 @@ test("news move chats to where they belong", async ({ page, server, desk }) => {
   desk.visitorSays(jonas, "One more question: do you take cards?");
   await expect(names).toHaveText([
     "Maria Keller",
-    "Visitor",
+    "Customer",
     "Priya Raman",
     "Tom Baker",
     "Jonas",
@@ -146,10 +146,14 @@ test("every page says that texts are switched off", async ({ page, server, desk 
   const office = officeOf(desk);
   office.settings = { ...office.settings, enabled: false };
   await page.goto(server.url);
-  await expect(page.getByText("Nobody gets a text or an alert when a customer writes.")).toBeVisible();
-  await page.getByRole("link", { name: "Switch texts on" }).click();
+  await expect(
+    page.getByText("Notifications are off. No one gets a text or push notification about new messages."),
+  ).toBeVisible();
+  await page.getByRole("link", { name: "Turn on notifications" }).click();
   await page.getByRole("switch", { name: "Texts are off" }).click();
-  await expect(page.getByText("Nobody gets a text or an alert when a customer writes.")).toBeHidden();
+  await expect(
+    page.getByText("Notifications are off. No one gets a text or push notification about new messages."),
+  ).toBeHidden();
 });
 
 test("every page says that alerts do not get through", async ({ page, server, desk }) => {
@@ -173,14 +177,14 @@ test("who was told, and how it ended, stands in the chat in plain words", async 
 test("one says whether one is there, and sees who else is", async ({ page, server, desk }) => {
   const { tom } = fill(desk);
   await page.goto(`${server.url}/inbox/${tom}`);
-  await expect(chatOf(page).locator("header")).toContainText("Luis Ortega is looking too");
+  await expect(chatOf(page).locator("header")).toContainText("Luis Ortega is also viewing");
   await page.getByRole("button", { name: "Available" }).click();
   await page.getByRole("menuitem", { name: "Away for 2 hours" }).click();
   await expect(page.getByRole("button", { name: /, Back / })).toBeVisible();
   expect(desk.me.away_until).not.toBeNull();
   desk.live.colleagues = [];
   desk.live.tellPresence();
-  await expect(chatOf(page).locator("header")).not.toContainText("looking");
+  await expect(chatOf(page).locator("header")).not.toContainText("viewing");
   await expect
     .poll(() => desk.live.received.filter((frame) => frame.type === "looking").at(-1)?.conversation_id)
     .toBe(tom);
@@ -196,13 +200,13 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await page.keyboard.press("j");
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.press("j");
-  await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
+  await expect(chatOf(page).locator("h1")).toHaveText("Customer");
   await page.keyboard.press("k", KEY_BY_KEY);
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.press("t");
   await expect(keeperOf(page)).toContainText("You");
   await page.keyboard.press("1");
-  await expect(page.getByRole("textbox", { name: "Answer" })).toHaveValue(/\w/);
+  await expect(page.getByRole("textbox", { name: "Reply" })).toHaveValue(/\w/);
   await page.keyboard.press("Control+a");
   await page.keyboard.type("On our way. jk/?");
   await page.keyboard.press("Shift+Enter");
@@ -213,9 +217,9 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await page.keyboard.press("n");
   await expect(page.getByRole("textbox", { name: "Internal note" })).toBeFocused();
   await page.keyboard.press("Escape");
-  await expect(chatOf(page).locator("header")).toContainText("Answered");
+  await expect(chatOf(page).locator("header")).toContainText("Replied");
   await page.keyboard.press("e");
-  await expect(chatOf(page).locator("h1")).toHaveText("Visitor");
+  await expect(chatOf(page).locator("h1")).toHaveText("Customer");
   expect(desk.find(maria).status).toBe("closed");
   await page.keyboard.press("Escape");
   await page.keyboard.press("?");
@@ -238,13 +242,13 @@ test("without chats the line for the website stands there, and a search in vain 
   const office = officeOf(desk);
   office.installations = [];
   await page.goto(server.url);
-  await expect(page.getByText("Not on your website yet")).toBeVisible();
+  await expect(page.getByText("Chat widget not installed")).toBeVisible();
   await expect(page.getByText("widget.js")).toBeVisible();
   await expectAccessible(page);
 
   desk.begins("Maria", "Hello");
   await search(page, "xyz");
-  await expect(page.getByText("Nothing found")).toBeVisible();
+  await expect(page.getByText("No results")).toBeVisible();
   await page.getByRole("button", { name: "Show all chats" }).click();
   await expect(page.getByRole("link", { name: "Maria" })).toBeVisible();
 });

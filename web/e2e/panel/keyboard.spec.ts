@@ -54,10 +54,10 @@ test("a visit from logging in to logging out", async ({ page, server, desk }) =>
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await expectFocusSeen(page);
 
-  await tabTo(page, page.getByRole("button", { name: "Take it" }));
+  await tabTo(page, page.getByRole("button", { name: "Claim chat" }));
   await page.keyboard.press("Enter");
   await expect(keeperOf(page)).toContainText("You");
-  const answer = page.getByRole("textbox", { name: "Answer" });
+  const answer = page.getByRole("textbox", { name: "Reply" });
   await expect(answer).toBeFocused();
   await expectFocusSeen(page);
 
@@ -69,13 +69,13 @@ test("a visit from logging in to logging out", async ({ page, server, desk }) =>
 
   await tabTo(page, chatOf(page).getByRole("button", { name: "Close", exact: true }), "Shift+Tab");
   await page.keyboard.press("Enter");
-  await expect(chatOf(page).locator("h1"), "the next one who waits").toHaveText("Visitor");
+  await expect(chatOf(page).locator("h1"), "the next one who waits").toHaveText("Customer");
   expect(desk.find(maria)).toMatchObject({ status: "closed", assignee: { id: desk.me.id } });
   await expectFocusSeen(page);
 
   await tabTo(page, page.getByRole("button", { name: `${desk.me.name}, Available: more` }), "Shift+Tab");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("menuitem", { name: "Your profile" })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: "Profile" })).toBeVisible();
   await page.keyboard.press("End");
   await expect(page.getByRole("menuitem", { name: "Log out" })).toBeFocused();
   await page.keyboard.press("Enter");
@@ -86,7 +86,7 @@ test("a visit from logging in to logging out", async ({ page, server, desk }) =>
 test("single keys can be switched off; the others go on working", async ({ page, server, desk }) => {
   fill(desk);
   await page.goto(`${server.url}/profile`);
-  const keys = page.getByRole("switch", { name: "Single keys in Live Chat" });
+  const keys = page.getByRole("switch", { name: "Single-key shortcuts" });
   await keys.click();
   await expect(keys).not.toBeChecked();
   await page.getByRole("link", { name: "Live Chat" }).click();
@@ -95,11 +95,11 @@ test("single keys can be switched off; the others go on working", async ({ page,
   for (const key of "je") {
     await page.keyboard.press("Escape");
     await page.keyboard.press(key);
-    await expect(page.getByRole("textbox", { name: "Answer" })).toBeFocused();
+    await expect(page.getByRole("textbox", { name: "Reply" })).toBeFocused();
   }
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
-  await expect(page.getByText("No chat is open")).toBeVisible();
+  await expect(page.getByText("No chat selected")).toBeVisible();
   await expect(page.getByText("press j")).toBeHidden();
   expect([...desk.conversations.values()].filter(({ status }) => status === "closed")).toHaveLength(1);
 });

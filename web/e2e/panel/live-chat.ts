@@ -6,9 +6,9 @@ export const customerOf = (page: Page): Locator =>
 
 /** Who looks after the open chat, with the buttons beside the name. */
 export const keeperOf = (page: Page): Locator =>
-  customerOf(page).locator("section", { hasText: "Looked after by" });
+  customerOf(page).locator("section", { hasText: "Assigned to" });
 
-export const noteButton = (page: Page): Locator => page.getByRole("button", { name: "Note for colleagues" });
+export const noteButton = (page: Page): Locator => page.getByRole("button", { name: "Add internal note" });
 
 /** Chooses from the menu behind ⋯. */
 export async function more(page: Page, entry: string): Promise<void> {
@@ -18,8 +18,8 @@ export async function more(page: Page, entry: string): Promise<void> {
 }
 
 export async function giveTo(page: Page, name: string): Promise<void> {
-  await more(page, "Give to…");
-  await page.getByRole("dialog", { name: "Give the chat to" }).getByRole("button", { name }).first().click();
+  await more(page, "Assign…");
+  await page.getByRole("dialog", { name: "Assign chat" }).getByRole("button", { name }).first().click();
 }
 
 /** Narrows the list to the chats that have this text. */

@@ -18,7 +18,7 @@ test("a chat that begins to need an answer is told once, until somebody has look
   await page.goto(server.url);
   await expect(page.getByRole("link", { name: "Maria Keller" })).toBeVisible();
   await page.getByRole("link", { name: "Team" }).click();
-  await expect(chats(page)).toHaveAccessibleName(/\b4 wait for an answer$/);
+  await expect(chats(page)).toHaveAccessibleName(/\b4 waiting for a reply$/);
 
   desk.visitorSays(maria, "Hello? I waited before you came.");
   const { id: ben } = desk.begins("Ben", "My tap drips");
@@ -79,7 +79,7 @@ test("of several tabs one tells", async ({ page, context, server, desk }) => {
   for (const tab of tabs) {
     await tab.clock.install();
     await tab.goto(server.url);
-    await expect(tab.getByText("Nobody is waiting")).toBeVisible();
+    await expect(tab.getByText("No open chats")).toBeVisible();
   }
   await expect.poll(() => desk.live.connections).toBe(3);
   desk.begins("Ben", "My tap drips");
@@ -94,7 +94,7 @@ test("of several tabs one tells", async ({ page, context, server, desk }) => {
 test("what is found after the connection was lost is no news", async ({ page, server, desk }) => {
   await listen(page.context(), "granted");
   await page.goto(server.url);
-  await expect(page.getByText("Nobody is waiting")).toBeVisible();
+  await expect(page.getByText("No open chats")).toBeVisible();
   await expect.poll(() => desk.live.connections).toBe(1);
   server.die();
   desk.begins("Anna", "I wrote while you were away");
@@ -105,10 +105,10 @@ test("what is found after the connection was lost is no news", async ({ page, se
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
 
-const question = "Get an alert on this device when a customer writes?";
+const question = "Get notified of new messages on this device?";
 
 async function answer(page: Page, text: string): Promise<void> {
-  await page.getByRole("textbox", { name: "Answer" }).fill(text);
+  await page.getByRole("textbox", { name: "Reply" }).fill(text);
   await page.getByRole("button", { name: "Send" }).click();
   await expect(page.getByRole("log")).toContainText(text);
   await expect(page.getByText("Sending")).toHaveCount(0);
@@ -134,10 +134,10 @@ test("after the first answer the panel asks whether it may notify, and takes a N
   await answer(page, "In ten minutes.");
   await expect(page.getByText(question)).toBeHidden();
   await page.goto(`${server.url}/profile`);
-  await page.getByRole("main").getByRole("link", { name: "Your phone" }).click();
-  await expect(page.getByText("This computer can ring too")).toBeVisible();
-  await page.getByRole("button", { name: "Switch on" }).click();
-  await expect(page.getByText("This browser rings only while Deskbell is open")).toBeVisible();
+  await page.getByRole("main").getByRole("link", { name: "My notifications" }).click();
+  await expect(page.getByText("Get notified on this computer")).toBeVisible();
+  await page.getByRole("button", { name: "Turn on" }).click();
+  await expect(page.getByText("This browser can only notify you while Deskbell is open")).toBeVisible();
 });
 
 test("a Yes has the browser ask; sound and notifications are switched by themselves", async ({
@@ -152,16 +152,16 @@ test("a Yes has the browser ask; sound and notifications are switched by themsel
   await page.getByRole("button", { name: "Yes", exact: true }).click();
   await expect(page.getByText(question)).toBeHidden();
   await page.getByRole("button", { name: `${desk.me.name}, Available: more` }).click();
-  await page.getByRole("menuitem", { name: "Your profile" }).click();
+  await page.getByRole("menuitem", { name: "Profile" }).click();
   const sound = page.getByRole("switch", { name: "Sound" });
   await expect(sound).toBeChecked();
   await sound.click();
   desk.begins("Ben", "My tap drips");
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips"]);
   await sound.click();
-  await page.getByRole("main").getByRole("link", { name: "Your phone" }).click();
-  await page.getByRole("button", { name: /Switch off|No alerts here/ }).click();
-  await expect(page.getByText("This computer can ring too")).toBeVisible();
+  await page.getByRole("main").getByRole("link", { name: "My notifications" }).click();
+  await page.getByRole("button", { name: /Turn off|Don't notify me here/ }).click();
+  await expect(page.getByText("Get notified on this computer")).toBeVisible();
   desk.begins("Eva", "My sink is full");
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
@@ -169,8 +169,8 @@ test("a Yes has the browser ask; sound and notifications are switched by themsel
 test("a browser that blocks notifications: “Your phone” says what to do", async ({ page, server }) => {
   await listen(page.context(), "denied");
   await page.goto(`${server.url}/phone`);
-  await expect(page.getByText("Press the icon beside the address")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Switch on" })).toHaveCount(0);
+  await expect(page.getByText("Select the icon in the address bar")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Turn on" })).toHaveCount(0);
 });
 
 test("an answer that reached nobody is told once, a blocked chat never", async ({ page, server, desk }) => {
@@ -189,7 +189,7 @@ test("an answer that reached nobody is told once, a blocked chat never", async (
   desk.agentSees(id, 2);
   desk.visitorSays(pest, "Buy that");
   desk.change(id, { waiting_since: ago(0), reach: { can_text: false, state: "not_reached" } });
-  const first = ["Boris: Not reached", "sound"];
+  const first = ["Boris: Not delivered", "sound"];
   await expect.poll(() => told(page)).toEqual(first);
   desk.change(id, { assignee: desk.colleague });
   desk.begins("Ben", "Hello");

@@ -14,7 +14,7 @@ import {
 } from "./offline.ts";
 
 const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
-const ASKED = "Sam answered meanwhile: We come at 3.";
+const ASKED = "Sam already replied: We come at 3.";
 
 test("in flight mode they wait and can be taken back; then they go in order and once, and take the chat", {
   tag: "@quick",
@@ -23,15 +23,15 @@ test("in flight mode they wait and can be taken back; then they go in order and 
   await openChat(page, server, id);
   await context.setOffline(true);
   await write(page, "one");
-  await expect(row(page, "Ada")).toContainText("1 answer waits");
+  await expect(row(page, "Ada")).toContainText("1 reply pending");
   await write(page, "two", "three");
-  await expect(row(page, "Ada")).toContainText("3 answers wait");
-  await expect(page.getByText("Waits for a network")).toHaveCount(3);
-  await button(page, "Take it back").click();
+  await expect(row(page, "Ada")).toContainText("3 replies pending");
+  await expect(page.getByText("Waiting for connection")).toHaveCount(3);
+  await button(page, "Cancel send").click();
   await expect(answer(page)).toHaveValue("three");
   await context.setOffline(false);
   await expect(page.getByRole("log")).toContainText("Sent");
-  await expect(row(page, "Ada")).not.toContainText(/answers? wait/);
+  await expect(row(page, "Ada")).not.toContainText(/repl(y|ies) pending/);
   await expect.poll(() => said(desk, id)).toEqual(["Hello?", "one", "two"]);
   expect(desk.find(id).assignee?.id).toBe(desk.me.id);
 });
@@ -47,8 +47,8 @@ test("what the customer wrote meanwhile is not buried, and a changed answer keep
   await writeEarlier(page, "Tuesday is fine", "It costs 90");
   desk.visitorSays(id, "Make that Friday");
   await networkIsBack(page, server);
-  await expect(page.getByText("Ada wrote meanwhile: Make that Friday")).toBeVisible();
-  await button(page, "Change it").click();
+  await expect(page.getByText("Ada sent a new message: Make that Friday")).toBeVisible();
+  await button(page, "Edit reply").click();
   await expect(answer(page)).toHaveValue("Tuesday is fine\n\nIt costs 90");
   await write(page, "Friday, for 90");
   await expect.poll(() => said(desk, id)).toEqual(["Tuesday?", "Make that Friday", "Friday, for 90"]);
@@ -86,7 +86,7 @@ test("a connection that is cut between request and answer makes one message, and
   await openChat(page, server, id);
   server.die();
   await writeEarlier(page, "one");
-  await expect(page.getByText("Waits for a network")).toBeVisible();
+  await expect(page.getByText("Waiting for connection")).toBeVisible();
   await page.goto("about:blank");
   const statuses: number[] = [];
   await page.route("**/messages", async (route) => {
@@ -109,7 +109,7 @@ test("two tabs with the same unsent answer make one message", async ({ page, ser
   server.die();
   await write(page, "one");
   // Sooner than that tab tries it itself.
-  await expect(other.getByText("Waits for a network")).toBeVisible({ timeout: 9_000 });
+  await expect(other.getByText("Waiting for connection")).toBeVisible({ timeout: 9_000 });
   await Promise.all([page, other].map((tab) => networkIsBack(tab, server)));
   for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Sent");
   expect(said(desk, id)).toEqual(["Hello?", "one"]);
@@ -136,12 +136,12 @@ test("when Sam was faster that chat waits for one choice, over a reload too, and
   desk.agentSays(ada, "We come at 3.", SAM);
   await networkIsBack(page, server);
   await expect.poll(() => said(desk, bob)).toEqual(["Hi", "Soon"]);
-  await expect(page.getByText("Sam answered Ada meanwhile.").first()).toBeVisible();
-  await button(page, "Decide").click();
+  await expect(page.getByText("Sam already replied to Ada.").first()).toBeVisible();
+  await button(page, "Review").click();
   await expect(page.getByText(ASKED)).toBeVisible();
   await page.reload();
   await expect(page.getByText(ASKED)).toBeVisible();
-  await expect(page.getByText("Waits for your choice above")).toBeVisible();
+  await expect(page.getByText("On hold until you review the reply above")).toBeVisible();
   await expectAccessible(page);
   expect(said(desk, ada)).toEqual(["Hello?", "We come at 3."]);
   await button(page, "Send mine too").click();
@@ -165,8 +165,8 @@ test("Change it brings words and files back beside the draft; Delete it leaves n
   await answer(page).fill("And also");
   desk.recipientSays(id, "We come at 3.", "Sam");
   await networkIsBack(page, server);
-  await button(page, "Delete it").click();
-  await button(page, "Change it").click();
+  await button(page, "Discard reply").click();
+  await button(page, "Edit reply").click();
   await expect(answer(page)).toHaveValue("We come at 5.\n\nAnd also");
   await expect(answer(page)).toBeFocused();
   await expect(page.getByRole("log")).toContainText("We come at 3.");
@@ -178,8 +178,8 @@ test("Change it brings words and files back beside the draft; Delete it leaves n
 });
 
 for (const [actor, words] of [
-  ["luis@harbor.example", "Luis Ortega closed this chat meanwhile."],
-  ["system", "This chat was closed meanwhile."],
+  ["luis@harbor.example", "Luis Ortega closed this chat in the meantime."],
+  ["system", "This chat was closed in the meantime."],
 ] as const)
   test(`it asks: ${words}`, async ({ page, server, desk }) => {
     const { id } = desk.begins("Ada", "Hello?");
@@ -212,11 +212,11 @@ test("without a network, logging out is refused unasked; the login page tells of
   await toasts;
   await context.setOffline(true);
   await page.getByRole("menuitem", { name: "Log out" }).click();
-  await expect(page.getByText("Logging out needs a network.").first()).toBeVisible();
+  await expect(page.getByText("You can't log out while offline.").first()).toBeVisible();
   await context.setOffline(false);
   await page.route("**/api/v1/me", (route) => route.fulfill({ status: 401, json: { code: "unauthorized" } }));
   await page.goto(`${server.url}/login`);
-  await expect(page.getByText("An answer on this device is not sent yet.")).toBeVisible();
+  await expect(page.getByText("This device has an unsent reply.")).toBeVisible();
 });
 
 test("an answer into a chat that was closed already goes unasked", async ({ page, server, desk }) => {

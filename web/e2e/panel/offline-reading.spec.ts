@@ -20,7 +20,7 @@ import {
 
 test.use({ serviceWorkers: "allow" });
 
-const banner = (page: Page) => page.getByText(/^No network\. This is how it was at \d+:\d\d/);
+const banner = (page: Page) => page.getByText(/^You're offline\. Last updated at \d+:\d\d/);
 
 /** Opens the list, and waits until the chat with these last words is kept. */
 async function keep(page: Page, server: FakeAdmin, words: string): Promise<void> {
@@ -46,17 +46,17 @@ test("in a cellar the last chats are there, with their time, and can be answered
   await expect(page.getByRole("log")).toContainText("Line 40");
   await expect(page.getByRole("region", { name: "Chat", exact: true })).not.toContainText("On the website");
   await write(page, "We come at 5.");
-  await expect(page.getByText("Waits for a network")).toBeVisible();
+  await expect(page.getByText("Waiting for connection")).toBeVisible();
   await page.getByRole("log").evaluate((log) => log.scrollTo(0, 0));
-  await expect(page.getByText("Older messages: Needs a network.")).toBeInViewport();
+  await expect(page.getByText("Reconnect to see older messages.")).toBeInViewport();
   await expectAccessible(page);
   await search(page, "leak");
-  await expect(page.getByRole("region", { name: "Chats" })).toContainText("Needs a network.");
-  await page.getByRole("link", { name: "Opening hours" }).click();
-  await expect(page.getByRole("main")).toContainText("Needs a network.");
+  await expect(page.getByRole("region", { name: "Chats" })).toContainText("You're offline.");
+  await page.getByRole("link", { name: "Business", exact: true }).click();
+  await expect(page.getByRole("main")).toContainText("You're offline.");
   desk.begins("Bob", "Hi");
   server.down = false;
-  await expect(page.getByRole("heading", { name: "Opening hours", level: 1 })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Business", exact: true, level: 1 })).toBeVisible();
   await expect.poll(() => said(desk, id).at(-1)).toBe("We come at 5.");
   await page.getByRole("link", { name: "Live Chat" }).click();
   await expect(row(page, "Bob")).toBeVisible();
@@ -96,12 +96,12 @@ test("what only the server can do is dimmed until the network is back", async ({
   await keep(page, server, "Hello?");
   server.die();
   await page.goto(`${server.url}/inbox/${id}`);
-  const buttons = ["Close", "Take it", "Give to…", "Edit the customer's details"].map((name) =>
+  const buttons = ["Close", "Claim chat", "Assign…", "Edit customer details"].map((name) =>
     button(page, name),
   );
   for (const one of buttons) await expect(one).toBeDisabled();
   await button(page, "More").click();
-  await expect(page.getByRole("menuitem", { name: "Give to… No network" })).toBeDisabled();
+  await expect(page.getByRole("menuitem", { name: "Assign… Offline" })).toBeDisabled();
   await expect(page.getByRole("menuitem", { disabled: false })).toHaveCount(0);
   await page.keyboard.press("Escape");
   await networkIsBack(page, server);
@@ -142,7 +142,7 @@ test("an open app that loses its network shows them too, and checks what is answ
   await row(page, "Ada").click();
   await write(page, "We come at 5.");
   await networkIsBack(page, server);
-  await expect(page.getByText("Luis Ortega answered meanwhile: We come at 3.")).toBeVisible();
+  await expect(page.getByText("Luis Ortega already replied: We come at 3.")).toBeVisible();
 });
 
 test("a photo that is not there says so, and comes with the network", async ({ page, server, desk }) => {
@@ -157,7 +157,7 @@ test("a photo that is not there says so, and comes with the network", async ({ p
   await expect.poll(() => storage(page)).toContain('"small_url":"');
   server.die();
   await page.goto(`${server.url}/inbox/${id}`);
-  await expect(page.getByText("The photo needs a network.")).toBeVisible();
+  await expect(page.getByText("Reconnect to view this photo.")).toBeVisible();
   await networkIsBack(page, server);
   await expect(page.getByRole("img", { name: "Your photo" })).toBeVisible();
 });
@@ -213,7 +213,7 @@ const ENDS: Record<string, (page: Page, server: FakeAdmin, id: string) => Promis
     server.die();
     await page.clock.setSystemTime(Date.now() + 7.01 * 86_400_000);
     await page.reload();
-    await expect(page.getByRole("heading", { name: "The server cannot be reached" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Can't connect to the server" })).toBeVisible();
   },
 };
 
@@ -242,7 +242,7 @@ test("logging out asks about what is unsent, needs a network, and leaves nothing
   await logOut(page);
   await button(page, "Log out").click();
   await expect(page.getByRole("dialog", { name: "Log out without sending?" })).toContainText(
-    "Logging out needs a network.",
+    "You can't log out while offline.",
   );
   for (const kept of ["Hello?", "Unsent", "Begun", "Quote.pdf"]) expect(await storage(page)).toContain(kept);
   server.down = false;
@@ -261,6 +261,6 @@ test("without a network and with nothing unsent, logging out does not pretend", 
   await keep(page, server, "Hello?");
   server.die();
   await logOut(page);
-  await expect(page.getByText("You are still logged in").first()).toBeVisible();
+  await expect(page.getByText("Couldn't log out").first()).toBeVisible();
   await expect(row(page, "Ada")).toBeVisible();
 });

@@ -74,9 +74,11 @@ test("an alert says that Sam was faster, and nothing is sent", async ({ page, se
   const { id, sync, alerts } = await leaveAnswers(page, server);
   desk.recipientSays(id, "We come at 3.", "Sam");
   await sync();
-  await expect.poll(alerts).toEqual([["Sam answered Ada meanwhile. Tap to decide.", `/inbox/${id}`]]);
+  await expect
+    .poll(alerts)
+    .toEqual([["Sam already replied to Ada. Tap to review your reply.", `/inbox/${id}`]]);
   await openChat(page, server, id);
-  await expect(page.getByText("Sam answered meanwhile: We come at 3.")).toBeVisible();
+  await expect(page.getByText("Sam already replied: We come at 3.")).toBeVisible();
   expect(said(desk, id)).toEqual(["Hello?", "We come at 3."]);
 });
 
@@ -84,7 +86,7 @@ test("an alert asks to log in", async ({ page, server, desk }) => {
   const { id, sync, alerts } = await leaveAnswers(page, server);
   desk.loggedIn = false;
   await sync();
-  await expect.poll(alerts).toEqual([["Log in to send your answer to Ada.", `/inbox/${id}`]]);
+  await expect.poll(alerts).toEqual([["Log in to send your reply to Ada.", `/inbox/${id}`]]);
 });
 
 test("nothing goes under another user's login", async ({ page, server, desk }) => {

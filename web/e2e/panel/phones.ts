@@ -31,8 +31,8 @@ export async function switchOn(page: Page, server: FakeAdmin): Promise<void> {
   await standInForPush(page.context());
   await page.goto(`${server.url}/phone`);
   await page.evaluate(() => navigator.serviceWorker.ready);
-  await button(page, "Switch on").click();
-  await expect(page.getByRole("heading", { name: "Alerts are on", exact: true })).toBeVisible();
+  await button(page, "Turn on").click();
+  await expect(page.getByRole("heading", { name: "Push notifications are on", exact: true })).toBeVisible();
 }
 
 export function pushOf(

@@ -13,7 +13,7 @@ test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });
 test.beforeEach(({ context }) => standInForPush(context));
 
 const bodies = async (page: Page) => (await shownAlerts(page)).map(({ body }) => body);
-const field = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+const field = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 
 async function ring(page: Page, server: FakeAdmin, chat: string): Promise<void> {
   await deliverPush(page, pushOf(server, chat));
@@ -36,7 +36,7 @@ test("every push shows something, the next about a chat replaces it, and the ser
   await page.goto(server.url);
   await ring(page, server, id);
   const alert = { title: "Ada", tag: `chat-${id}` };
-  expect(await shownAlerts(page)).toMatchObject([{ ...alert, renotify: true, buttons: ["Take", "Answer"] }]);
+  expect(await shownAlerts(page)).toMatchObject([{ ...alert, renotify: true, buttons: ["Claim", "Reply"] }]);
   await expect
     .poll(() => alertsOf(desk).shown)
     .toEqual([{ delivery: expect.any(String), device: expect.any(String) }]);
@@ -129,15 +129,17 @@ test("Take says who has the chat, and without a network offers to try again", as
   await ring(page, server, id);
   server.down = true;
   await tapAlert(page, `chat-${id}`, "take");
-  await expect.poll(() => bodies(page)).toEqual(["Not taken: no network. Tap to try again."]);
+  await expect
+    .poll(() => bodies(page))
+    .toEqual(["Couldn't claim this chat while offline. Tap to try again."]);
   server.down = false;
   await tapAlert(page, `chat-${id}`);
-  await expect.poll(() => bodies(page)).toEqual(["You have it."]);
+  await expect.poll(() => bodies(page)).toEqual(["You claimed this chat."]);
   expect(desk.find(id).assignee?.id).toBe(desk.me.id);
   desk.change(id, { assignee: desk.colleague });
   await ring(page, server, id);
   await tapAlert(page, `chat-${id}`, "take");
-  await expect.poll(() => bodies(page)).toEqual(["Luis Ortega has it."]);
+  await expect.poll(() => bodies(page)).toEqual(["Luis Ortega has already claimed this chat."]);
   await expect(page).toHaveURL(/\/team$/);
 });
 

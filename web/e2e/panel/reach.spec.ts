@@ -33,13 +33,13 @@ test("the text is followed under the answer until the customer has seen it", { t
   const id = answered(desk);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log).toContainText("Left the website. A text follows.");
-  await expect(page.getByPlaceholder("Answer Boris by text")).toBeVisible();
+  await expect(log).toContainText("They left the website. We'll text them.");
+  await expect(page.getByPlaceholder("Reply to Boris by text")).toBeVisible();
   await expect(page.getByRole("link", { name: "Text them yourself" })).toBeHidden();
   for (const [state, words] of [
     ["sending", /Sending by text/],
     ["sent", /Sent by text 2:02/],
-    ["simulated", /No text was really sent/],
+    ["simulated", /Logged only, not texted/],
     ["delivered", /Delivered by text 2:02/],
   ] as const) {
     desk.textMoves(id, { can_text: true, state, at: "2026-05-28T14:02:00Z" });
@@ -56,10 +56,10 @@ test("the text is followed under the answer until the customer has seen it", { t
 test("a text that waits for the morning is sent now", async ({ page, server, desk }) => {
   const id = answered(desk, { reach: { can_text: true, state: "night", at: "2026-05-29T08:00:00Z" } });
   await page.goto(`${server.url}/inbox/${id}`);
-  await expect(chatOf(page)).toContainText("It is night there: the text goes at 8:00");
+  await expect(chatOf(page)).toContainText("It's nighttime for this customer. We'll send the text at 8:00");
   await page.getByRole("button", { name: "Send now" }).click();
   await expect(chatOf(page)).toContainText("Sending by text");
-  await expect(chatOf(page)).toContainText("sent the text without waiting for the morning");
+  await expect(chatOf(page)).toContainText("sent the scheduled text early");
 });
 
 test("a customer who was not reached is to be called, until that is done", async ({ page, server, desk }) => {
@@ -67,12 +67,15 @@ test("a customer who was not reached is to be called, until that is done", async
   await page.goto(`${server.url}/inbox/${id}`);
   const alert = chatOf(page).getByRole("alert");
   const row = page.getByRole("link", { name: /^Boris/ });
-  await expect(row).toContainText("Not reached: call");
-  await expect(alert).toContainText("Not reached: call (415) 555-0101 gets no texts.");
+  await expect(row).toContainText("Not delivered: call them");
+  await expect(alert).toContainText("Not delivered: call them (415) 555-0101 gets no texts.");
   await expect(alert.getByRole("link", { name: "Call" })).toHaveAttribute("href", "tel:+14155550101");
   await expectAccessible(page);
   desk.change(id, { phone: null, phone_uri: null });
-  await expect(alert.getByRole("link", { name: "Mail" })).toHaveAttribute("href", "mailto:boris@example.org");
+  await expect(alert.getByRole("link", { name: "Email" })).toHaveAttribute(
+    "href",
+    "mailto:boris@example.org",
+  );
   await alert.getByRole("button", { name: "Done" }).click();
   await expect(alert).toBeHidden();
   desk.change(id, { reach: { ...NO_TEXTS, state: null } });
@@ -89,14 +92,14 @@ test("a customer who is back has their words in the list, and is not called unre
   const id = answered(desk, { reach: NO_TEXTS, waiting_since: ago(4) });
   await page.goto(`${server.url}/inbox/${id}`);
   const row = page.getByRole("link", { name: /^Boris/ });
-  await expect(row).toContainText("Not reached: call");
+  await expect(row).toContainText("Not delivered: call them");
   desk.change(id, { visitor_online: true, visitor_left_at: null });
   await expect(chatOf(page)).toContainText("On the website");
-  await expect(chatOf(page).getByRole("alert")).toContainText("Answer not seen");
-  await expect(chatOf(page)).not.toContainText("Not reached");
+  await expect(chatOf(page).getByRole("alert")).toContainText("Reply not seen");
+  await expect(chatOf(page)).not.toContainText("Not delivered");
   desk.visitorSays(id, "Anybody there?");
   desk.change(id, { visitor_online: false });
-  await expect(row).toContainText(/Anybody there\?.*Not reached/);
+  await expect(row).toContainText(/Anybody there\?.*Not delivered/);
 });
 
 for (const width of [360, 1440])
@@ -104,9 +107,9 @@ for (const width of [360, 1440])
     const id = answered(desk, { name: null });
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`${server.url}/inbox/${id}`);
-    if (width === 360) await more(page, "Customer, earlier chats");
-    await page.getByRole("button", { name: "Edit the customer's details" }).click();
-    const dialog = page.getByRole("dialog", { name: "Edit the customer's details" });
+    if (width === 360) await more(page, "Customer details");
+    await page.getByRole("button", { name: "Edit customer details" }).click();
+    const dialog = page.getByRole("dialog", { name: "Edit customer details" });
     await dialog.getByLabel("Phone number").fill("(415) 555-0102");
     await dialog.getByLabel("Email").fill("boris");
     await dialog.getByRole("button", { name: "Save" }).click();
@@ -115,9 +118,9 @@ for (const width of [360, 1440])
     await dialog.getByLabel("Email").clear();
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toBeHidden();
-    if (width === 360) await more(page, "Customer, earlier chats");
+    if (width === 360) await more(page, "Customer details");
     await expect(page.getByRole("link", { name: "(415) 555-0102", exact: true })).toBeVisible();
-    await expect(page.getByText("changed the customer's details")).toBeAttached();
+    await expect(page.getByText("updated the customer's details")).toBeAttached();
     expect(desk.find(id)).toMatchObject({ name: "Boris B.", email: null });
   });
 
@@ -143,15 +146,16 @@ test("a text to a customer is never taken for an alert to a colleague", async ({
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log.getByText("Text to the customer")).toHaveCount(3);
-  await expect(log).toContainText("the answer did not reach the customer");
+  await expect(log).toContainText("about an undelivered reply");
   await expect(log).toContainText("Customer: not sent");
 
   await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("Texts arrive. The last one: to Dana")).toBeVisible();
-  const sent = page.getByRole("region", { name: "What was sent" });
+  await expect(page.getByText("Texts are working. The last one reached Dana")).toBeVisible();
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Log" }).click();
+  const sent = page.getByRole("region", { name: "Delivery log" });
   await sent.getByText(/may not have reached them/i).click();
   await expect(sent.getByText("Details").first()).toBeVisible();
-  await expect(page.getByRole("button", { name: "Mark as settled" })).toBeHidden();
+  await expect(page.getByRole("button", { name: "Mark as resolved" })).toBeHidden();
 });
 
 test("a number typed in a message is saved with one click", async ({ page, server, desk }) => {
@@ -170,7 +174,7 @@ test("the composer warns of a reply that would be shortened or undeliverable", a
   const next = { by: "text", text_only: false, max_chars: 400 } as const;
   const id = answered(desk, { reach: { can_text: true, next } });
   await page.goto(`${server.url}/inbox/${id}`);
-  await page.getByPlaceholder("Answer Boris by text").fill("a".repeat(401));
+  await page.getByPlaceholder("Reply to Boris by text").fill("a".repeat(401));
   await expect(chatOf(page)).toContainText("only the first 400 characters");
   desk.textMoves(id, {
     can_text: true,

@@ -53,7 +53,7 @@ test("a recording that ends by itself is kept in its own chat, and says so", asy
   await page.clock.fastForward(110_000);
   await expect(page.getByRole("timer")).toHaveAttribute("data-late");
   await page.clock.fastForward(10_000);
-  await expect(page.getByText("Recording ended at 2:00, the longest it can be. Send it?")).toBeVisible();
+  await expect(page.getByText("Recording ended at 2:00, the maximum length. Send it?")).toBeVisible();
   await expect(chosen(page)).toHaveCount(2);
 });
 
@@ -63,6 +63,6 @@ test("a microphone that is denied leads back to the field", async ({ page, serve
   });
   await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
   await page.getByRole("button", { name: "Voice message" }).click();
-  await expect(page.getByText("Your browser does not let this page use the microphone.")).toBeVisible();
+  await expect(page.getByText("Microphone access is blocked.")).toBeVisible();
   await expect(answer(page)).toBeFocused();
 });

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
-const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 
 test("/ finds a quick reply with the customer's name; one Enter takes it, the second sends", async ({
   page,
@@ -42,7 +42,7 @@ test("a search in vain is not sent, unless Escape says that it is the answer", a
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(answer(page)).toBeFocused();
   await page.keyboard.type("/prices\n");
-  await expect(page.getByText("No quick reply has these words.")).toBeVisible();
+  await expect(page.getByText("No matching quick replies.")).toBeVisible();
   await page.keyboard.press("Escape");
   await page.keyboard.type(" on our website\n");
   await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("/prices on our website");
@@ -62,5 +62,5 @@ test("the button adds one to what is written, and leads administrators to the li
   await expect(answer(page)).toBeFocused();
   await page.getByRole("button", { name: "Quick replies" }).click();
   await page.getByRole("link", { name: "Edit quick replies" }).click();
-  await expect(page).toHaveURL(/\/quick-replies$/);
+  await expect(page).toHaveURL(/\/replies$/);
 });

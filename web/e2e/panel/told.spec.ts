@@ -31,12 +31,12 @@ test("an emergency that has rung again and again opens on the customer's words",
   }
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log.locator("summary")).toHaveText(/^Texted Sam and Ana in \d+ s · 3 people not told$/);
+  await expect(log.locator("summary")).toHaveText(/^Texted Sam and Ana in \d+ sec · 3 people not notified$/);
   await expect(log.getByText("I smell gas")).toBeInViewport({ ratio: 1 });
   await expect(log.getByText("A2P 10DLC").first()).toBeHidden();
-  await expect(page.getByRole("textbox", { name: "Answer" }), "no keyboard covers them").not.toBeFocused();
+  await expect(page.getByRole("textbox", { name: "Reply" }), "no keyboard covers them").not.toBeFocused();
   await expectAccessible(page);
-  await page.getByRole("textbox", { name: "Answer" }).tap();
+  await page.getByRole("textbox", { name: "Reply" }).tap();
   await log.locator("summary").tap();
   await expect(log.getByText("A2P 10DLC").first()).toBeInViewport();
   await expect(log.locator("summary")).toBeInViewport();

@@ -29,7 +29,7 @@ test("the list says when it stands still", async ({ page, server, desk, context 
   fill(desk);
   await page.goto(`${server.url}/inbox`);
   await expect(page.getByText("Maria Keller")).toBeVisible();
-  const notice = page.getByText("No connection.");
+  const notice = page.getByText("Reconnecting…");
   await context.setOffline(true);
   await expect(notice).toBeVisible();
   await context.setOffline(false);
@@ -82,7 +82,7 @@ test("whatever can be tapped has room for a thumb", async ({ page, server, desk 
   await page.getByRole("button", { name: "More", exact: true }).tap();
   await expect(page.getByRole("menu")).toBeVisible();
   expect(await smallTargets(page)).toEqual([]);
-  await page.getByRole("menuitem", { name: "Close the chat" }).tap();
+  await page.getByRole("menuitem", { name: "Close chat" }).tap();
   await page.getByRole("button", { name: "Close anyway" }).tap();
   await expect(page.getByRole("heading", { name: "Maria Keller" })).toBeVisible();
   await page.goto(`${server.url}/inbox/${tom}`);
@@ -94,15 +94,15 @@ test("however much is written, the button that sends it stays in its box", async
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const [kind, field, button] of [
-    ["Note for colleagues", "Internal note", "Save note"],
-    ["Answer the customer", "Answer", "Send"],
+    ["Add internal note", "Internal note", "Save note"],
+    ["Reply to customer", "Reply", "Send"],
   ] as const) {
     await page.getByRole("button", { name: "Quick replies, note" }).tap();
     await page.getByRole("menuitem", { name: kind }).tap();
     await expect(page.getByRole("textbox", { name: field })).toBeFocused();
     for (const [length, count] of [
       [3_700, "300 left"],
-      [14_000, "10000 characters too many"],
+      [14_000, "10000 over the limit"],
     ] as const) {
       await page.getByRole("textbox", { name: field }).fill("x".repeat(length));
       await expect(page.getByText(count)).toBeVisible();
@@ -121,7 +121,7 @@ test("above the keyboard the last two messages can be read, whatever else is to 
   desk.change(tom, { visitor_left_at: new Date().toISOString() });
   desk.followUps.set(tom, new Date().toISOString());
   await page.goto(`${server.url}/inbox/${tom}`);
-  await page.getByRole("textbox", { name: "Answer" }).tap();
+  await page.getByRole("textbox", { name: "Reply" }).tap();
   await page.setViewportSize({ width: 360, height: 360 });
   for (const words of ["That is usually sediment", "Tomorrow works"])
     await expect(page.getByRole("log").getByText(words)).toBeInViewport({ ratio: 1 });

@@ -8,7 +8,7 @@ import { keeperOf, noteButton } from "./live-chat.ts";
 import { fill } from "./scene.ts";
 
 const SENTENCE = "Yes, we are there at three";
-const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 const row = (page: Page, name: string) =>
   page.getByRole("navigation", { name: /chats$/ }).getByRole("link", { name });
 const standing = (desk: Desk) =>
@@ -81,7 +81,7 @@ test("the chat that opens by itself after closing takes no typing until it is ch
   await expect(chatOf(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.type("r 1\n", { delay: 450 });
   await page.keyboard.type("right, Jonas: your door code is 4711\n");
-  await expect(answer(page)).toHaveAttribute("placeholder", "Click here to answer Maria Keller");
+  await expect(answer(page)).toHaveAttribute("placeholder", "Click to reply to Maria Keller");
   await expect(answer(page)).toHaveValue("");
   await row(page, "Maria Keller").click();
   await page.keyboard.type("We come\n");
@@ -94,7 +94,7 @@ test("typing while a menu is open chooses nothing from it", async ({ page, serve
   for (const words of ["no problem at all", "Luis will come", " at five"]) {
     await answer(page).fill("");
     await page.getByRole("button", { name: "More", exact: true }).click();
-    await page.getByRole("menuitem", { name: "No answer needed" }).hover();
+    await page.getByRole("menuitem", { name: "No reply needed" }).hover();
     await page.keyboard.type(words);
     await expect(answer(page)).toHaveValue(words);
     await expect(page.getByRole("menu")).toBeHidden();
@@ -116,7 +116,7 @@ test("a note that was begun goes on as a note, and what is typed into a chat tha
   await page.keyboard.type("difficult,");
   await row(page, "Tom Baker").click();
   await page.keyboard.type("At ten");
-  await expect(page.getByText("Not sent yet: At ten")).toBeVisible();
+  await expect(page.getByText("Unsent draft: At ten")).toBeVisible();
   await row(page, "Maria Keller").click();
   await page.keyboard.type("never pays");
   await expect(page.getByRole("textbox", { name: "Internal note" })).toHaveValue("difficult,never pays");
@@ -127,10 +127,10 @@ test("a chat whose customer waits is closed only after a question", async ({ pag
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(answer(page)).toBeFocused();
-  const question = page.getByRole("dialog", { name: "Close this urgent chat without an answer?" });
+  const question = page.getByRole("dialog", { name: "Close this urgent chat without replying?" });
   await page.keyboard.press("Escape");
   await page.keyboard.press("e");
-  await expect(question).toContainText("Maria Keller still waits: Water is coming");
+  await expect(question).toContainText("Maria Keller is still waiting: Water is coming");
   await expectAccessible(page);
   await page.keyboard.press("Enter");
   await expect(question, "Enter does not close it").toBeHidden();
@@ -184,7 +184,7 @@ test("a panel that the browser has translated goes on, and shows what changes", 
   await expect(header.locator("h1")).toHaveText("»Maria Keller");
   await answer(page).fill("Ya vamos");
   await page.keyboard.press("Enter");
-  await expect(header).toContainText("Answered");
+  await expect(header).toContainText("Replied");
   await expect(keeperOf(page)).toContainText("You");
   await expect(header).not.toContainText("Waiting");
   await expect(row(page, "Maria Keller")).toContainText(/You.*: .*Ya vamos/);
@@ -196,5 +196,5 @@ test("a panel that the browser has translated goes on, and shows what changes", 
 
   await page.getByRole("link", { name: "Notifications" }).first().click();
   await page.getByRole("switch", { name: "Texts are on" }).click();
-  await expect(page.getByText("whatever happens")).toBeVisible();
+  await expect(page.getByText("even for urgent chats")).toBeVisible();
 });
