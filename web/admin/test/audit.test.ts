@@ -3,6 +3,9 @@ import { type Line, namesOf } from "../src/features/audit/names.ts";
 import { fits, rowsOf } from "../src/features/audit/rows.ts";
 import { textOf } from "../src/features/audit/sentence.ts";
 
+// The auto-reply titles load the API client, which reads the origin on import.
+vi.hoisted(() => vi.stubGlobal("location", { origin: "https://desk.example" }));
+
 beforeEach(() => void vi.stubGlobal("navigator", { language: "en-GB" }));
 
 const USERS = [
@@ -42,22 +45,22 @@ test("people have their names, however the server wrote them down", () => {
     "Luis",
     "Lena",
     "Deskbell",
-    "Whoever runs the server",
+    "Server administrator",
     "x@y.example",
   ]);
-  expect(told[1]?.how).toBe("By the link in a text");
+  expect(told[1]?.how).toBe("Via text link");
 });
 
 test("a chat is called after its customer and is led to while it exists", () => {
   const there = line("conversation.close", {}, { target: "conversation:9", customer: "Ada" });
   const gone = line("conversation.assign", { to: "Luis" }, { target: "conversation:8" });
-  expect(said(there, gone)).toEqual(["Dana closed the chat with Ada", "Dana gave a chat to Luis"]);
+  expect(said(there, gone)).toEqual(["Dana closed the chat with Ada", "Dana assigned a chat to Luis"]);
   expect(rows(there, gone).map(({ chat }) => chat)).toEqual(["9", undefined]);
 });
 
 test("a chat without a name is a visitor's", () => {
   expect(said(line("conversation.close", {}, { customer: "" }))).toEqual([
-    "Dana closed the chat with Visitor",
+    "Dana closed the chat with Customer",
   ]);
 });
 
@@ -68,7 +71,7 @@ test("of quick replies, what came or went since the line before is named", () =>
     "Dana saved the quick replies: “Hello” and “Prices”",
     "Dana removed the quick reply “Prices”",
     "Dana added the quick reply “Bye”",
-    "Dana put the quick replies in the order “Bye” and “Hello”",
+    "Dana reordered quick replies: “Bye” and “Hello”",
     "Dana renamed the quick reply “Hello” to “Hi”",
     "Dana edited a quick reply",
     "Dana removed the quick replies “Bye” and “Hi”",
@@ -85,23 +88,23 @@ test("of a setting made of several, only the parts that changed are named", () =
     hidden_on: ["/pay"],
   };
   expect(said(line("site.update", { widget: { from, to } }))).toEqual([
-    "Dana changed “Colour” from Green to #0b5a8a",
-    "Dana emptied “Greeting”, which was “Hello”",
-    "Dana set “A few words beside the button” to “Ask us”",
-    "Dana added /pay to “Not on these pages”",
+    "Dana changed “Color” from Green to #0b5a8a",
+    "Dana cleared “Greeting” (was “Hello”)",
+    "Dana set “Button label” to “Ask us”",
+    "Dana added /pay to “Hidden pages”",
   ]);
 });
 
 test("kinds, waits, countries and words are read as on their page", () => {
   expect(setting("types", ["new_chat", "urgent_chat"], ["urgent_chat"])).toEqual([
-    "Dana switched off texts for “New chat”",
+    "Dana turned off texts for “New chat”",
   ]);
   expect(setting("unassigned_after_s", 300, 5_400)[0]).toMatch(/from 5 minutes to 1 hour 30 minutes$/);
   expect(
     setting("customer_texts", { enabled: true, countries: [] }, { enabled: true, countries: ["IE"] }),
   ).toEqual(["Dana added Ireland to “Other countries”"]);
   expect(setting("urgent_words", null, { en: ["flooding", "no heat"] })).toEqual([
-    "Dana added “no heat” to “Urgent in English”",
+    "Dana added “no heat” to “Urgent keywords in English”",
   ]);
 });
 
@@ -110,8 +113,8 @@ test("hours name the days that changed, and like ones together", () => {
   const from = { time_zone: "UTC", weekly: { monday: long, tuesday: long, wednesday: long, friday: long } };
   const to = { ...from, weekly: { monday: long, tuesday: short, friday: short }, holidays: ["2026-12-25"] };
   expect(setting("opening_hours", from, to)).toEqual([
-    "Dana changed “When you are open” on Tuesday and Friday from 08:00–18:00 to 08:00–16:00",
-    "Dana changed “When you are open” on Wednesday from 08:00–18:00 to closed",
+    "Dana changed “Business hours” on Tuesday and Friday from 08:00–18:00 to 08:00–16:00",
+    "Dana changed “Business hours” on Wednesday from 08:00–18:00 to closed",
     "Dana added 25 December 2026 to “Holidays”",
   ]);
   const days = { weekly: { monday: long, tuesday: long, wednesday: long } };
@@ -127,7 +130,7 @@ test("a time zone is told once, though it is stored twice", () => {
     opening_hours: { from: { time_zone: from }, to: { time_zone: to } },
   });
   expect(said(both)).toEqual(["Dana changed “Time zone” from London to New York"]);
-  expect(rows(both)[0]?.place).toBe("/hours");
+  expect(rows(both)[0]?.place).toBe("/business");
 });
 
 test("whoever was changed is named, also when they are gone", () => {
@@ -140,17 +143,17 @@ test("whoever was changed is named, also when they are gone", () => {
       line("notifications.test", { recipient_id: "8" }),
     ),
   ).toEqual([
-    "Dana changed “Role” of Luis from Agent to Administrator",
-    "Dana changed “Their account in the panel” of Lena from none to Luis",
-    "Dana changed “Text me if I have not looked” of Lena from at once to 1 minute",
-    "Dana removed Ben (+44…90) from “Who gets a text”",
+    "Dana changed “Role” for Luis from Agent to Administrator",
+    "Dana changed “Linked account” for Lena from none to Luis",
+    "Dana changed “Backup text” for Lena from no delay to 1 minute",
+    "Dana removed Ben (+44…90) as a recipient",
     "Dana sent a test to Ben",
   ]);
 });
 
 test("what a newer server writes is told as well as can be", () => {
   expect(said(line("webhook.turn_on", { retry_count: 3 }))).toEqual([
-    "Dana did “webhook turn on”: retry count 3",
+    "Dana performed “webhook turn on”: retry count 3",
   ]);
   expect(setting("call_back", { max_tries: 1, on: true }, { max_tries: 2, on: true })).toEqual([
     "Dana changed “max tries” from 1 to 2",
@@ -159,9 +162,9 @@ test("what a newer server writes is told as well as can be", () => {
 
 test("a filter looks at what is said, and where it was done", () => {
   const all = rows(line("settings.update", { business_name: { from: "A", to: "Harbor Plumbing" } }));
-  const found = (text: string, place: "/hours" | "/team" | null = null) =>
+  const found = (text: string, place: "/business" | "/team" | null = null) =>
     all.some((row) => fits(row, { place, text }));
-  expect([found(" PLUMBING dana"), found("dana", "/hours")]).toEqual([true, true]);
+  expect([found(" PLUMBING dana"), found("dana", "/business")]).toEqual([true, true]);
   expect([found("dana", "/team"), found("luis")]).toEqual([false, false]);
 });
 
@@ -174,13 +177,13 @@ test("who is told is said in the words of its tab, also from and to how it is at
   };
   const changed = (from: unknown, to: unknown) => said(line("routing.update", { routing: { from, to } }));
   expect(changed(null, routing)).toEqual([
-    expect.stringMatching(/^Dana let Lena take turns, changing every Monday at 0?8:00$/),
+    expect.stringMatching(/^Dana created a rotation for Lena, changing shifts every Monday at 0?8:00$/),
     "Dana changed “Call” from never to after 3 minutes",
   ]);
-  expect(changed(routing, null)[0]).toBe("Dana went back to telling everybody at once");
+  expect(changed(routing, null)[0]).toBe("Dana reset routing to notify everyone");
   const away = { name: "Lena", instead: "Ben", from: "2026-12-21T12:00:00Z", until: "2026-12-28T12:00:00Z" };
   expect(said(line("absence.add", away))[0]).toMatch(
-    /^Dana entered that Lena is away from .* until .*, and Ben stands in$/,
+    /^Dana added time off for Lena from .* until .*, covered by Ben$/,
   );
 });
 
@@ -196,14 +199,28 @@ test("an automatic answer is named, with what became of it", () => {
     });
   const first = saved({ urgent: { on: true, texts: { de: "Wir kommen." } } });
   expect(said(saved({ late: { on: false, texts: {} }, late_after_min: 20 }), first)).toEqual([
-    "Dana set the automatic answer “In an emergency” in German to the standard text",
-    "Dana switched off the automatic answer “When nobody has answered”",
-    "Dana set the automatic answer “When nobody has answered” to come after 20 minutes",
-    "Dana set the automatic answer “In an emergency” in German to “Wir kommen.”",
+    "Dana set the auto-reply “Urgent chat” in German to the default message",
+    "Dana turned off the auto-reply “No reply yet”",
+    "Dana set the auto-reply “No reply yet” to send after 20 minutes",
+    "Dana set the auto-reply “Urgent chat” in German to “Wir kommen.”",
   ]);
+});
+
+test("an edit to the safety advice is named, even if the previous entry predates that auto-reply", () => {
+  const standard = { on: true, texts: {} };
+  const others = { closed: standard, urgent: standard, late: standard, late_after_min: 10 };
+  const saved = (change: object) => line("auto_answers.update", { ...others, ...change });
+  const edited = saved({ safety: { on: true, texts: { en: "Leave the building." } } });
+  expect(said(saved({ safety: { on: false, texts: {} } }), edited, saved({}))).toEqual([
+    "Dana turned off the auto-reply “Safety advice”",
+    "Dana set the auto-reply “Safety advice” in English to the default message",
+    "Dana set the auto-reply “Safety advice” in English to “Leave the building.”",
+    "Dana saved auto-replies",
+  ]);
+  expect(rows(edited)).toMatchObject([{ place: "/replies", path: "/replies/auto" }]);
 });
 
 test("a key that was pressed in a call is told as such", () => {
   const pressed = line("conversation.claim", {}, { actor: "Sam (by call)", actor_id: null });
-  expect(rows(pressed)).toMatchObject([{ who: "Sam", how: "By a call" }]);
+  expect(rows(pressed)).toMatchObject([{ who: "Sam", how: "Via phone call" }]);
 });

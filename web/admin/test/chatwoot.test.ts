@@ -94,7 +94,7 @@ test("an account comes over whole, and only people's answers are people's", asyn
   expect(ada.notes).toEqual([{ at: AT, user_id: kim.id, text: "Called her" }]);
   expect([ben.status, ben.customer_name, ben.customer_id]).toEqual(["waiting", "Ben", undefined]);
   expect(last).toEqual({ type: "end", lines: lines.length });
-  expect(said).toContain("no message: 1.");
+  expect(said).toContain("Empty chats skipped: 1.");
 });
 
 test("chats keep their ids at another address, and after waiting for 429", async () => {
@@ -106,12 +106,12 @@ test("chats keep their ids at another address, and after waiting for 429", async
 });
 
 for (const [trouble, advice] of [
-  [{ token: "" }, "Run: CHATWOOT_TOKEN="],
+  [{ token: "" }, "Usage: CHATWOOT_TOKEN="],
   [{ token: "wrong" }, "Set CHATWOOT_TOKEN"],
-  [{ role: "agent" }, "only some inboxes"],
-  [{ status: 429, times: 11 }, "Try later"],
-  [{ status: 500, times: 1 }, "Its own log"],
-  [{ counted: 4 }, "Only 3 of 4"],
+  [{ role: "agent" }, "can't access every inbox"],
+  [{ status: 429, times: 11 }, "Try again later"],
+  [{ status: 500, times: 1 }, "Check the Chatwoot logs"],
+  [{ counted: 4 }, "Received only 3 of 4"],
 ] as const) {
   test(`${JSON.stringify(trouble)} leaves the file without its end, and says what to do`, async () => {
     const { lines, said, code } = await convert(trouble);

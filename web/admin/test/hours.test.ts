@@ -51,7 +51,11 @@ test("times are saved in their order, whatever order they were added in", () => 
 
 describe("a mistake is named where it is", () => {
   test.each([
-    ["a time is missing", [{ from: "", to: "18:00" }], { "monday.0": expect.stringContaining("both times") }],
+    [
+      "a time is missing",
+      [{ from: "", to: "18:00" }],
+      { "monday.0": expect.stringContaining("an opening and a closing time") },
+    ],
     [
       "it is over at once",
       [{ from: "09:00", to: "09:00" }],
@@ -63,7 +67,7 @@ describe("a mistake is named where it is", () => {
         { from: "08:00", to: "12:00" },
         { from: "11:00", to: "13:00" },
       ],
-      { "monday.1": expect.stringContaining("overlaps") },
+      { "monday.1": expect.stringContaining("hours overlap") },
     ],
     [
       "one lies in the night of the other",
@@ -71,7 +75,7 @@ describe("a mistake is named where it is", () => {
         { from: "20:00", to: "02:00" },
         { from: "23:00", to: "00:00" },
       ],
-      { "monday.1": expect.stringContaining("overlaps") },
+      { "monday.1": expect.stringContaining("hours overlap") },
     ],
     [
       "they touch",

@@ -90,6 +90,6 @@ test("whoever needs an answer comes first, emergencies before the others", () =>
   const [urgent, waiting, answered] = sectionsOf("mine", "");
   expect(urgent?.filter).toMatchObject({ assignee: "me", needs_answer: true, urgent: true });
   expect(waiting).toMatchObject({ title: urgent?.title, withoutUrgent: true });
-  expect(answered).toEqual({ title: "Answered", filter: { assignee: "me", needs_answer: false } });
-  expect(sectionsOf("closed", "tap")).toEqual([{ title: "Found", filter: { status: "closed", q: "tap" } }]);
+  expect(answered).toEqual({ title: "Replied", filter: { assignee: "me", needs_answer: false } });
+  expect(sectionsOf("closed", "tap")).toEqual([{ title: "Results", filter: { status: "closed", q: "tap" } }]);
 });

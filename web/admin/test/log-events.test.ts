@@ -40,12 +40,12 @@ describe("the outcome", () => {
   const stopped = to("Ben", { step: "not_sent", reason: "recipient_disabled" });
   const cases: [string, LogEvent, number][] = [
     [
-      "Lena and Sam, the first in 3 s",
+      "delivered to Lena and Sam, first in 3 s",
       [to("Sam", { updated_at: "2026-11-23T14:02:09Z" }), to("Lena"), stopped],
       0,
     ],
     [
-      "Sam and Lena, the first in 1 s",
+      "delivered to Sam and Lena, first in 1 s",
       [
         to("Lena"),
         to("Sam", { provider: "push", shown_at: "2026-11-23T14:02:01Z", updated_at: "2026-11-23T14:02:30Z" }),
@@ -53,35 +53,35 @@ describe("the outcome", () => {
       0,
     ],
     [
-      "Sam, in 63 s",
+      "delivered to Sam in 63 s",
       [
         to("Sam", { provider: "push", step: "sent" }),
         to("Sam", { due_at: "2026-11-23T14:03:00Z", updated_at: "2026-11-23T14:03:03Z" }),
       ],
       0,
     ],
-    ["Lena and 2 more, the first in 3 s", [to("Lena"), to("Sam"), to("Ben")], 0],
-    ["Lena, in 3 s", [to("Lena"), to("Lena", { provider: "mail", step: "sent" })], 0],
-    ["Lena, in 3 s · sent to Sam", [to("Sam", { step: "sent" }), to("Lena")], 0],
-    ["Lena, in 3 s · still to go to Sam", [to("Sam", { step: "queued" }), to("Lena")], 0],
+    ["delivered to Lena and 2 more, first in 3 s", [to("Lena"), to("Sam"), to("Ben")], 0],
+    ["delivered to Lena in 3 s", [to("Lena"), to("Lena", { provider: "mail", step: "sent" })], 0],
+    ["delivered to Lena in 3 s · sent to Sam", [to("Sam", { step: "sent" }), to("Lena")], 0],
+    ["delivered to Lena in 3 s · pending for Sam", [to("Sam", { step: "queued" }), to("Lena")], 0],
     ["sent to Lena and Sam", [to("Lena", { step: "sent" }), to("Sam", { step: "sent" })], 0],
-    ["not really sent", [to("Lena", { step: "simulated" })], 0],
-    ["did not reach Night service", [to("Night service", failed)], 1],
-    ["did not reach Ben", [stopped], 1],
-    ["did not reach Sam · went to Lena", [to("Lena"), to("Sam", failed)], 1],
-    ["did not reach 2 people", [to("Lena", failed), to("Sam", failed)], 2],
-    ["the text did not reach Sam", [to("Sam", failed), to("Sam", { provider: "mail", step: "sent" })], 1],
+    ["logged only", [to("Lena", { step: "simulated" })], 0],
+    ["didn't reach Night service", [to("Night service", failed)], 1],
+    ["didn't reach Ben", [stopped], 1],
+    ["didn't reach Sam · sent to Lena", [to("Lena"), to("Sam", failed)], 1],
+    ["didn't reach 2 people", [to("Lena", failed), to("Sam", failed)], 2],
+    ["the text didn't reach Sam", [to("Sam", failed), to("Sam", { provider: "mail", step: "sent" })], 1],
     ["may not have reached Sam", [to("Sam", { step: "unknown" })], 1],
-    ["not known", [to("Sam", { step: "unknown", acknowledged_at: AT })], 0],
-    ["told in another text", [to("Sam", { step: "not_sent", reason: "overtaken" })], 0],
+    ["status unknown", [to("Sam", { step: "unknown", acknowledged_at: AT })], 0],
+    ["included in another text", [to("Sam", { step: "not_sent", reason: "overtaken" })], 0],
     ["not sent", [to("Sam", { step: "not_sent", reason: "answered" })], 0],
     ["sent to Sam", [to("Sam", { step: "sent" }), to("Ben", { step: "not_sent", reason: "away" })], 0],
-    ["did not reach Sam", [to("Sam", failed), to("Ben", { step: "not_sent", reason: "not_in_turn" })], 1],
-    ["did not reach Sam", [to("Sam", failed), call({ ...failed, reason: "no_key" })], 1],
-    ["Sam, in 3 s · called Sam", [to("Sam"), call({ ...failed, reason: "not_picked_up" })], 0],
-    ["Sam, in 3 s · Sam pressed 1", [to("Sam"), call({})], 0],
-    ["the call did not reach Sam", [to("Sam"), call({ ...failed, reason: "call_refused" })], 1],
-    ["call to Sam: rang, nobody pressed 1", [call({ ...failed, reason: "no_key" })], 0],
+    ["didn't reach Sam", [to("Sam", failed), to("Ben", { step: "not_sent", reason: "not_in_turn" })], 1],
+    ["didn't reach Sam", [to("Sam", failed), call({ ...failed, reason: "no_key" })], 1],
+    ["delivered to Sam in 3 s · called Sam", [to("Sam"), call({ ...failed, reason: "not_picked_up" })], 0],
+    ["delivered to Sam in 3 s · Sam pressed 1", [to("Sam"), call({})], 0],
+    ["the call didn't reach Sam", [to("Sam"), call({ ...failed, reason: "call_refused" })], 1],
+    ["call to Sam: no one pressed 1", [call({ ...failed, reason: "no_key" })], 0],
   ];
   it.each(cases)("is “%s”", (words, event, missed) => {
     expect(outcomeOf(event, Date.parse(AT))).toBe(`New chat · ${words}`);
@@ -91,7 +91,10 @@ describe("the outcome", () => {
 
 it("a chat without a name is a visitor's", () => {
   const event: LogEvent = [to("Lena", { customer: "" })];
-  expect([titleOf(event), outcomeOf(event, Date.parse(AT))]).toEqual(["Visitor", "New chat · Lena, in 3 s"]);
+  expect([titleOf(event), outcomeOf(event, Date.parse(AT))]).toEqual([
+    "Customer",
+    "New chat · delivered to Lena in 3 s",
+  ]);
 });
 
 it("days go from midnight to midnight", () => {

@@ -44,8 +44,8 @@ it("numbers at home lose their country code, others keep it", () => {
 });
 
 it("wishes are said in a word", () => {
-  expect(wishes(null)).toBe("Every kind");
-  expect(wishes([])).toBe("Nothing but tests");
+  expect(wishes(null)).toBe("All types");
+  expect(wishes([])).toBe("Tests only");
   expect(wishes(["unassigned_chat", "urgent_chat"])).toBe("Urgent, Unanswered");
 });
 

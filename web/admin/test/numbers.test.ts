@@ -5,8 +5,8 @@ test.each([
   [58, 84, "7 in 10 were"],
   [83, 84, "Nearly all were"],
   [84, 84, "All were"],
-  [1, 84, "Hardly any were"],
-  [0, 84, "None was"],
+  [1, 84, "Very few were"],
+  [0, 84, "None were"],
   [4, 6, "4 were"],
   [1, 4, "1 was"],
 ])("%i of %i chats: %s", (some, chats, words) => expect(shareOf(some, chats)).toBe(words));

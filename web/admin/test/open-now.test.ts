@@ -13,11 +13,11 @@ const hours: Hours = {
 const words = (at: string, of: Hours = hours) => inWords(openNow(of, new Date(at)), plain);
 
 test.each([
-  ["during the day", "2026-11-23T15:00:00Z", "Open now, until 17:00"],
-  ["at the minute it opens", "2026-11-23T14:00:00Z", "Open now, until 17:00"],
+  ["during the day", "2026-11-23T15:00:00Z", "Open until 17:00"],
+  ["at the minute it opens", "2026-11-23T14:00:00Z", "Open until 17:00"],
   ["at the minute it closes", "2026-11-23T22:00:00Z", "Closed now. Opens tomorrow at 09:00"],
   ["before it opens", "2026-11-23T13:59:00Z", "Closed now. Opens today at 09:00"],
-  ["in the night that began the day before", "2026-11-28T06:30:00Z", "Open now, until 02:00"],
+  ["in the night that began the day before", "2026-11-28T06:30:00Z", "Open until 02:00"],
   ["over the weekend", "2026-11-28T12:00:00Z", "Closed now. Opens Monday at 09:00"],
 ])("%s", (_, at, expected) => expect(words(at)).toBe(expected));
 
@@ -36,7 +36,7 @@ test("from a week on, the date is given", () => {
 test("times that touch are one", () => {
   const all = { ...usual, week: { ...usual.week, monday: [{ from: "09:00", to: "00:00" }] } };
   const tuesday = { ...all, week: { ...all.week, tuesday: [{ from: "00:00", to: "11:00" }] } };
-  expect(words("2026-11-23T15:00:00Z", tuesday)).toBe("Open now, until tomorrow at 11:00");
+  expect(words("2026-11-23T15:00:00Z", tuesday)).toBe("Open until tomorrow at 11:00");
 });
 
 test("round the clock there is no end in sight", () => {
@@ -44,5 +44,5 @@ test("round the clock there is no end in sight", () => {
   const week = Object.fromEntries(
     Object.keys(usual.week).map((name) => [name, day]),
   ) as unknown as Hours["week"];
-  expect(words("2026-11-23T15:00:00Z", { ...usual, week })).toBe("Open now, round the clock");
+  expect(words("2026-11-23T15:00:00Z", { ...usual, week })).toBe("Open 24/7");
 });

@@ -61,7 +61,7 @@ test.each([
   '{"notification":{"title":" "},"app_badge":-1}',
 ])("%s shows something", (text) =>
   expect(readPush(text, 9)).toMatchObject({
-    title: "Somebody wrote in your chat",
+    title: "New chat message",
     options: { tag: "deskbell", data: { path: "/inbox" } },
     badge: null,
     receipt: null,
@@ -84,11 +84,16 @@ test("whatever stands in its fields, a push has a title, a tag and a page of the
 });
 
 test.each([
-  [200, null, "You have it.", undefined],
-  [409, { code: "already_claimed", detail: "Ben has this conversation" }, "Ben has it.", undefined],
-  [401, null, "Not taken: you are logged out. Tap to log in.", undefined],
-  [404, null, "Not taken. Tap to see how the chat stands.", undefined],
-  [503, null, "Not taken: the server has a problem. Tap to try again.", true],
+  [200, null, "You claimed this chat.", undefined],
+  [
+    409,
+    { code: "already_claimed", detail: "Ben has already claimed this chat" },
+    "Ben has already claimed this chat.",
+    undefined,
+  ],
+  [401, null, "Couldn't claim this chat while logged out. Tap to log in.", undefined],
+  [404, null, "Couldn't claim this chat. Tap to open it.", undefined],
+  [503, null, "Couldn't claim this chat due to a server error. Tap to try again.", true],
 ])("Take answered by %i", (status, body, words, again) => {
   const { options } = afterTake("Ada", "7", { status, body });
   expect([options.body, options.tag, options.data.takeAgain]).toEqual([words, "chat-7", again]);

@@ -26,13 +26,13 @@ describe("a change to the quick replies", () => {
 
 it("what is wrong is said by field, counted in characters", () => {
   expect(faults({ title: " ", body: "" })).toEqual({
-    title: "Give it a short title.",
-    body: "Write what is sent.",
+    title: "Enter a title.",
+    body: "Enter a message.",
   });
   expect(faults({ title: "👍".repeat(40), body: "Yes" })).toEqual({});
   expect(faults({ title: "👍".repeat(41), body: "x".repeat(1_001) })).toEqual({
-    title: "At most 40 characters.",
-    body: "At most 1,000 characters.",
+    title: "Use 40 characters or fewer.",
+    body: "Use 1,000 characters or fewer.",
   });
 });
 

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { fieldClock } from "../src/features/business/hours.ts";
 import {
   DAYS,
   nightsOf,
@@ -47,14 +48,16 @@ describe("quiet hours that are the same on all their days", () => {
 
   it("are said in a line", () => {
     const zone = "America/New_York";
+    // The clock format depends on the machine's locale.
+    const night = `${fieldClock("22:00")} to ${fieldClock("07:00")}`;
     expect(summary({ time_zone: zone, weekly: weeklyOf(USUAL) })).toBe(
-      "22:00 to 07:00, every day, America/New York",
+      `${night}, every day, America/New York`,
     );
     const some = weeklyOf({ ...USUAL, days: ["monday", "friday"] });
-    expect(summary({ time_zone: zone, weekly: some })).toBe("22:00 to 07:00, Mon, Fri, America/New York");
+    expect(summary({ time_zone: zone, weekly: some })).toBe(`${night}, Mon, Fri, America/New York`);
     const mixed = { ...some, sunday: [{ from: "12:00", to: "24:00" }] };
     expect(summary({ time_zone: zone, weekly: mixed })).toBe(
-      "Mon 22:00 to 07:00, Fri 22:00 to 07:00, Sun 12:00 to 24:00, America/New York",
+      `Mon ${night}, Fri ${night}, Sun ${fieldClock("12:00")} to ${fieldClock("00:00")}, America/New York`,
     );
   });
 });

@@ -14,26 +14,26 @@ function line(...notices: string[]): string {
 
 test("each person stands once, and nobody is said to be texted who was not", () => {
   expect(line("Sam failed", "Sam delivered", "Sam sent mail", "Ana not_sent")).toBe(
-    "Texted Sam · 1 person not told",
+    "Texted Sam · 1 person not notified",
   );
-  expect(line("Sam failed", "Sam sent mail", "Ana queued")).toBe("Mailed Sam · A notice waits for Ana");
-  expect(line("Sam simulated", "Ana unknown")).toBe("Perhaps reached Ana · Not really sent to Sam");
-  expect(line("A sent", "B sent", "C sent", "D sent")).toBe("Texted A, B and 2 others");
-  expect(line("Sam failed")).toBe("Nobody was texted · it failed");
-  expect(line(" not_sent")).toBe("Nobody was texted");
+  expect(line("Sam failed", "Sam sent mail", "Ana queued")).toBe("Emailed Sam · Notification queued for Ana");
+  expect(line("Sam simulated", "Ana unknown")).toBe("Status unknown for Ana · Logged only for Sam");
+  expect(line("A sent", "B sent", "C sent", "D sent")).toBe("Texted A, B, and 2 others");
+  expect(line("Sam failed")).toBe("No one was texted · delivery failed");
+  expect(line(" not_sent")).toBe("No one was texted");
 });
 
 test("an alert is no text, and one that failed is no failed text", () => {
   expect(line("Sam delivered push", "Sam not_sent", "Ana sent push", "Ana queued")).toBe(
-    "Alerted Sam · Alert sent to Ana",
+    "Push delivered to Sam · Push sent to Ana",
   );
   expect(line("Sam failed push", "Sam delivered")).toMatch(/^Texted Sam/);
-  expect(line("Sam failed push", "Sam not_sent")).toBe("Nobody was texted");
+  expect(line("Sam failed push", "Sam not_sent")).toBe("No one was texted");
 });
 
 test("a call is no text, and one that failed is no failed text", () => {
   expect(line("Sam sent", "Sam delivered call", "Ana not_sent")).toBe(
-    "Texted Sam · Called Sam · 1 person not told",
+    "Texted Sam · Called Sam · 1 person not notified",
   );
-  expect(line("Sam failed call", "Sam not_sent")).toBe("Nobody was texted");
+  expect(line("Sam failed call", "Sam not_sent")).toBe("No one was texted");
 });

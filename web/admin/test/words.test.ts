@@ -49,9 +49,9 @@ test("a change says who did what", () => {
     ["luis@x.example", "Luis"],
   ]);
   const say = (action: string, detail = {}) => changeOf(action, "dana@x.example", detail, names);
-  expect(say("conversation.claim")).toBe("Dana took the chat");
-  expect(say("conversation.assign", { to: "luis@x.example" })).toBe("Dana gave the chat to Luis");
-  expect(say("conversation.assign", { to: null })).toBe("Dana gave the chat back");
+  expect(say("conversation.claim")).toBe("Dana claimed the chat");
+  expect(say("conversation.assign", { to: "luis@x.example" })).toBe("Dana assigned the chat to Luis");
+  expect(say("conversation.assign", { to: null })).toBe("Dana unassigned the chat");
   expect(say("conversation.something_new")).toBe("Dana: something new");
 });
 
@@ -62,7 +62,7 @@ test("waiting is counted in minutes, then hours, then days", () => {
     "1 min",
     "1 min",
     "12 min",
-    "2 h 5 min",
+    "2 hr 5 min",
     "1 day",
     "3 days",
   ]);

@@ -47,13 +47,13 @@ test("an alert opens its chat and takes the text back; an answer from a cellar a
   };
 
   await logIn(phone, stage, sam.email);
-  await phone.getByRole("link", { name: "Set up alerts" }).click();
+  await phone.getByRole("link", { name: "Set up notifications" }).click();
   await untilWorkerRuns(phone);
-  await button(phone, "Switch on").click();
-  await button(phone, "Ring this phone in 5 seconds").click();
-  await handOn("This is how a new chat rings.");
+  await button(phone, "Turn on").click();
+  await button(phone, "Test this phone in 5 seconds").click();
+  await handOn("This is how you'll be notified of new chats.");
   await button(phone, "Yes, I heard it").click();
-  await phone.getByLabel("The text comes").selectOption("After 5 minutes");
+  await phone.getByLabel("Text me if I haven't opened the chat").selectOption("After 5 minutes");
   await expect.poll(async () => JSON.stringify(await call("GET", "audit"))).toContain('"to":300');
 
   const question = `${sign()} My tap drips`;
@@ -63,17 +63,17 @@ test("an alert opens its chat and takes the text back; an answer from a cellar a
   await expect(phone.getByRole("log")).toContainText(question);
   const log = async () =>
     JSON.stringify(await call("GET", `notifications/deliveries?conversation_id=${chat}`));
-  await expect.poll(log).toContain("They had looked at it in the app.");
+  await expect.poll(log).toContain("The recipient already viewed the chat in the app.");
 
   await phonesContext.setOffline(true);
   await phone.clock.setSystemTime(Date.now() - 120_000);
   await answer(phone).fill("I come at five");
   await button(phone, "Send").click();
-  await expect(phone.getByText("Waits for a network")).toBeVisible();
+  await expect(phone.getByText("Waiting for connection")).toBeVisible();
   await phone.clock.setSystemTime(Date.now());
   await (await stage.agent()).say(chat, "We come at three");
   await phonesContext.setOffline(false);
-  await expect(phone.getByText("answered meanwhile: We come at three")).toBeVisible();
+  await expect(phone.getByText("already replied: We come at three")).toBeVisible();
   await expect(visitor.page.locator(".bubble")).toHaveText([question, "We come at three"]);
   await button(phone, "Send mine too").click();
   await expect(visitor.page.locator(".bubble")).toHaveText([question, "We come at three", "I come at five"]);

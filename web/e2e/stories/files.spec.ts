@@ -55,7 +55,7 @@ test("a photo outlasts a broken line and a reload, and the owner answers with a 
   await window.goto("about:blank");
 
   await phone.goto(await linkIn(stage, `(photo) ${mark}`));
-  await press(phone, "Open the chat");
+  await press(phone, "Open chat");
   await expect(phone.getByText("A photo is on its way.")).toBeVisible();
   await window.goto(`${stage.scene.chat}/chat`);
   await expectSize(phone.getByRole("img", { name: /^Photo from/ }), [320, 480]);
@@ -70,7 +70,7 @@ test("a photo outlasts a broken line and a reload, and the owner answers with a 
 
   await phone.locator("#chooser").setInputFiles({ name: "tap", mimeType: "", buffer: await photo(phone) });
   await speak(phone, "Record a voice message");
-  await expect(phone.getByRole("button", { name: /^Remove the/ })).toHaveCount(2);
+  await expect(phone.getByRole("button", { name: /^Remove (photo|voice message)$/ })).toHaveCount(2);
   await expectFitForAPhone(phone);
   expect(await player.evaluate(({ paused }: HTMLAudioElement) => paused)).toBe(false);
   await press(phone, "Send");

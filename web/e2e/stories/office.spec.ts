@@ -20,16 +20,16 @@ test("a chat is found by its note and handed to a phone, which is translated and
   const row = page.getByRole("link", { name: `Note: José ${mark} knows` });
   await expect(row.locator("mark")).toHaveText(`José ${mark}`);
 
-  await giveTo(page, "Gets a text");
+  await giveTo(page, "Will be texted");
   const [phonesContext, phone] = await person(browser, PHONE);
   const complaints = complaintsOf(phone);
-  await phone.goto(await linkIn(stage, `hands it to you. "${question.slice(0, 8)}`));
-  await phone.getByRole("button", { name: "Open the chat" }).click();
-  await expect(phone.getByText("you have it")).toBeVisible();
+  await phone.goto(await linkIn(stage, `assigned it to you. "${question.slice(0, 8)}`));
+  await phone.getByRole("button", { name: "Open chat" }).click();
+  await expect(phone.getByText("assigned to you")).toBeVisible();
   await phone.getByLabel("More").click();
-  await expect(phone.getByRole("button", { name: "Close the chat" })).toBeHidden();
-  await phone.getByText("Close without an answer?").click();
-  await expect(phone.getByRole("button", { name: "Close the chat" })).toBeInViewport();
+  await expect(phone.getByRole("button", { name: "Close chat" })).toBeHidden();
+  await phone.getByText("Close without replying?").click();
+  await expect(phone.getByRole("button", { name: "Close chat" })).toBeInViewport();
   await expectFitForAPhone(phone);
   await phone.getByLabel("More").click();
 
@@ -55,7 +55,7 @@ test("the first address leads to demo and panel, and the panel's corner reaches 
 }) => {
   await page.goto(stage.scene.chat);
   await expectFitForAPhone(page);
-  await expect(page.getByRole("link", { name: "Open the panel" })).toHaveAttribute(
+  await expect(page.getByRole("link", { name: "Open the admin panel" })).toHaveAttribute(
     "href",
     `${stage.scene.admin}/`,
   );
@@ -65,7 +65,7 @@ test("the first address leads to demo and panel, and the panel's corner reaches 
 
   const [context, panel] = await person(browser);
   await logIn(panel, stage);
-  await panel.getByRole("link", { name: "Chat window" }).first().click();
+  await panel.getByRole("link", { name: "Chat widget" }).first().click();
   for (const [corner, x] of [
     ["Left", 20],
     ["Automatic", 1200],
@@ -91,7 +91,7 @@ test("the panel opens without a network, and goes on when there is one", async (
   await context.setOffline(true);
   try {
     await page.goto(`${stage.scene.admin}/inbox?view=mine`);
-    await expect(page.getByRole("heading", { name: "The server cannot be reached" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Can't connect to the server" })).toBeVisible();
   } finally {
     await context.setOffline(false);
     await stage.tell("start", "admin-api");

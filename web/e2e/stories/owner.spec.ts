@@ -34,15 +34,15 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await dialog.getByLabel("Name").fill(manager);
   const line = 100 + Math.floor(Math.random() * 9_900);
   await dialog.getByLabel("Mobile number").fill(`+1415 555 ${String(line).padStart(4, "0")}`);
-  await dialog.getByLabel("This number is theirs").check();
+  await dialog.getByLabel("This is their number").check();
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(page.getByRole("list", { name: "Recipients" })).toContainText(manager);
 
   await page
-    .getByRole("button", { name: /send a test/i })
+    .getByRole("button", { name: /send test/i })
     .first()
     .click();
-  await expect(page.getByText("It arrived at").first()).toBeVisible({ timeout: SMS_TIMEOUT_MS });
+  await expect(page.getByText("Delivered at").first()).toBeVisible({ timeout: SMS_TIMEOUT_MS });
 
   const question = `${sign()} The boiler is cold`;
   const [visitorsContext, visitor] = await writes(browser, stage, question);
@@ -52,7 +52,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await phone.goto(link);
   await expect(phone.getByRole("heading", { name: "A customer is waiting" })).toBeVisible();
   await expectFitForAPhone(phone);
-  await phone.getByRole("button", { name: "Open the chat" }).click();
+  await phone.getByRole("button", { name: "Open chat" }).click();
   await expect(phone.getByText(question)).toBeVisible();
   await expectFitForAPhone(phone);
   await phone.getByRole("textbox").fill("I am there in an hour.");
@@ -62,7 +62,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await expect(phone.getByText("I am there in an hour.")).toBeVisible();
   await expect(phone.getByRole("textbox")).toHaveValue("");
   await visitor.composer.pressSequentially("The");
-  await expect(phone.getByText("is writing…")).toBeVisible();
+  await expect(phone.getByText("is typing…")).toBeVisible();
   await visitor.say("The side door is open.");
   await expect(phone.getByText("The side door is open.")).toBeInViewport();
   await expectFitForAPhone(phone);
@@ -76,7 +76,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await phone.getByText("Spam?").click();
   await visitor.say("And the gate.");
   await expect(phone.getByText("And the gate.")).toBeAttached();
-  await expect(phone.getByRole("button", { name: "Block this chat" })).toBeInViewport();
+  await expect(phone.getByRole("button", { name: "Block chat" })).toBeInViewport();
   await phone.getByRole("textbox").click();
   await expect(phone.getByText("Spam?")).toBeHidden();
 
@@ -93,7 +93,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
     "The side door is open.",
     "And the gate.",
   ]);
-  await expect(page.getByRole("log")).toContainText(/delivered/i, { timeout: SMS_TIMEOUT_MS });
+  await expect(page.getByRole("log")).toContainText(/(?<!not )delivered/i, { timeout: SMS_TIMEOUT_MS });
   expect(complaints).toEqual([]);
   await visitorsContext.close();
   await phonesContext.close();
@@ -107,7 +107,7 @@ test("an answer by the link arrives once, whether or not the phone had a connect
   const [visitorsContext, visitor] = await writes(browser, stage, question);
   const [phonesContext, phone] = await person(browser, PHONE);
   await phone.goto(await linkIn(stage, question.slice(0, 8)));
-  await phone.getByRole("button", { name: "Open the chat" }).click();
+  await phone.getByRole("button", { name: "Open chat" }).click();
   const field = phone.getByRole("textbox");
   await field.fill("Which boiler is it?");
   await phonesContext.setOffline(true);
@@ -137,18 +137,18 @@ test("a link that was used elsewhere is replaced by text, at one tap", async ({ 
   const link = await linkIn(stage, question.slice(0, 8));
   const [oldContext, old] = await person(browser, PHONE);
   await old.goto(link);
-  await old.getByRole("button", { name: "Open the chat" }).click();
+  await old.getByRole("button", { name: "Open chat" }).click();
   await expect(old.getByText(question)).toBeVisible();
 
   const [newContext, phone] = await person(browser, PHONE);
   await phone.goto(link);
-  await expect(phone.getByRole("heading", { name: "This link has been used" })).toBeVisible();
+  await expect(phone.getByRole("heading", { name: "This link has already been used" })).toBeVisible();
   await expectFitForAPhone(phone);
   await phone.getByRole("button", { name: "Send me a new link" }).click();
   await expect(phone.getByRole("heading", { name: "A new link is on its way" })).toBeVisible();
   await expectFitForAPhone(phone);
-  await phone.goto(await linkIn(stage, "Your new link to the chat"));
-  await phone.getByRole("button", { name: "Open the chat" }).click();
+  await phone.goto(await linkIn(stage, "New link to your chat"));
+  await phone.getByRole("button", { name: "Open chat" }).click();
   await expect(phone.getByText(question)).toBeVisible();
   // Whoever is there is looked for now and then.
   await expect(async () => {
@@ -166,12 +166,12 @@ test("one phone has the chats of several customers", async ({ browser, stage }) 
     const [context] = await writes(browser, stage, question);
     links.push(await linkIn(stage, question.slice(0, 8)));
     await phone.goto(links.at(-1) ?? "");
-    await phone.getByRole("button", { name: "Open the chat" }).click();
+    await phone.getByRole("button", { name: "Open chat" }).click();
     await expect(phone.getByText(question)).toBeVisible();
     await context.close();
   }
   await phone.getByRole("link", { name: "All chats, 1 waiting" }).click();
-  await expect(phone.getByRole("heading", { name: "2 customers are waiting" })).toBeVisible();
+  await expect(phone.getByRole("heading", { name: "2 customers waiting" })).toBeVisible();
   await expectFitForAPhone(phone);
   const list = await phonesContext.newPage();
   await list.goto(phone.url());
@@ -179,7 +179,7 @@ test("one phone has the chats of several customers", async ({ browser, stage }) 
   await phone.getByRole("textbox").fill("I come at noon");
   await phone.getByRole("button", { name: "Send", exact: true }).click();
   await expect(phone.getByText("I come at noon")).toBeVisible();
-  await expect(list.getByRole("heading", { name: "One customer is waiting" })).toBeVisible({
+  await expect(list.getByRole("heading", { name: "1 customer waiting" })).toBeVisible({
     timeout: RETURN_TIMEOUT_MS,
   });
   await phone.goto(links[1] ?? "");
@@ -193,19 +193,19 @@ test("what cannot be sent by the link is kept whole, and the page says why", asy
   const [visitorsContext, visitor] = await writes(browser, stage, question);
   const [phonesContext, phone] = await person(browser, PHONE);
   await phone.goto(await linkIn(stage, question.slice(0, 8)));
-  await phone.getByRole("button", { name: "Open the chat" }).click();
+  await phone.getByRole("button", { name: "Open chat" }).click();
   const field = phone.getByRole("textbox");
   await field.focus();
   await phone.keyboard.insertText(`${"long text ".repeat(450)}The end`);
   await phone.getByRole("button", { name: "Send", exact: true }).click();
-  await expect(phone.getByText("at most 4,000 characters")).toBeVisible();
+  await expect(phone.getByText("can't be longer than 4,000 characters")).toBeVisible();
   await expect(field).toHaveValue(/The end$/);
 
   await field.fill("I come at five");
   const id = new URL(phone.url()).pathname.split("/").at(-1) ?? "";
   await (await stage.agent()).withdrawLinks(id);
   await visitor.say("Are you there?");
-  await expect(phone.getByText("This chat is not open here")).toBeVisible({ timeout: 10_000 });
+  await expect(phone.getByText("You don't have access to this chat")).toBeVisible({ timeout: 10_000 });
   await expect(field).toHaveValue("I come at five");
   await expect(phone.getByText("Are you there?")).toBeHidden();
   for (const context of [visitorsContext, phonesContext]) await context.close();
@@ -234,12 +234,12 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
     await expect(bubbles(agent)).toHaveText([`${mark} Hello`]);
   }
   // Both reach for it: one has it, and the other one sees who.
-  const take = (agent: Page) => agent.getByRole("button", { name: "Take it" }).elementHandle();
+  const take = (agent: Page) => agent.getByRole("button", { name: "Claim chat" }).elementHandle();
   // Found before anybody clicks: whoever comes second may have no button any more.
   const buttons = await Promise.all([take(first), take(second)]);
   await Promise.all(buttons.map((button) => button?.dispatchEvent("click")));
   const keeper = (agent: Page) => keeperOf(agent).locator("bdi");
-  for (const agent of [first, second]) await expect(keeper(agent)).not.toHaveText("Nobody");
+  for (const agent of [first, second]) await expect(keeper(agent)).not.toHaveText("No one");
   const isFirsts = (await keeper(first).textContent()) === "You";
   await expect(keeper(first)).toHaveText(isFirsts ? "You" : colleague.name);
   await expect(keeper(second)).toHaveText(isFirsts ? /^(?!You$)/ : "You");
@@ -250,7 +250,7 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
   await expect(visitor.log).toContainText("On my way");
   await expect(first.getByRole("log")).toContainText("Seen");
   await visitor.composer.pressSequentially("Than");
-  await expect(first.getByText("Maria is writing…")).toBeVisible();
+  await expect(first.getByText("Maria is typing…")).toBeVisible();
 
   const shared = second.url();
   await second
@@ -294,10 +294,14 @@ test("the answer follows a customer who has left, who answers by text and on ano
 }, async ({ page, browser, stage }) => {
   test.setTimeout(120_000);
   await logIn(page, stage);
-  await page.getByRole("link", { name: "Notifications" }).first().click();
-  const settings = page.getByRole("region", { name: "Texts to customers", exact: true });
-  await settings.getByLabel("Web address of your terms").fill(`https://bright.example/terms-${sign()}`);
-  await settings.getByLabel("Web address of your privacy policy").fill("https://bright.example/privacy");
+  await page.getByRole("link", { name: "Replies", exact: true }).click();
+  await page
+    .getByRole("navigation", { name: "Sections" })
+    .getByRole("link", { name: "Offline replies" })
+    .click();
+  const settings = page.getByRole("region", { name: "Offline replies", exact: true });
+  await settings.getByLabel("Terms of service URL").fill(`https://bright.example/terms-${sign()}`);
+  await settings.getByLabel("Privacy policy URL").fill("https://bright.example/privacy");
   await page.getByRole("button", { name: /^Save/ }).click();
   await expect
     .poll(async () => (await fetch(`${stage.scene.chat}/api/v1/widget`)).json(), { timeout: SMS_TIMEOUT_MS })
@@ -309,7 +313,7 @@ test("the answer follows a customer who has left, who answers by text and on ano
   const visitor = new Visitor(first);
   await visitor.writeFirst(question);
   await visitor.leaveNumber("415 555 0010", "Boris");
-  await expect(visitor.promise).toContainText("we text (415) 555-0010");
+  await expect(visitor.promise).toContainText("we'll text you at (415) 555-0010");
   const { conversationId } = JSON.parse(
     (await first.evaluate(() => localStorage.getItem("deskbell:identity"))) ?? "{}",
   );
@@ -317,7 +321,7 @@ test("the answer follows a customer who has left, who answers by text and on ano
 
   await page.goto(`${stage.scene.admin}/inbox/${conversationId}`);
   await says(page, reply);
-  await expect(page.getByRole("log")).toContainText("A text follows");
+  await expect(page.getByRole("log")).toContainText("We'll text them");
   await (await stage.agent()).sendNow(conversationId);
   await expect(page.getByRole("log")).toContainText("Delivered by text", { timeout: SMS_TIMEOUT_MS });
 
@@ -325,12 +329,12 @@ test("the answer follows a customer who has left, who answers by text and on ano
   const complaints = complaintsOf(other);
   const text = (await stage.textMessages()).find((text) => text.includes(reply));
   await other.goto(/http\S+/.exec(text ?? "")?.[0] ?? "");
-  await other.getByRole("button", { name: "Open the chat" }).click();
+  await other.getByRole("button", { name: "Open chat" }).click();
   await expect(other.locator(".bubble")).toHaveText([question, reply]);
   await page.request.post(`${stage.scene.twilio}/control/inbound`, {
     data: { from: "+14155550010", body: "Thank you" },
   });
-  await expect(other.locator(".bubble")).toHaveText([question, reply, "You answered by text message"]);
+  await expect(other.locator(".bubble")).toHaveText([question, reply, "You replied by text"]);
   await expect(bubbles(page).last()).toContainText("Thank you");
   expect(complaints).toEqual([]);
   await otherPhone.close();

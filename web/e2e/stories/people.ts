@@ -52,7 +52,7 @@ export async function writes(
   return [context, visitor];
 }
 
-export const answer = (page: Page) => page.getByRole("textbox", { name: "Answer" });
+export const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 export const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
 
 export async function says(page: Page, text: string): Promise<void> {

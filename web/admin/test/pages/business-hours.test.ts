@@ -26,9 +26,9 @@ async function save(): Promise<void> {
 }
 
 test("a day can be copied, opened all day or closed", async ({ desk }) => {
-  await open("/hours");
-  await chooseFromMenu("More for Tuesday", "Copy to all weekdays");
-  await chooseFromMenu("More for Sunday", /all day/i);
+  await open("/business");
+  await chooseFromMenu("More actions for Tuesday", "Copy to all weekdays");
+  await chooseFromMenu("More actions for Sunday", /all day/i);
   await click("switch", "Open on Wednesday");
   await save();
   await screen.findByText("Saved");
@@ -45,9 +45,9 @@ test("a day can be copied, opened all day or closed", async ({ desk }) => {
 test("Monday can be copied to all weekdays, and Undo restores the saved hours", async ({ desk }) => {
   const office = officeOf(desk);
   const before = structuredClone(office.settings.opening_hours);
-  await open("/hours");
-  await press("Like Monday on all weekdays");
-  await expectText("Not saved yet: Tuesday, Wednesday, Thursday, Friday", await saveBar());
+  await open("/business");
+  await press("Copy Monday to weekdays");
+  await expectText("Unsaved changes: Tuesday, Wednesday, Thursday, Friday", await saveBar());
   await save();
   expect(office.settings.opening_hours?.weekly.friday).toEqual(before?.weekly.monday);
   await press("Undo");
@@ -57,7 +57,7 @@ test("Monday can be copied to all weekdays, and Undo restores the saved hours", 
 });
 
 test("toggling a switch twice keeps the hours", async ({ desk }) => {
-  await open("/hours");
+  await open("/business");
   for (const name of ["Open on Monday", "Always open"]) {
     await click("switch", name);
     expect(screen.queryAllByLabelText(/^Monday from/)).toHaveLength(0);
@@ -67,22 +67,22 @@ test("toggling a switch twice keeps the hours", async ({ desk }) => {
   }
   await click("switch", "Always open");
   await save();
-  await expectText("Open now, round the clock.");
+  await expectText("Open 24/7.");
   expect(officeOf(desk).settings.opening_hours ?? null).toBeNull();
 });
 
 test("an invalid holiday is rejected at its field", async () => {
-  await open("/hours");
+  await open("/business");
   for (const [first, last, label, message] of [
-    ["", "", /^First day/, /Choose a date/],
-    ["2030-12-25", "", /^First day/, /in the list already/],
-    ["2020-12-25", "", /^First day/, /has passed/],
-    ["2030-06-02", "2030-06-01", /^Last day/, /after the first/],
-    ["2030-06-01", "2300-06-02", /^Last day/, /room for 366 days/],
+    ["", "", /^Start date/, /Choose a date/],
+    ["2030-12-25", "", /^Start date/, /already added this date/],
+    ["2020-12-25", "", /^Start date/, /is in the past/],
+    ["2030-06-02", "2030-06-01", /^End date/, /after the start date/],
+    ["2030-06-01", "2300-06-02", /^End date/, /up to 366 days/],
   ] as const) {
-    await press("Add a holiday");
-    await fill(/^First day/, first);
-    await fill(/^Last day/, last);
+    await press("Add holiday");
+    await fill(/^Start date/, first);
+    await fill(/^End date/, last);
     await pressEnter();
     await expectFieldError(label, message);
     expect(await field(label)).toHaveFocus();
@@ -92,11 +92,11 @@ test("an invalid holiday is rejected at its field", async () => {
   await expectSaved();
 });
 
-const rename = () => fill("Name", "Harbor & Sons");
+const rename = () => fill("Business name", "Harbor & Sons");
 
 test.for([
-  ["Name, Time zone", { country: "US", opening_hours: null }, rename, "UTC"],
-  ["Name", { country: "DE", opening_hours: null }, rename, "Europe/Berlin"],
+  ["Business name, Time zone", { country: "US", opening_hours: null }, rename, "UTC"],
+  ["Business name", { country: "DE", opening_hours: null }, rename, "Europe/Berlin"],
   [
     "Country, Time zone",
     { country: "DE", opening_hours: null },
@@ -108,33 +108,33 @@ test.for([
   desk,
 }) => {
   Object.assign(officeOf(desk).settings, { time_zone: undefined }, stored);
-  await open("/hours");
+  await open("/business");
   expect(await field("Time zone")).toHaveValue(zone);
   await expectSaved();
   await edit();
-  expect(within(await saveBar()).getByRole("status").textContent).toBe(`Not saved yet: ${changed}`);
+  expect(within(await saveBar()).getByRole("status").textContent).toBe(`Unsaved changes: ${changed}`);
   await save();
   expect(await field("Time zone")).toHaveValue(zone);
   expect(officeOf(desk).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
 });
 
 test("an invalid business name is rejected at its field", async ({ server }) => {
-  await open("/hours");
-  await fill("Name", " ");
+  await open("/business");
+  await fill("Business name", " ");
   await pressEnter();
-  await expectFieldError("Name", /Write the name of your business\./);
-  await fill("Name", "Harbor");
+  await expectFieldError("Business name", /Enter your business name\./);
+  await fill("Business name", "Harbor");
   server.refusals.push(problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name"));
   await pressEnter();
-  await expectFieldError("Name", /Must be 1 to 60 characters\./);
+  await expectFieldError("Business name", /Must be 1 to 60 characters\./);
 });
 
 test("a teammate's concurrent change to another setting is kept", async ({ desk }) => {
   const office = officeOf(desk);
-  await open("/hours");
+  await open("/business");
   await rename();
   office.settings = { ...office.settings, version: 8, enabled: false };
   await save();
-  await expectText("both are kept");
+  await expectText("Their changes were kept too");
   expect(office.settings).toMatchObject({ version: 9, enabled: false, business_name: "Harbor & Sons" });
 });

@@ -6,8 +6,8 @@ import { open, test } from "./panel.tsx";
 import { expectNoText, expectText, find, press, unfold } from "./user.ts";
 
 async function openLog() {
-  await open("/notifications");
-  const log = await find("region", "What was sent");
+  await open("/notifications/log");
+  const log = await find("region", "Delivery log");
   return { log, rows: () => [...log.querySelectorAll("li > button")].map((row) => row.textContent) };
 }
 
@@ -21,11 +21,11 @@ test("a scheduled text shows when it will be sent", async ({ desk }) => {
   await expect
     .poll(rows)
     .toEqual([
-      expect.stringMatching(/Urgent chat.*Waiting to go out/),
-      expect.stringMatching(/New chat.*Goes out .*\d:\d\d/),
+      expect.stringMatching(/Urgent chat.*Queued/),
+      expect.stringMatching(/New chat.*Scheduled for .*\d:\d\d/),
     ]);
   await press(/New chat/, log);
-  await expectText("Goes out", within(log).getByRole("definition"));
+  await expectText("Scheduled for", within(log).getByRole("definition"));
 });
 
 test("a text with an unknown status can be acknowledged", async ({ desk }) => {
@@ -37,8 +37,8 @@ test("a text with an unknown status can be acknowledged", async ({ desk }) => {
   });
   const { log } = await openLog();
   await press(/may not have reached Dana/i, log);
-  await press("Mark as settled", log);
-  await expectText("Settled: ", log);
+  await press("Mark as resolved", log);
+  await expectText("Resolved: ", log);
   expect(text.acknowledged_at).toEqual(expect.any(String));
 });
 

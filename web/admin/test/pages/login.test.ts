@@ -23,7 +23,7 @@ test("a reset link asks only for a password, then logs in", async ({ desk }) => 
   await find("heading", "Set a new password");
   await expectNoText("Your name");
   await fill("Password", "another long one");
-  await press("Set the password and log in");
+  await press("Set password and log in");
   await expect.poll(path).toBe("/inbox");
   expect(desk.me.name).toBe(SAM.name);
 });
@@ -40,13 +40,13 @@ test("a short or weak password is rejected at its field", async ({ server, desk 
 });
 
 test.for([
-  ["invitation_used", "This link was used already"],
+  ["invitation_used", "This link has already been used"],
   ["invitation_expired", "This link has expired"],
 ])("%s has its own explanation", async ([code, title], { server }) => {
   server.answers.set("POST /api/v1/invitations/show", { status: 410, body: { code } });
   await open("/invite#old");
   await find("heading", title);
-  await expectText("Whoever sent it can make a new one.");
+  await expectText("Ask the sender for a new link.");
 });
 
 test("an invitation that is revoked while its form is open says so", async ({ desk }) => {
@@ -54,5 +54,5 @@ test("an invitation that is revoked while its form is open says so", async ({ de
   await fill("Password", "long enough");
   officeOf(desk).invitations = [];
   await press(/^Join/);
-  expect(await find("heading", "This link does not work")).toBeVisible();
+  expect(await find("heading", "This link isn't valid")).toBeVisible();
 });

@@ -4,6 +4,7 @@ import { open, test } from "./panel.tsx";
 import {
   click,
   expectFieldError,
+  expectGone,
   expectNoText,
   expectText,
   fill,
@@ -15,32 +16,37 @@ import {
 
 test("where terms are required, a warning stays until both URLs are saved", async ({ desk }) => {
   officeOf(desk).settings.needs_text_terms = true;
-  await open("/notifications");
-  const card = await find("region", "Texts to customers");
+  await open("/replies/offline");
+  const card = await find("region", "Offline replies");
   await expectText("customer care", card);
-  await fill(/your terms/, "terms");
-  await fill(/your privacy policy/, "https://harbor.example/privacy");
+  await fill(/^Terms of service URL/, "terms");
+  await fill(/^Privacy policy URL/, "https://harbor.example/privacy");
   await press("Save");
-  await expectFieldError(/your terms/, "Must be a web address.");
-  await expectText("No customer is texted until", card);
-  await fill(/your terms/, "https://harbor.example/terms");
+  await expectFieldError(/^Terms of service URL/, "Must be a web address.");
+  await expectText("Customers won't get texts until", card);
+  await fill(/^Terms of service URL/, "https://harbor.example/terms");
   await press("Save");
-  await expectNoText("No customer is texted until", card);
+  await expectNoText("Customers won't get texts until", card);
 });
 
 test("countries, the daily limit and the switches are saved", async ({ desk }) => {
-  await open("/notifications");
-  const card = await find("region", "Texts to customers");
-  await unfold("Terms, privacy and other countries");
+  await open("/replies/offline");
+  const card = await find("region", "Offline replies");
+  await unfold("Terms, privacy, and other countries");
   for (const country of ["Canada", "Mexico"]) {
     await select(/^Other countries/, country);
     await press(`Add ${country}`, card);
   }
   await press("Remove Canada", card);
-  await fill("Daily limit for customers", "");
-  await expectFieldError("Daily limit for customers", /whole number/);
-  await fill("Daily limit for customers", "40");
-  for (const name of [/^Text answers/, /^Mail answers/, /^Confirm texts/]) await click("switch", name, card);
+  for (const name of [/^Text unread replies/, /^Email unread replies/, /^Acknowledge customer texts/])
+    await click("switch", name, card);
+  await press("Save");
+  await expectGone("group", "Unsaved changes");
+
+  await open("/notifications/usage");
+  await fill("Customer texts per day", "");
+  await expectFieldError("Customer texts per day", /whole number/);
+  await fill("Customer texts per day", "40");
   await press("Save");
   await expect
     .poll(() => officeOf(desk).settings)

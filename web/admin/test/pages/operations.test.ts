@@ -23,24 +23,24 @@ test("an audit entry names the customer and links to the chat, if it still exist
 test("the audit log is for administrators", async ({ desk }) => {
   desk.me = { ...desk.me, role: "agent" };
   await open("/audit");
-  expect(await find("heading", "This needs an administrator")).toBeVisible();
+  expect(await find("heading", "Administrator access required")).toBeVisible();
 });
 
 test("a failed event can be dismissed", async ({ desk }) => {
   officeOf(desk).setAside("party_time", "unknown event");
   await open("/health");
-  await press(/^Dismiss A message/);
-  await expectGone("region", "Messages set aside");
+  await press(/^Dismiss Event/, await find("region", "Failed events"));
+  await expectGone("region", "Failed events");
   expect(officeOf(desk).deadLetters).toEqual([]);
 });
 
 test("diagnostics run on demand, and again after an error", async ({ server }) => {
   await open("/health");
   server.answers.set("GET /api/v1/doctor", { status: 500, body: { code: "internal" } });
-  await press("Run the check-up");
-  await expectText("The server has a problem", await find("alert"));
+  await press("Run diagnostics");
+  await expectText("Something went wrong on the server", await find("alert"));
   server.answers.clear();
-  await press("Run the check-up");
-  await expectText("1 of 3 need a look.");
+  await press("Run diagnostics");
+  await expectText("Found issues in 1 of 3 checks.");
   await expectText("Upgrade the account");
 });

@@ -5,11 +5,11 @@ import { open, test } from "./panel.tsx";
 import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user.ts";
 
 test("a teammate's concurrent change is kept", async ({ desk }) => {
-  await open("/quick-replies");
+  await open("/replies");
   const list = await find("list", "Quick replies");
   const theirs = { id: crypto.randomUUID(), title: "Theirs", body: "Theirs" };
   desk.quickReplies = { version: 9, replies: [theirs, ...desk.quickReplies.replies] };
-  await chooseFromMenu("More for On my way", "Remove");
+  await chooseFromMenu("More actions for On my way", "Remove");
   await expect
     .poll(() => desk.quickReplies.replies.map(({ title }) => title))
     .toEqual(["Theirs", "Please send a photo", "What is your address?", "We will call you shortly"]);
@@ -17,18 +17,18 @@ test("a teammate's concurrent change is kept", async ({ desk }) => {
 });
 
 test("server errors are shown at their field or in the dialog", async ({ server, desk }) => {
-  await open("/quick-replies");
+  await open("/replies");
   await press("Edit Please send a photo");
   server.refusals.push(problem(422, "invalid_body", "must have 1 to 1000 characters", "/replies/1/body"));
-  await fill("Text", "Zero\u0000");
+  await fill("Message", "Zero\u0000");
   await press("Save");
-  await expectFieldError("Text", /Must have 1 to 1000 characters\./);
+  await expectFieldError("Message", /Must have 1 to 1000 characters\./);
   expect(desk.quickReplies.version).toBe(1);
   server.refusals.push(problem(503, "unavailable"));
   await press("Save");
   await expect
     .poll(() => within(screen.getByRole("dialog")).getByRole("alert").textContent)
-    .toContain("The server has a problem");
+    .toContain("Something went wrong on the server");
 });
 
 test("the limit is 50 quick replies", async ({ desk }) => {
@@ -37,7 +37,7 @@ test("the limit is 50 quick replies", async ({ desk }) => {
     title: `Reply ${index}`,
     body: "Yes",
   }));
-  await open("/quick-replies");
-  await expectText("There is room for 50.");
-  expect(await find("button", "Add a reply")).toBeDisabled();
+  await open("/replies");
+  await expectText("You've reached the limit of 50 quick replies.");
+  expect(await find("button", "Add quick reply")).toBeDisabled();
 });

@@ -19,7 +19,7 @@ test("no page promises a text that can't be sent", async ({ desk }) => {
   await expectText("No one is notified of new chats. Texting isn't set up.");
   await open("/notifications");
   await expectText("No one is notified. Texting isn't set up.");
-  await expectNoText("within seconds");
+  await expectNoText("when a customer starts a chat");
 });
 
 test("an admin links the owner's phone from Live Chat", async ({ desk }) => {

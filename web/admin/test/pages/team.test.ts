@@ -25,16 +25,16 @@ const memberRow = (name: string) =>
 test("a team of one sees an empty state", async ({ desk }) => {
   officeOf(desk).others = [];
   await open("/team");
-  await expectText("You are alone here");
+  await expectText("It's just you so far");
   await expect.poll(() => document.title).toBe("Team · Deskbell");
 });
 
 test("#invite opens the invitation form, which validates and resets its fields", async () => {
   await open("/team#invite");
   await fill("Email", "kim");
-  await press("Make the link");
+  await press("Create link");
   await expectFieldError("Name", /Enter their name/);
-  await expectFieldError("Email", /Enter an address such as/);
+  await expectFieldError("Email", /Enter a valid email address/);
   expect(await field("Name")).toHaveFocus();
   await press("Cancel");
   await expectGone("dialog");
@@ -44,13 +44,13 @@ test("#invite opens the invitation form, which validates and resets its fields",
 
 test("roles can change, except the last administrator's", async ({ desk }) => {
   await open("/team");
-  await chooseFromMenu("Change Dana Whitfield", /^Name and role/);
+  await chooseFromMenu("Manage Dana Whitfield", /^Edit name and role/);
   await click("radio", /^Agent/);
   await press("Save");
   await expectText("is the only administrator", await find("alert"));
   await press("Cancel");
 
-  await chooseFromMenu("Change Luis Ortega", /^Name and role/);
+  await chooseFromMenu("Manage Luis Ortega", /^Edit name and role/);
   await fill("Name", "Luis Ortega-Ruiz");
   await click("radio", /^Administrator/);
   await press("Save");
@@ -60,11 +60,11 @@ test("roles can change, except the last administrator's", async ({ desk }) => {
 
 test("disabling a teammate needs confirmation and can be undone", async ({ desk }) => {
   await open("/team");
-  await chooseFromMenu("Change Luis Ortega", /^Disable/);
+  await chooseFromMenu("Manage Luis Ortega", /^Disable/);
   await press("Disable", await find("dialog", "Disable Luis Ortega?"));
   await expect.poll(() => memberRow("Luis Ortega")).toContain("Disabled");
   expect(officeOf(desk).others[0]?.active).toBe(false);
-  await chooseFromMenu("Change Luis Ortega", "Enable again");
+  await chooseFromMenu("Manage Luis Ortega", "Enable");
   await expect.poll(() => memberRow("Luis Ortega")).not.toContain("Disabled");
 });
 
@@ -73,7 +73,7 @@ test("disabling a teammate stops their texts by default", async ({ desk }) => {
     user_id: officeOf(desk).others[0]?.id ?? null,
   });
   await open("/team");
-  await chooseFromMenu("Change Luis Ortega", /^Disable/);
+  await chooseFromMenu("Manage Luis Ortega", /^Disable/);
   expect(await field(/^Also stop texts to/)).toBeChecked();
   await press("Disable");
   await expectGone("dialog", "Disable Luis Ortega?");
@@ -104,7 +104,7 @@ test("disabling a teammate removes only the selected destinations", async ({ des
     copies_to: "me@luis.example",
   };
   await open("/team");
-  await chooseFromMenu("Change Luis Ortega", /^Disable/);
+  await chooseFromMenu("Manage Luis Ortega", /^Disable/);
   await expectText("API tokens will be deleted: CRM");
   expect(screen.queryByText(/^Also disable/), "your own account isn't offered").toBeNull();
   for (const name of ["Remove webhook", "Stop emailing transcripts", "Remove recipient Spare"])
@@ -117,14 +117,14 @@ test("disabling a teammate removes only the selected destinations", async ({ des
 
 test("a rate limit is shown in the dialog, which can retry", async ({ server }) => {
   await open("/team");
-  await chooseFromMenu("Change Luis Ortega", /^Link for a new password/);
+  await chooseFromMenu("Manage Luis Ortega", /^Reset password/);
   server.refusals.push({
     status: 429,
     body: { code: "too_many_requests" },
     headers: { "Retry-After": "90" },
   });
-  await press("Make the link");
+  await press("Create link");
   await expectText("Try again in 2 minutes", await find("alert", undefined, await find("dialog")));
-  await press("Make the link");
+  await press("Create link");
   await expectText("/invite#");
 });

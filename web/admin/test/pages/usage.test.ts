@@ -6,25 +6,25 @@ import { open, test } from "./panel.tsx";
 import { expectNoText, expectText, find } from "./user.ts";
 
 async function openUsage(): Promise<HTMLElement> {
-  await open("/notifications");
-  return find("region", "Limits and cost");
+  await open("/notifications/usage");
+  return find("region", "Daily limits");
 }
 
 test("usage is shown against the daily limit, with its estimated cost", async ({ desk }) => {
   noticesOf(desk).fill();
   noticesOf(desk).spent = { today: 170, month: 900 };
   const card = await openUsage();
-  expect(await find("meter", "To you today", card)).toHaveAttribute("aria-valuetext", "170 of 200 texts");
-  await expectText("nearly reached", card);
+  expect(await find("meter", "Team texts today", card)).toHaveAttribute("aria-valuetext", "170 of 200 texts");
+  await expectText("close to today's limit", card);
   await expectText("$7.47", card);
-  await expectText("An estimate from the price under “What a text costs”, $0.0083", card);
+  await expectText("Estimated at $0.0083 per text, as set under Costs", card);
 });
 
 test("a reached limit is flagged, and no cost is shown without a price", async ({ desk }) => {
   noticesOf(desk).spent = { today: 200, month: 930 };
   officeOf(desk).settings.price_per_segment = null;
   const card = await openUsage();
-  await expectText("Today’s limit is reached.", card);
+  await expectText("You've reached today's limit.", card);
   await expectText("930 texts", card);
   await expectNoText("$", card);
 });
@@ -36,7 +36,7 @@ test("texts to customers count against their own limit", async ({ desk }) => {
   const [staff, customers] = await within(card).findAllByRole("meter");
   expect(staff).toHaveTextContent("110 of 200 texts");
   expect(customers).toHaveTextContent("100 of 100 texts");
-  await expectText("No more texts go to customers today", card);
-  await expectText("600 texts went to you and 300 texts to customers", card);
-  await expectNoText("Today’s limit", card);
+  await expectText("You've reached today's limit for customer texts", card);
+  await expectText("600 texts to your team and 300 texts to customers", card);
+  await expectNoText(/today's limit(?! for customer texts)/, card);
 });
