@@ -154,6 +154,8 @@ async fn a_question_that_names_them_goes(db: Db) {
     created(db.store.start_conversation(ada.clone()).await);
     let questions = [
         "1 Ada Lovelace o, 2 Ben",
+        "1 Ben, 2 Ada Lovelace o Dec 27, 2:02 PM",
+        "1 Ben, 2 Ada Lovelace o 27 Dec, 14:02",
         "1 Ben, 2 \"My kitchen tap\"",
         "1 Ben, 2 Ada Lovela (\"My kitchen\"). What you wrote before was not sent",
         "1 Ada Lovelace of, 2 \"My kitchen tap drips\"",

@@ -268,8 +268,16 @@ fn offers(question: &str, label: &str) -> bool {
         let is_numbered =
             before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
         // The label must be followed by the next choice, another sentence or a time.
-        let has_time =
-            || behind.strip_prefix(' ').is_some_and(|time| time.starts_with(|c: char| c.is_ascii_digit()));
-        is_numbered && (behind.is_empty() || behind.starts_with([',', '.']) || has_time())
+        is_numbered
+            && (behind.is_empty()
+                || behind.starts_with([',', '.'])
+                || behind.strip_prefix(' ').is_some_and(starts_with_time))
     })
+}
+
+/// Matches `2:02 PM`, `27 Dec, 14:02`, and `Dec 27, 2:02 PM`.
+fn starts_with_time(text: &str) -> bool {
+    let mut months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(' ');
+    let day = months.find_map(|month| text.strip_prefix(month)?.strip_prefix(' '));
+    day.unwrap_or(text).starts_with(|c: char| c.is_ascii_digit())
 }
