@@ -64,10 +64,7 @@ pub async fn reset_link(
         ensure!(!admins.is_empty(), "no users yet; run `deskbell admin create {email}`");
         bail!("user {email} not found. Existing admins: {}", admins.join(", "));
     };
-    ensure!(
-        user.disabled_at.is_none(),
-        "{email} is disabled; an admin can enable them in Settings > Team"
-    );
+    ensure!(user.disabled_at.is_none(), "{email} is disabled; an admin can enable them in Settings > Team");
     let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
     Ok(link_of(&Site::new(settings), &token))
 }

@@ -210,6 +210,10 @@ impl HealthFacts<'_> {
                 )
             };
         }
+        self.of_delivery()
+    }
+
+    fn of_delivery(self) -> HealthItem {
         match (self.notices.unknown, self.notices.unreachable) {
             (0, 0) => ok(Part::Sms, "No sending problems detected."),
             (0, count) => HealthItem {
