@@ -153,7 +153,7 @@ test("a text to a customer is never taken for an alert to a colleague", async ({
   await expect(page.getByText("Texts are working. The last one reached Dana")).toBeVisible();
   await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Log" }).click();
   const sent = page.getByRole("region", { name: "Delivery log" });
-  await sent.getByText(/may not have reached them/i).click();
+  await sent.getByText(/may not have reached the customer/i).click();
   await expect(sent.getByText("Details").first()).toBeVisible();
   await expect(page.getByRole("button", { name: "Mark as resolved" })).toBeHidden();
 });
