@@ -32,7 +32,7 @@ async function takeTurns(page: Page, desk: Desk) {
   routingOf(desk).routing.groups = [{ ...groupOf("Plumbers", [ben.id, dana.id, ana.id]), turns }];
   dutyOf(desk).now = () => SATURDAY;
   await page.clock.install({ time: SATURDAY });
-  return { ben, dana, ana, line: page.getByRole("list", { name: "On duty" }) };
+  return { ben, dana, ana, line: page.getByRole("list", { name: "On call" }) };
 }
 
 test("one takes over until the turn ends, and the line follows turns and colleagues", {
@@ -40,55 +40,57 @@ test("one takes over until the turn ends, and the line follows turns and colleag
 }, async ({ page, server, desk }) => {
   const { ben, dana, ana, line } = await takeTurns(page, desk);
   await page.goto(`${server.url}/inbox`);
-  await expect(line).toContainText("Ben is on duty until Monday 8:00 AM");
-  await line.getByRole("button", { name: "I take over" }).click();
+  await expect(line).toContainText("Ben is on call until Monday at 8:00 AM");
+  await line.getByRole("button", { name: "Cover shift" }).click();
   await expect(page.getByLabel("Until")).toHaveValue("2026-12-28T08:00");
   await page.getByLabel("Until").fill("2026-12-29T08:00");
-  await page.getByRole("button", { name: "Take over", exact: true }).click();
-  await expect(page.getByText("This turn ends Mon Dec 28, 8:00 AM")).toBeVisible();
+  await page.getByRole("dialog").getByRole("button", { name: "Cover shift", exact: true }).click();
+  await expect(page.getByText("This shift ends Mon Dec 28, 8:00 AM")).toBeVisible();
   await expectAccessible(page);
   await page.getByLabel("Until").fill("2026-12-27T09:00");
-  await page.getByRole("button", { name: "Take over", exact: true }).click();
-  await expect(line).toContainText("You are on duty until tomorrow 9:00 AM");
-  await expect(line.getByRole("button", { name: "I am away…" })).toBeFocused();
+  await page.getByRole("dialog").getByRole("button", { name: "Cover shift", exact: true }).click();
+  await expect(line).toContainText("You are on call until tomorrow at 9:00 AM");
+  await expect(line.getByRole("button", { name: "Add time off" })).toBeFocused();
   expect(dutyOf(desk).absences).toMatchObject([{ recipient: { id: ben.id }, instead: { id: dana.id } }]);
 
   await page.clock.fastForward("22:00:00");
-  await expect(line).toContainText("Ben is on duty until tomorrow 8:00 AM");
+  await expect(line).toContainText("Ben is on call until tomorrow at 8:00 AM");
   const span = { from: "2026-12-27T14:00:00Z", until: "2026-12-27T22:00:00Z" };
   for (const recipient of [ben, dana, ana])
     dutyOf(desk).absences.push({ id: randomUUID(), recipient, ...span });
   await page.clock.fastForward("01:01");
-  await expect(line).toContainText("Nobody is on duty until 5:00 PM (all are away: everybody is told)");
+  await expect(line).toContainText(
+    "No one is on call until 5:00 PM (all members are away, so everyone is notified)",
+  );
 });
 
 test("a week away is swapped, shown in the weeks, and taken back", async ({ page, server, desk }) => {
   const { line } = await takeTurns(page, desk);
   await page.goto(`${server.url}/inbox`);
-  await line.getByRole("button", { name: "Ben is on duty" }).click();
-  await page.getByRole("button", { name: "I am away…" }).click();
-  const away = page.getByRole("dialog", { name: "Away", exact: true });
+  await line.getByRole("button", { name: "Ben is on call" }).click();
+  await page.getByRole("button", { name: "Add time off" }).click();
+  const away = page.getByRole("dialog", { name: "Time off", exact: true });
   await away.getByLabel("First day").fill("2026-12-28");
   await away.getByLabel("Last day").fill("2027-01-03");
-  await away.getByLabel("Instead").selectOption("Ana");
-  await expect(away).toContainText("Away from Mon Dec 28, 8:00 AM.");
-  await expect(away).toContainText("Back Mon Jan 4, 8:00 AM.");
+  await away.getByLabel("Covered by").selectOption("Ana");
+  await expect(away).toContainText("Starts Mon Dec 28, 8:00 AM.");
+  await expect(away).toContainText("Ends Mon Jan 4, 8:00 AM.");
   await away.getByRole("button", { name: "Save" }).click();
-  await expect(away).toContainText("In return, you take Ana's week from Jan 4?");
+  await expect(away).toContainText("In return, will you cover Ana's week starting Jan 4?");
   await away.getByRole("button", { name: "Swap", exact: true }).click();
-  const swapped = ["Dec 28 – Jan 4 Ana (for Dana, away)", "Jan 4 – Jan 11 Dana (for Ana, away)"];
+  const swapped = ["Dec 28 – Jan 4 Ana (covering for Dana)", "Jan 4 – Jan 11 Dana (covering for Ana)"];
   await expect(away.getByRole("listitem")).toHaveText(swapped);
   await away.getByRole("button", { name: "Done" }).click();
-  await expect(line.getByRole("button", { name: "Ben is on duty" })).toBeFocused();
+  await expect(line.getByRole("button", { name: "Ben is on call" })).toBeFocused();
 
   await page.keyboard.press("Enter");
-  const weeks = page.getByRole("region", { name: "On duty" }).getByRole("listitem");
+  const weeks = page.getByRole("region", { name: "On call" }).getByRole("listitem");
   await expect(weeks).toContainText(["Now – Dec 28 Ben", ...swapped, "Feb 1 – Feb 8 Ben"]);
   await expectAccessible(page);
   await page.getByRole("button", { name: "Remove (Dana" }).click();
   await expect(weeks.nth(1)).toHaveText("Dec 28 – Jan 4 Dana");
   await expect(
-    page.getByText("On duty: Dana (Dec 28 – Jan 4). The other half of the swap still holds"),
+    page.getByText("On call: Dana (Dec 28 – Jan 4). The other half of the swap still applies"),
   ).toBeVisible();
 });
 
@@ -101,15 +103,15 @@ test("one day away is no swap, and a stand-in who is away too is marked", async 
     until: "2026-12-31T13:00:00Z",
   });
   await page.goto(`${server.url}/inbox`);
-  await line.getByRole("button", { name: "Ben is on duty" }).click();
-  await page.getByRole("button", { name: "I am away…" }).click();
-  const away = page.getByRole("dialog", { name: "Away", exact: true });
+  await line.getByRole("button", { name: "Ben is on call" }).click();
+  await page.getByRole("button", { name: "Add time off" }).click();
+  const away = page.getByRole("dialog", { name: "Time off", exact: true });
   await away.getByLabel("First day").fill("2026-12-29");
-  await away.getByLabel("Instead").selectOption("Ben (away then too)");
-  await expect(away).toContainText("They are away during this time too.");
-  await away.getByLabel("Instead").selectOption("Ana");
+  await away.getByLabel("Covered by").selectOption("Ben (also away)");
+  await expect(away).toContainText("This person has overlapping time off.");
+  await away.getByLabel("Covered by").selectOption("Ana");
   await away.getByRole("button", { name: "Save" }).click();
-  await expect(away.getByRole("listitem")).toHaveText(["Dec 29 – Dec 30 Ana (for Dana, away)"]);
+  await expect(away.getByRole("listitem")).toHaveText(["Dec 29 – Dec 30 Ana (covering for Dana)"]);
   await expect(away.getByRole("button", { name: "Done" })).toBeVisible();
 });
 
@@ -122,12 +124,12 @@ test("taking over ends where one's own absence begins", async ({ page, server, d
     until: "2026-12-29T13:00:00Z",
   });
   await page.goto(`${server.url}/inbox`);
-  await line.getByRole("button", { name: "I take over" }).click();
-  await page.getByRole("button", { name: "Take over", exact: true }).click();
-  await expect(page.getByRole("dialog", { name: "You have taken over until Monday 12:00 AM" })).toContainText(
-    "On duty: Ana until Monday 8:00 AM.",
+  await line.getByRole("button", { name: "Cover shift" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Cover shift", exact: true }).click();
+  await expect(page.getByRole("dialog", { name: "You're covering until Monday at 12:00 AM" })).toContainText(
+    "On call: Ana until Monday at 8:00 AM.",
   );
-  await line.getByRole("button", { name: "You are on duty" }).click();
+  await line.getByRole("button", { name: "You are on call" }).click();
   await expect(page.getByText("Dec 28, 12:00 AM – 8:00 AM Ana")).toBeVisible();
 });
 
@@ -142,7 +144,7 @@ test("who is away or cannot be texted is marked, as soon as the server hints at 
   ben.disabled_reason = "opted_out";
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(line).toContainText(
-    "Ben is on duty until Monday 8:00 AM (cannot be texted: the owner is told)",
+    "Ben is on call until Monday at 8:00 AM (can't receive texts, so the owner is notified)",
   );
   await expect.poll(() => desk.live.connections).toBe(1);
   dana.away_until = ana.away_until = "2026-12-27T13:00:00Z";
@@ -164,12 +166,12 @@ test("without turns Live Chat shows nothing of them, and a colleague's illness c
   routingOf(desk).routing.groups = [];
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available" }).click();
-  await page.getByRole("menuitem", { name: "Away for longer…" }).click();
-  await page.getByLabel("Who", { exact: true }).selectOption("Ben");
-  await expect(page.getByLabel("Instead")).toHaveCount(0);
+  await page.getByRole("menuitem", { name: "Add time off…" }).click();
+  await page.getByLabel("Teammate", { exact: true }).selectOption("Ben");
+  await expect(page.getByLabel("Covered by")).toHaveCount(0);
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Ben is away until Sun Dec 27, 12:00 AM. No turn changes.")).toBeVisible();
-  await expect(page.getByText("on duty")).toHaveCount(0);
+  await expect(page.getByText("Ben is away until Sun Dec 27, 12:00 AM. No shifts changed.")).toBeVisible();
+  await expect(page.getByText("on call")).toHaveCount(0);
 });
 
 test("an offer rings, stands below emergencies, goes on, and is taken by the first letter", async ({
@@ -195,15 +197,15 @@ test("an offer rings, stands below emergencies, goes on, and is taken by the fir
   await expect(rows).toContainText([/Maria.*Urgent/, /Nora.*For you · 1:\d\d/]);
   await expect.poll(() => told(page)).toEqual(["Nora: For you: Is anybody there?", "sound"]);
   desk.change(nora, offerTo(desk.colleague));
-  await expect(page.getByRole("dialog", { name: "Went on to Luis Ortega" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Now offered to Luis Ortega" })).toBeVisible();
   await expect(rows.filter({ hasText: "Nora" })).toContainText("Offered to Luis");
 
   await page.getByRole("button", { name: "Mine" }).click();
   desk.change(maria, offerTo(desk.me));
-  await expect(page.getByRole("dialog", { name: "Urgent, for you: the chat with Maria" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Urgent chat for you from Maria" })).toBeVisible();
   await rows.filter({ hasText: "Maria" }).click();
   await expect(chatOf(page).locator("header")).toContainText("Urgent · For you");
-  await page.getByRole("textbox", { name: "Answer" }).pressSequentially("Coming");
+  await page.getByRole("textbox", { name: "Reply" }).pressSequentially("Coming");
   await expect(chatOf(page).locator("header")).not.toContainText("For you");
   expect(desk.find(maria).assignee?.id).toBe(desk.me.id);
   expect(claims).toHaveLength(1);
@@ -215,8 +217,8 @@ test("a chat names its group, and is passed on to another", async ({ page, serve
   routingOf(desk).routing.groups = [plumbers, groupOf("Electricians", [])];
   desk.change(tom, { group_id: plumbers.id });
   await page.goto(`${server.url}/inbox/${tom}`);
-  await expect(chatOf(page).locator("header")).toContainText("With Luis Ortega · Plumbers");
-  await giveTo(page, "Pass on to Electricians");
+  await expect(chatOf(page).locator("header")).toContainText("Assigned to Luis Ortega · Plumbers");
+  await giveTo(page, "Transfer to Electricians");
   await expect(chatOf(page).locator("header small")).toHaveText(/^Electricians/);
-  await expect(chatOf(page)).toContainText("Dana Whitfield passed the chat on to Electricians");
+  await expect(chatOf(page)).toContainText("Dana Whitfield transferred the chat to Electricians");
 });

@@ -12,31 +12,31 @@ test("an address is given, stands in for texts, and is removed", async ({ page, 
   const dialog = page.getByRole("dialog");
   const save = dialog.getByRole("button", { name: "Save" });
   const edit = async () => {
-    await page.getByRole("button", { name: "More for Sam" }).click();
+    await page.getByRole("button", { name: "More actions for Sam" }).click();
     await page.getByRole("menuitem", { name: "Edit" }).click();
   };
   await page.goto(`${server.url}/notifications`);
   await edit();
-  await expect(dialog).toContainText("No mail is sent yet");
-  await dialog.getByLabel("Email").fill("sam");
-  await expect(dialog.getByLabel("Only if the text does not arrive")).toBeChecked();
+  await expect(dialog).toContainText("Email isn't set up yet");
+  await dialog.getByRole("textbox", { name: "Email" }).fill("sam");
+  await expect(dialog.getByLabel("Only if the text isn't delivered")).toBeChecked();
   await save.click();
-  await expect(dialog.getByLabel("Email")).toHaveAccessibleDescription(/Must be one address/);
+  await expect(dialog.getByRole("textbox", { name: "Email" })).toHaveAccessibleDescription(
+    /Must be one address/,
+  );
   await expectAccessible(page);
-  await dialog.getByLabel("Email").fill(MAILED.email);
+  await dialog.getByRole("textbox", { name: "Email" }).fill(MAILED.email);
   await save.click();
-  await expect(page.getByText("No mail goes to sam@acme.example")).toBeVisible();
+  await expect(page.getByText("Can't email sam@acme.example")).toBeVisible();
   expect(sam.email_when).toBe("if_text_fails");
 
   notices.canMail = true;
   notices.isDry = true;
   await page.reload();
-  await expect(
-    page.getByText("Texts are not set up. Until then we write to sam@acme.example."),
-  ).toBeVisible();
-  await expect(page.getByText("Nobody is texted, but 1 person gets a mail")).toBeVisible();
+  await expect(page.getByText("We'll email sam@acme.example until texting is set up.")).toBeVisible();
+  await expect(page.getByText("No one gets texts, but 1 person gets an email")).toBeVisible();
   await edit();
-  await dialog.getByLabel("Email").clear();
+  await dialog.getByRole("textbox", { name: "Email" }).clear();
   await save.click();
   await expect.poll(() => sam).toMatchObject({ email: null, email_when: "never" });
 });
@@ -48,14 +48,14 @@ test("the test and the log tell a mail from a text, also after STOP", async ({ p
   notices.text("new_chat", sam, 5);
   notices.mail("new_chat", sam, { state: "failed", step: "failed" });
   notices.recipient("Lena", "+14155550134");
-  await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("The last one: to Sam")).toBeVisible();
-  await page.getByRole("button", { name: "Send a test", exact: true }).click();
-  const mail = page.getByRole("region", { name: "Sam, by mail" });
+  await page.goto(`${server.url}/notifications/log`);
+  await expect(page.getByText("The last one reached Sam")).toBeVisible();
+  await page.getByRole("button", { name: "Send test", exact: true }).click();
+  const mail = page.getByRole("region", { name: "Sam, by email" });
   await expect(mail).toContainText("Sent at");
-  await expect(mail).not.toContainText("Arriving");
-  await page.getByRole("button", { name: "New chat Did not reach Sam" }).click();
-  await expect(page.getByRole("term")).toHaveText("Sam, by mail");
+  await expect(mail).not.toContainText("Awaiting delivery");
+  await page.getByRole("button", { name: "New chat Didn't reach Sam" }).click();
+  await expect(page.getByRole("term")).toHaveText("Sam, by email");
   await page.getByText("Details").click();
   const attempts = page.getByRole("list", { name: "Attempts" });
   await expect(attempts).toContainText("550 No such user");
@@ -74,15 +74,15 @@ test("a chat says what went by mail", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log).toContainText("Texted Sam");
-  await expect(log).toContainText(/Mail: nobody had taken the chat.*Sam, by mail: sent/);
-  await expect(log).not.toContainText(/not told|not yet confirmed/);
+  await expect(log).toContainText(/Email about the unanswered chat.*Sam, by email: sent/);
+  await expect(log).not.toContainText(/not notified|not yet confirmed/);
   for (const [state, words] of [
-    ["follows", "A mail follows"],
-    ["sending", "Sending by mail…"],
-    ["sent", /Sent by mail \d/],
+    ["follows", "We'll email them"],
+    ["sending", "Sending by email…"],
+    ["sent", /Sent by email \d/],
   ] as const) {
     desk.textMoves(id, { can_text: false, by: "mail", state, at: ago(0) });
     await expect(log).toContainText(words);
   }
-  await expect(page.getByPlaceholder(/^Answer .*by mail$/)).toBeVisible();
+  await expect(page.getByPlaceholder(/^Reply .*by email$/)).toBeVisible();
 });

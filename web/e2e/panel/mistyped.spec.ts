@@ -10,7 +10,7 @@ test("the number that was given at the set-up can be changed there", async ({ pa
   await page.getByRole("button", { name: "Send a test" }).click();
   await expect(page.getByRole("button", { name: "Send another" })).toBeVisible();
   await page.getByRole("button", { name: "Change number" }).click();
-  const field = page.getByLabel("Mobile number of Dana");
+  const field = page.getByLabel("Mobile number for Dana");
   await expect(field).toHaveValue("+1 415 555 2617");
   await field.fill("415 555 2671");
   await page.getByRole("button", { name: "Continue" }).click();
@@ -19,10 +19,10 @@ test("the number that was given at the set-up can be changed there", async ({ pa
 
   notices.recipient("Luis", "+14155550134");
   await page.goto(`${server.url}/setup?step=phone`);
-  await expect(page.getByRole("button", { name: "Change the number of Luis" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Change number for Luis" })).toBeVisible();
   await expectAccessible(page);
-  await page.getByRole("button", { name: "Change the number of Luis" }).click();
-  await page.getByLabel("Mobile number of Luis").fill("415 555 0135");
+  await page.getByRole("button", { name: "Change number for Luis" }).click();
+  await page.getByLabel("Mobile number for Luis").fill("415 555 0135");
   await page.getByRole("button", { name: "Continue" }).click();
   await expect
     .poll(() => notices.recipients.map(({ phone }) => phone))
@@ -31,7 +31,7 @@ test("the number that was given at the set-up can be changed there", async ({ pa
 
 test("opening hours that end before they begin are not saved; a night is", async ({ page, server, desk }) => {
   const { version } = officeOf(desk).settings;
-  await page.goto(`${server.url}/hours`);
+  await page.goto(`${server.url}/business`);
   for (const [from, to, hours] of [
     ["18:00", "17:00", 23],
     ["09:00", "05:00", 20],
@@ -40,7 +40,7 @@ test("opening hours that end before they begin are not saved; a night is", async
     await page.getByLabel("Tuesday to").first().fill(to);
     await page.getByRole("button", { name: "Save" }).click();
     await expect(
-      page.getByText(`Tuesday: That is ${hours} hours, until the next day. Check AM and PM.`),
+      page.getByText(`Tuesday: That's ${hours} hours, ending the next day. Check AM and PM.`),
     ).toBeVisible();
   }
   expect(officeOf(desk).settings.version).toBe(version);
@@ -54,9 +54,12 @@ test("only those are counted who are texted when a customer writes", async ({ pa
   notices.recipient("Tess", "+14155552671", { types: [] });
   const status = page.getByRole("main");
   for (const [add, sentence] of [
-    [{ verified: false }, "Nobody is texted: nobody takes"],
-    [{ types: ["urgent_chat"] }, "Nobody is texted about a new chat. 1 person is texted in other cases."],
-    [{}, "1 person is texted within seconds when a customer writes, 1 more only in some cases."],
+    [{ verified: false }, "No one gets texts. Edit a recipient"],
+    [
+      { types: ["urgent_chat"] },
+      "No one gets texts about new chats. 1 person is texted for other notification types.",
+    ],
+    [{}, "1 person is texted when a customer starts a chat (1 more for other notification types)."],
   ] as [object, string][]) {
     notices.recipient("Another", `+1415555000${notices.recipients.length}`, add);
     await page.goto(`${server.url}/notifications`);

@@ -4,7 +4,7 @@ import { noticesOf } from "../fake/admin/notices.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-const logOf = (page: Page) => page.getByRole("region", { name: "What was sent" });
+const logOf = (page: Page) => page.getByRole("region", { name: "Delivery log" });
 const rowsOf = (page: Page) => logOf(page).locator("li > button");
 const press = (page: Page, name: string | RegExp) => logOf(page).getByRole("button", { name }).click();
 
@@ -20,13 +20,13 @@ test("an event is one row, and unfolds to each person and each attempt", { tag: 
   desk,
 }) => {
   noticesOf(desk).fill();
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/log`);
   await expect(rowsOf(page)).toContainText([
-    /Maria Keller.*Urgent chat · did not reach Luis/,
-    /Tom Becker.*New chat · Dana Whitfield, in 3 s/,
-    /Priya Nair.*Nobody answered · sent to Luis/,
-    /Salma Haddad.*Chat while closed/,
-    /Test.*Dana Whitfield, in 3 s/,
+    /Maria Keller.*Urgent chat · didn't reach Luis/,
+    /Tom Becker.*New chat · delivered to Dana Whitfield in 3 s/,
+    /Priya Nair.*Unanswered chat · sent to Luis/,
+    /Salma Haddad.*After-hours chat/,
+    /Test.*Delivered to Dana Whitfield in 3 s/,
   ]);
   await expect(rowsOf(page)).toHaveCount(5);
   await expect(rowsOf(page).first()).toBeInViewport();
@@ -38,14 +38,14 @@ test("an event is one row, and unfolds to each person and each attempt", { tag: 
     /Failed.*Register a brand/,
   ]);
   await press(page, "Tom Becker");
-  await expect(log).toContainText("Not texted: This recipient's number was switched off");
+  await expect(log).toContainText("Text not sent: This recipient's number was switched off");
   await press(page, "Salma Haddad");
   for (const fold of await log.getByText("Details").all()) await fold.click();
   for (const words of [
     "code 30034",
-    "Nothing was handed",
+    "No delivery attempts",
     "it may arrive twice",
-    "no clear answer",
+    "unclear response",
     "Attempt 2",
   ])
     await expect(log.getByText(words)).toBeVisible();
@@ -57,33 +57,33 @@ test("a row leads to the chat that it was about", async ({ page, server, desk })
   const { dana } = noticesOf(desk).fill();
   const chat = desk.begins("Ada Whitcombe", "Water everywhere!");
   noticesOf(desk).text("new_chat", dana, 0, { conversation_id: chat.id, customer: "Ada Whitcombe" });
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/log`);
   await press(page, "Ada Whitcombe");
-  await page.getByRole("link", { name: "Open the chat" }).click();
+  await page.getByRole("link", { name: "Open chat" }).click();
   await expect(page).toHaveURL(new RegExp(`/inbox/${chat.id}$`));
   await expect(page.getByRole("log")).toContainText("Water everywhere!");
 });
 
 test("it is searched and filtered; the filter stands in the address", async ({ page, server, desk }) => {
   const { luis } = noticesOf(desk).fill();
-  await page.goto(`${server.url}/notifications?tab=log&step=failed`);
+  await page.goto(`${server.url}/notifications/log?step=failed`);
   await expect(rowsOf(page)).toHaveText([/Maria Keller/]);
-  await page.getByLabel("Outcome").selectOption("All");
+  await page.getByLabel("Status").selectOption("All");
   await page.getByLabel("Sent to").selectOption("Luis Ortega");
   await expect(rowsOf(page)).toHaveCount(2);
   await expect(page).toHaveURL(new RegExp(luis.id));
-  await page.getByLabel("About").selectOption("Test");
-  await expect(logOf(page)).toContainText("No text fits");
+  await page.getByLabel("Type").selectOption("Test");
+  await expect(logOf(page)).toContainText("No notifications match");
   await expectAccessibleEverywhere(page);
-  await press(page, "Show all texts");
+  await press(page, "Clear filters");
   await expect(rowsOf(page)).toHaveCount(5);
 
-  await press(page, "Search what was sent");
+  await press(page, "Search delivery log");
   await page.keyboard.type("becker");
   await expect(rowsOf(page)).toHaveText([/Tom Becker/]);
   await page.reload();
-  await expect(page.getByLabel("Name, number or email")).toHaveValue("becker");
-  await press(page, "End the search");
+  await expect(page.getByLabel("Name, number, or email")).toHaveValue("becker");
+  await press(page, "Close search");
   await expect(rowsOf(page)).toHaveCount(5);
 });
 
@@ -100,19 +100,19 @@ test.describe("days", () => {
     ] as const)
       noticesOf(desk).text("new_chat", dana, 0, { customer, created_at });
     await page.clock.setFixedTime("2026-03-20T15:00:00Z");
-    await page.goto(`${server.url}/notifications`);
+    await page.goto(`${server.url}/notifications/log`);
     const names = rowsOf(page).locator("bdi");
     for (const [days, shown] of [
       ["Today", ["Ada"]],
       ["Yesterday", ["Ben"]],
       ["Last 7 days", ["Ada", "Ben", "Cem"]],
-      ["All days", ["Ada", "Ben", "Cem", "Dov"]],
-      ["Choose a day…", ["Ada"]],
+      ["All dates", ["Ada", "Ben", "Cem", "Dov"]],
+      ["Choose a date…", ["Ada"]],
     ] as const) {
       await choose(page, days);
       await expect(names).toHaveText(shown);
     }
-    await page.getByLabel("Day", { exact: true }).fill("2026-03-13");
+    await page.getByLabel("Date", { exact: true }).fill("2026-03-13");
     await expect(names).toHaveText(["Dov"]);
   });
 });
@@ -126,18 +126,18 @@ test("what did not arrive is found, however far back", async ({ page, server, de
     step: "not_sent",
     reason: "not_textable",
   });
-  await page.goto(`${server.url}/notifications`);
-  await choose(page, "Only what did not arrive");
+  await page.goto(`${server.url}/notifications/log`);
+  await choose(page, "Undelivered only");
   await expect(rowsOf(page)).toHaveText([/Maria Keller/]);
   await press(page, "Show more");
-  await expect(rowsOf(page)).toHaveText([/Maria Keller/, /Marcus Bell.*did not reach them/]);
+  await expect(rowsOf(page)).toHaveText([/Maria Keller/, /Marcus Bell.*didn't reach the customer/]);
   await expect(page.getByRole("button", { name: "Show more" })).toBeHidden();
 });
 
 test("it is empty at first, and moves while it is looked at", async ({ page, server, desk }) => {
   const dana = noticesOf(desk).recipient("Dana", "+14155552671");
-  await page.goto(`${server.url}/notifications`);
-  await expect(logOf(page)).toContainText("No texts yet");
+  await page.goto(`${server.url}/notifications/log`);
+  await expect(logOf(page)).toContainText("No notifications yet");
   await expect.poll(() => desk.live.connections).toBe(1);
   const text = noticesOf(desk).text("urgent_chat", dana, 0, { step: "sent", state: "sent" });
   noticesOf(desk).tell(text.event_id);
@@ -146,13 +146,15 @@ test("it is empty at first, and moves while it is looked at", async ({ page, ser
 
 test("it says when it cannot be read, and is read again", async ({ page, server, desk }) => {
   noticesOf(desk).text("new_chat", null, 1, { reason: "no_recipients", step: "not_sent", attempts: [] });
-  await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("of 160 characters")).toBeVisible();
-  await choose(page, "Everything");
+  await page.goto(`${server.url}/notifications/log`);
+  await expect(rowsOf(page)).toHaveCount(1);
+  await choose(page, "All notifications");
   server.down = true;
   await choose(page, "Last 7 days");
-  await expect(logOf(page).getByRole("alert")).toContainText("cannot be reached", { timeout: 20_000 });
+  await expect(logOf(page).getByRole("alert")).toContainText("Couldn't reach the server", {
+    timeout: 20_000,
+  });
   server.down = false;
   await press(page, "Try again");
-  await expect(rowsOf(page)).toHaveText([/Did not reach anybody/]);
+  await expect(rowsOf(page)).toHaveText([/Didn't reach anyone/]);
 });

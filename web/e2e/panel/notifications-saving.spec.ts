@@ -12,19 +12,15 @@ test("texts go off at once; all else waits for one bar, and can be undone", { ta
   const office = officeOf(desk);
   const { types } = office.settings;
   noticesOf(desk).fill();
-  await page.goto(`${server.url}/notifications`);
-  for (const name of [
-    "New chat",
-    "Chat while closed",
-    "Customers may mark",
-    "Hold texts back",
-    "Texts are on",
-  ])
+  await page.goto(`${server.url}/notifications/rules`);
+  for (const name of ["New chat", "After-hours chat", "Let customers mark", "Pause texts", "Texts are on"])
     await page.getByRole("switch", { name }).click();
-  await expect(page.getByText("Nobody is texted, whatever happens")).toBeVisible();
+  await expect(
+    page.getByText("No texts are sent to your team or customers, even for urgent chats"),
+  ).toBeVisible();
   expect(office.settings).toMatchObject({ enabled: false, types });
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toContainText(
-    "What is texted, Customers may mark a message as urgent, Quiet hours",
+    "Notification types, Let customers mark messages as urgent, Quiet hours",
   );
   await expect(page.getByRole("button", { name: "Save" })).toBeInViewport();
   await page.getByRole("button", { name: "Save" }).click();
@@ -41,17 +37,17 @@ test("texts go off at once; all else waits for one bar, and can be undone", { ta
 
 test("what is not stored says why: the switch goes back, the form stays", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();
   server.refusals.push(problem(503, "unavailable"));
   await page.getByRole("switch", { name: "Texts are on" }).click();
-  await expect(page.getByText("Texts are still on").first()).toBeVisible();
+  await expect(page.getByText("Couldn't turn off texts").first()).toBeVisible();
   await expect(page.getByRole("switch", { name: "Texts are on" })).toBeChecked();
   await page.getByRole("switch", { name: "New chat" }).click();
   server.refusals.push(problem(503, "unavailable"));
-  await page.getByLabel("Texts a day").press("Enter");
+  await page.getByLabel("Remind after (minutes)").press("Enter");
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toContainText(
-    "The server has a problem",
+    "Something went wrong on the server",
   );
   await expect(page.getByRole("switch", { name: "New chat" })).not.toBeChecked();
 });
@@ -61,13 +57,21 @@ test("Enter in a dialog, the search or a number to block saves no setting", asyn
   server,
   desk,
 }) => {
-  await page.goto(`${server.url}/notifications`);
-  await page.getByLabel("Texts a day").fill("300");
-  await page.getByRole("button", { name: "Search what was sent" }).click();
+  await page.goto(`${server.url}/notifications/usage`);
+  await page.getByLabel("Team texts per day").fill("300");
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Log" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Leave" }).press("Enter");
+  await page.getByRole("button", { name: "Search delivery log" }).click();
   await page.keyboard.press("Enter");
+  await page.getByRole("link", { name: "Replies", exact: true }).click();
+  await page
+    .getByRole("navigation", { name: "Sections" })
+    .getByRole("link", { name: "Blocked numbers" })
+    .click();
   await page.getByLabel("Number to block").fill("415 555 0199");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("button", { name: /^Unblock/ })).toBeVisible();
+  await page.getByRole("link", { name: "Mobile Notifications", exact: true }).click();
   await page.getByRole("button", { name: "Add a phone number" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Dana");
   await page.getByLabel("Mobile number").fill("415 555 2671");
@@ -80,6 +84,6 @@ test("on a phone, adding a number is the first thing", async ({ page, server, de
   noticesOf(desk).fill();
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/notifications`);
-  await expect(page.getByRole("heading", { name: "What was sent" })).toBeAttached();
+  await expect(page.getByRole("list", { name: "Recipients" })).toBeAttached();
   await expect(page.getByRole("button", { name: "Add a phone number" })).toBeInViewport();
 });

@@ -8,33 +8,35 @@ import { expectAccessibleEverywhere } from "./office.ts";
 const result = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
 
 async function sendTest(page: Page, name: string): Promise<void> {
-  await page.getByRole("button", { name: `More for ${name}` }).click();
-  await page.getByRole("menuitem", { name: "Send a test" }).click();
+  await page.getByRole("button", { name: `More actions for ${name}` }).click();
+  await page.getByRole("menuitem", { name: "Send test" }).click();
 }
 
 test("the page begins with whether texts arrive", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.recipient("Dana Whitfield", "+14155552671", { role: "owner" });
   await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("No text has been sent yet.")).toBeVisible();
+  await expect(page.getByText("No texts sent yet.")).toBeVisible();
   await sendTest(page, "Dana Whitfield");
-  await expect(result(page, "Dana Whitfield")).toContainText("Waiting to go out");
+  await expect(result(page, "Dana Whitfield")).toContainText("Queued");
   notices.testGets("Dana Whitfield", "delivered");
   await expect(
-    page.getByText(/Texts arrive\. The last one: to Dana Whitfield, in \d+ seconds?, \d+:\d\d\s[AP]M\./),
+    page.getByText(
+      /Texts are working\. The last one reached Dana Whitfield in \d+ seconds? \(\d+:\d\d\s[AP]M\)\./,
+    ),
   ).toBeVisible();
   await expect(page.getByText("1 person is texted")).toBeVisible();
   notices.testGets("Dana Whitfield", "failed");
   await expect(
-    page.getByText(/The last text did not arrive\. It was for Dana Whitfield, \d+:\d\d\s[AP]M\.$/),
+    page.getByText(/The last text wasn't delivered\. It was for Dana Whitfield \(\d+:\d\d\s[AP]M\)\.$/),
   ).toBeVisible();
-  const fold = page.locator("details", { hasText: "What to do" });
+  const fold = page.locator("details", { hasText: "How to fix" });
   await expect(fold.getByText("Register a brand and a campaign")).toBeHidden();
-  await fold.getByText("What to do").click();
+  await fold.getByText("How to fix").click();
   await expect(fold.getByText("Register a brand and a campaign")).toBeVisible();
   notices.recipients = notices.recipients.map((one) => ({ ...one, disabled_reason: "opted_out" }));
   notices.testGets("Dana Whitfield", "failed");
-  await expect(page.getByText("no confirmed number takes texts any more")).toBeVisible();
+  await expect(page.getByText("None of your confirmed numbers can receive texts")).toBeVisible();
   await expectAccessibleEverywhere(page);
 });
 
@@ -47,22 +49,18 @@ test.describe("a test", () => {
     const notices = noticesOf(desk);
     notices.fill();
     await page.goto(`${server.url}/notifications`);
-    await page.getByRole("button", { name: "Send a test", exact: true }).click();
+    await page.getByRole("button", { name: "Send test", exact: true }).click();
     const dana = result(page, "Dana Whitfield");
     const luis = result(page, "Luis Ortega");
-    await expect(dana.getByRole("listitem")).toHaveText([
-      "Waiting to go out",
-      "Not sent yet",
-      "Not there yet",
-    ]);
-    await expect(dana.locator("[aria-current=step]")).toHaveText("Waiting to go out");
+    await expect(dana.getByRole("listitem")).toHaveText(["Queued", "Not sent yet", "Not delivered yet"]);
+    await expect(dana.locator("[aria-current=step]")).toHaveText("Queued");
     notices.testGets("Dana Whitfield", "sending");
     await expect(dana.locator("[aria-current=step]")).toHaveText("Sending");
     notices.testGets("Dana Whitfield", "sent");
-    await expect(dana.locator("[aria-current=step]")).toHaveText("Arriving");
+    await expect(dana.locator("[aria-current=step]")).toHaveText("Awaiting delivery");
     notices.testGets("Dana Whitfield", "delivered");
     await expect(dana.getByRole("listitem")).toHaveText(["Ready", "Sent", "Delivered"]);
-    await expect(dana).toContainText("It arrived at");
+    await expect(dana).toContainText("Delivered at");
     await expect(dana).toContainText("1 text, $0.0083");
     notices.testGets("Luis Ortega", "failed");
     await expect(luis).toContainText("Not delivered");
@@ -84,16 +82,18 @@ test.describe("a test", () => {
     notices.recipient("Dana Whitfield", "+14155552671", { role: "owner" });
     await page.goto(`${server.url}/notifications`);
     await sendTest(page, "Dana Whitfield");
-    await expect(result(page, "Dana Whitfield")).toContainText("Waiting to go out");
+    await expect(result(page, "Dana Whitfield")).toContainText("Queued");
     notices.testGets("Dana Whitfield", "sent", true);
-    await expect(result(page, "Dana Whitfield").locator("[aria-current=step]")).toHaveText("Arriving");
-    await page.getByRole("link", { name: "Quick replies" }).click();
-    await expect(page.getByRole("heading", { name: "Quick replies", level: 1 })).toBeVisible();
+    await expect(result(page, "Dana Whitfield").locator("[aria-current=step]")).toHaveText(
+      "Awaiting delivery",
+    );
+    await page.getByRole("link", { name: "Replies" }).click();
+    await expect(page.getByRole("heading", { name: "Replies", level: 1 })).toBeVisible();
     notices.testGets("Dana Whitfield", "delivered", true);
     await page.goBack();
-    await expect(result(page, "Dana Whitfield")).toContainText("It arrived at");
-    await page.getByRole("button", { name: "Hide the test" }).click();
-    await expect(result(page, "Test")).toBeHidden();
+    await expect(result(page, "Dana Whitfield")).toContainText("Delivered at");
+    await page.getByRole("button", { name: "Hide test results" }).click();
+    await expect(result(page, "Send test")).toBeHidden();
   });
 
   test("asks whoever holds the phone, where the carrier does not tell", async ({ page, server, desk }) => {
@@ -103,13 +103,13 @@ test.describe("a test", () => {
     await page.goto(`${server.url}/notifications`);
     await sendTest(page, "Dana Whitfield");
     const dana = result(page, "Dana Whitfield");
-    await expect(dana).toContainText("Waiting to go out");
+    await expect(dana).toContainText("Queued");
     notices.testGets("Dana Whitfield", "sent");
     await page.clock.runFor(40_000);
     await expect(dana).toContainText("Did it arrive?");
     await expectAccessibleEverywhere(page);
     await dana.getByRole("button", { name: "Yes" }).click();
-    await expect(dana).toContainText("Texts reach this phone.");
+    await expect(dana).toContainText("This phone can receive texts.");
     await expect(page.getByText("Not confirmed")).toBeHidden();
     expect(notices.recipients[0]?.verified).toBe(true);
   });
@@ -119,13 +119,17 @@ test.describe("a test", () => {
     server,
     desk,
   }) => {
-    noticesOf(desk).fill();
+    const notices = noticesOf(desk);
+    // Results appear above the list, so the test starts from far down it.
+    for (let index = 1; index < 9; index += 1) notices.recipient(`Van ${index}`, `+1415555010${index}`);
+    notices.fill();
     await page.setViewportSize({ width: 360, height: 740 });
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`${server.url}/notifications`);
-    await expect(page.getByText("of 160 characters")).toBeVisible();
+    await expect(page.getByText("Texts are working")).toBeVisible();
     const pane = page.locator("#content");
-    const button = page.getByRole("button", { name: "Send a test", exact: true });
+    await page.getByRole("button", { name: "More actions for Dana Whitfield" }).click();
+    const button = page.getByRole("menuitem", { name: "Send test" });
     await button.scrollIntoViewIfNeeded();
     await pane.evaluate(async (element) => {
       // The way to the button does not count.
@@ -144,8 +148,8 @@ test.describe("a test", () => {
     notices.recipient("Dana", "+14155552671");
     notices.isDry = true;
     await page.goto(`${server.url}/notifications`);
-    await page.getByRole("button", { name: "Send a test", exact: true }).click();
-    await expect(result(page, "Dana")).toContainText("Not really sent.");
+    await page.getByRole("button", { name: "Send test", exact: true }).click();
+    await expect(result(page, "Dana")).toContainText("Logged only.");
     await expect(result(page, "Dana")).toContainText("Harbor Plumbing: Test notification");
     await expectAccessibleEverywhere(page);
   });
@@ -156,14 +160,14 @@ test.describe("a test", () => {
     notices.isAwake = false;
     await page.clock.install();
     await page.goto(`${server.url}/notifications`);
-    await page.getByRole("button", { name: "Send a test", exact: true }).click();
-    await expect(page.getByText("Handed over, waiting for its turn…")).toBeVisible();
+    await page.getByRole("button", { name: "Send test", exact: true }).click();
+    await expect(page.getByText("Waiting to send…")).toBeVisible();
     await page.clock.fastForward(60_000);
-    await expect(page.getByText("Nothing has taken it up yet.")).toBeVisible();
+    await expect(page.getByText("Your test is still queued")).toBeVisible();
     const [eventId = ""] = notices.tests;
     notices.takeUp(eventId);
     await page.clock.fastForward(10_000);
-    await expect(result(page, "Dana")).toContainText("Waiting to go out");
+    await expect(result(page, "Dana")).toContainText("Queued");
   });
 
   test("too many of them: says when the next one may be sent", async ({ page, server, desk }) => {
@@ -171,17 +175,17 @@ test.describe("a test", () => {
     notices.recipient("Dana", "+14155552671");
     notices.testsLeft = 0;
     await page.goto(`${server.url}/notifications`);
-    await page.getByRole("button", { name: "Send a test", exact: true }).click();
+    await page.getByRole("button", { name: "Send test", exact: true }).click();
     await expect(page.getByRole("alert")).toContainText("Too many attempts. Try again in 12 minutes.");
   });
 
   test("that cannot be sent says why", async ({ page, server, desk }) => {
     noticesOf(desk).recipient("Dana", "+14155552671");
     await page.goto(`${server.url}/notifications`);
-    await expect(page.getByText("of 160 characters")).toBeVisible();
+    await expect(page.getByText("No texts sent yet")).toBeVisible();
     server.refusals.push(problem(422, "invalid_body", "names no recipient", "/recipient_id"));
     await sendTest(page, "Dana");
-    await expect(page.getByRole("region", { name: "Test" }).getByRole("alert")).toContainText(
+    await expect(page.getByRole("region", { name: "Send test" }).getByRole("alert")).toContainText(
       "Names no recipient.",
     );
   });

@@ -8,7 +8,7 @@ import { expectAccessibleEverywhere } from "./office.ts";
 test("that no text reaches a phone is said where texts are set up", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("of 160 characters")).toBeVisible();
+  await expect(page.getByText("Texts are working")).toBeVisible();
   await expect(page.getByText("only written to the log")).toBeHidden();
   officeOf(desk).words[2] = {
     part: "sms",
@@ -19,8 +19,8 @@ test("that no text reaches a phone is said where texts are set up", async ({ pag
   await page.reload();
   await expect(page.getByText("only written to the log")).toBeVisible();
   await expect(page.getByRole("main")).not.toContainText("Give sms-notifier a Twilio account.");
-  await page.getByRole("link", { name: "What to do" }).click();
-  await expect(page.getByRole("region", { name: "What to do" })).toContainText(
+  await page.getByRole("link", { name: "How to fix" }).click();
+  await expect(page.getByRole("region", { name: "Issues" })).toContainText(
     "Give sms-notifier a Twilio account.",
   );
 });
@@ -32,13 +32,13 @@ test("numbers out of their bounds are refused at their field, by the page and by
 }) => {
   const office = officeOf(desk);
   noticesOf(desk).fill();
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();
-  const minutes = page.getByLabel("Minutes until then");
+  const minutes = page.getByLabel("Remind after (minutes)");
   await minutes.fill("0");
-  await expect(minutes).toHaveAccessibleDescription("Enter a whole number from 1 to 1,440 (a day).");
+  await expect(minutes).toHaveAccessibleDescription("Enter a whole number from 1 to 1,440 (1 day).");
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toContainText(
-    "Nobody answered: Enter a whole number",
+    "Unanswered chat: Enter a whole number",
   );
   await minutes.press("Enter");
   expect(office.settings.unassigned_after_s).toBe(300);
@@ -47,15 +47,16 @@ test("numbers out of their bounds are refused at their field, by the page and by
   await expect.poll(() => office.settings.unassigned_after_s).toBe(120);
   await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
 
-  const cap = page.getByLabel("Texts a day");
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Usage" }).click();
+  const cap = page.getByLabel("Team texts per day");
   await cap.fill("-1");
   await expect(cap).toHaveAccessibleDescription(/whole number from 0 to 100,000/);
   await cap.fill("50");
-  await page.getByText("What a text costs", { exact: true }).click();
-  await page.getByLabel("Price of a text").fill("cheap");
-  await expect(page.getByLabel("Price of a text")).toHaveAccessibleDescription(/such as 0.0083/);
-  await page.getByLabel("Price of a text").fill("0.02");
-  await expect(page.getByText("At most $1.00 a day.")).toBeVisible();
+  await page.getByText("Costs", { exact: true }).click();
+  await page.getByLabel("Price per text").fill("cheap");
+  await expect(page.getByLabel("Price per text")).toHaveAccessibleDescription(/like 0.0083/);
+  await page.getByLabel("Price per text").fill("0.02");
+  await expect(page.getByText("Up to $1.00 per day.")).toBeVisible();
   server.refusals.push(
     problem(422, "invalid_body", "must be at most 40 for a trial account", "/daily_cap_segments"),
   );
@@ -76,9 +77,9 @@ test("urgent words are added, taken back, pasted and removed, for each language"
   desk,
 }) => {
   const office = officeOf(desk);
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/rules`);
   await page.getByText("burst pipe, flooding").click();
-  const english = page.getByLabel("Urgent in English").and(page.getByRole("textbox"));
+  const english = page.getByLabel("Urgent keywords in English").and(page.getByRole("textbox"));
   await english.fill("no heating");
   await english.press("Enter");
   await english.fill("Burst  Pipe");
@@ -87,7 +88,7 @@ test("urgent words are added, taken back, pasted and removed, for each language"
   await expect(english).toHaveValue("no heating");
   await english.fill("!!!");
   await english.press("Enter");
-  await expect(page.getByText("A word needs a letter or a digit.")).toBeVisible();
+  await expect(page.getByText("Include at least one letter or number.")).toBeVisible();
   await english.fill("");
   await english.evaluate((input) => {
     const clipboardData = new DataTransfer();
@@ -97,7 +98,7 @@ test("urgent words are added, taken back, pasted and removed, for each language"
   await page.getByRole("button", { name: "Remove flooding" }).click();
   await page.getByRole("button", { name: "Add a language" }).click();
   await page.getByLabel("Language to add").selectOption("es");
-  const spanish = page.getByLabel("Urgent in Spanish").and(page.getByRole("textbox"));
+  const spanish = page.getByLabel("Urgent keywords in Spanish").and(page.getByRole("textbox"));
   await spanish.fill("fuga de gas");
   await spanish.press("Enter");
   await page.getByRole("button", { name: "Save" }).click();
@@ -105,24 +106,24 @@ test("urgent words are added, taken back, pasted and removed, for each language"
     .poll(() => office.settings.urgent_words)
     .toEqual({ en: ["gas leak", "sparks", "smoke", "burst pipe"], es: ["fuga de gas"] });
 
-  await page.getByRole("button", { name: "Back to Deskbell’s own words" }).click();
+  await page.getByRole("button", { name: "Restore default keywords" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect
     .poll(() => office.settings.urgent_words)
     .toEqual({ en: ["burst pipe", "flooding"], es: ["fuga de gas"] });
-  await expect(page.getByRole("button", { name: "Back to Deskbell’s own words" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Restore default keywords" })).toHaveCount(0);
 });
 
 test("quiet hours are set, and what is no week yet is not stored", async ({ page, server, desk }) => {
   const office = officeOf(desk);
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Quiet hours" });
   await card.getByRole("switch").click();
   await card.getByLabel("From").fill("21:30");
   for (const day of ["Saturday", "Sunday"]) await card.getByLabel(day).uncheck();
   await card.getByLabel("Time zone").selectOption("Europe/Berlin");
   await card.getByLabel("Until").fill("21:30");
-  await expect(card.getByText("These are the same.")).toBeVisible();
+  await expect(card.getByText("Start and end times must be different.")).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(card.getByLabel("From")).toBeFocused();
   expect(office.settings.quiet_hours).toBeUndefined();
@@ -149,33 +150,39 @@ test("quiet hours that differ by day are said, and replaced only when asked", as
     time_zone: "America/New_York",
     weekly: { monday: [{ from: "20:00", to: "07:00" }], sunday: [{ from: "00:00", to: "24:00" }] },
   };
-  await page.goto(`${server.url}/notifications`);
+  await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Quiet hours" });
-  await expect(card).toContainText("Mon 20:00 to 07:00, Sun 00:00 to 24:00, America/New York");
-  await card.getByRole("button", { name: "Use the same hours on all days" }).click();
+  await expect(card).toContainText("Mon 8:00 PM to 7:00 AM, Sun 12:00 AM to 12:00 AM, America/New York");
+  await card.getByRole("button", { name: "Use the same hours every day" }).click();
   await expect(card.getByLabel("From")).toHaveValue("22:00");
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect(card).toContainText("Mon 20:00 to 07:00");
+  await expect(card).toContainText("Mon 8:00 PM to 7:00 AM");
 });
 
 test("a text is shown as it would be, with what it costs", async ({ page, server, desk }) => {
   noticesOf(desk).fill().luis.types = null;
-  await page.goto(`${server.url}/notifications`);
-  const card = page.getByRole("region", { name: "What a text says" });
+  await page.goto(`${server.url}/notifications/rules`);
+  const card = page.getByRole("region", { name: "Text preview" });
   await expect(card).toContainText("Harbor Plumbing: New chat from Maria:");
   await expect(card).toContainText("Counts as 1 text");
-  await expect(card).toContainText("$0.0083 a phone, $0.0166 for 2");
-  await card.getByLabel("Texts begin with").fill("Åsa’s Rör 🔧");
-  await expect(card).toContainText("With emoji or special letters");
-  await card.getByRole("switch", { name: "Other alphabets as they are written" }).click();
-  await card.getByText("Try other words").click();
-  await card.getByLabel("Customer’s message").fill("x".repeat(300));
-  await expect(card).toContainText("6 texts");
-  await card.getByLabel("Texts begin with").fill(" ");
-  await expect(card.getByText("Enter the name that texts begin with.")).toBeVisible();
+  await expect(card).toContainText("$0.0083 per recipient, $0.0166 for 2");
+  await page.getByRole("link", { name: "Business", exact: true }).click();
+  const name = page.getByLabel("Business name");
+  await name.fill(" ");
+  await expect(name).toHaveAccessibleDescription(/Enter your business name/);
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect(card.getByLabel("Texts begin with")).toHaveValue("Harbor Plumbing");
-  await card.getByRole("switch", { name: "Other alphabets as they are written" }).click();
+  await expect(name).toHaveValue("Harbor Plumbing");
+  await name.fill("Åsa’s Rör 🔧");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
+  await page.goBack();
+  await expect(card).toContainText("Emoji and special characters");
+  await card.getByRole("switch", { name: "Include non-Latin text" }).click();
+  await card.getByText("Edit sample message").click();
+  await card.getByLabel("Customer message").fill("x".repeat(300));
+  await expect(card).toContainText("6 texts");
+  await page.getByRole("group", { name: "Unsaved changes" }).getByRole("button", { name: "Undo" }).click();
+  await card.getByRole("switch", { name: "Include non-Latin text" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect.poll(() => officeOf(desk).settings.other_scripts).toBe("named");
 });
@@ -186,32 +193,37 @@ test("what is not saved stays while the log is searched, and is asked about once
 }) => {
   await page.goto(`${server.url}/team`);
   await page.getByRole("link", { name: "Mobile Notifications" }).click();
-  await page.getByLabel("Minutes until then").fill("7");
-  await page.getByLabel("Texts a day").fill("300");
-  await page.getByRole("button", { name: "Search what was sent" }).click();
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Log" }).click();
+  await page.getByRole("button", { name: "Search delivery log" }).click();
   await page.keyboard.type("Ada");
-  await expect(page.getByText("No text fits")).toBeVisible();
+  await expect(page.getByText("No notifications match")).toBeVisible();
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Rules" }).click();
+  await page.getByLabel("Remind after (minutes)").fill("7");
+  await page.getByLabel("Notify after (seconds)").fill("300");
 
   const question = page.getByRole("dialog", { name: "Leave without saving?" });
-  await page.getByRole("link", { name: "Live Chat" }).click();
-  await expect(question).toContainText("Nobody answered, Texts a day");
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Log" }).click();
   await question.getByRole("button", { name: "Cancel" }).click();
   await expect(question).toBeHidden();
-  await expect(page).toHaveURL(/\/notifications/);
-  await expect(page.getByLabel("Texts a day")).toHaveValue("300");
-  await expect(page.getByLabel("Minutes until then")).toHaveValue("7");
+  await page.getByRole("link", { name: "Live Chat" }).click();
+  await expect(question).toContainText("Unanswered chat, Customer reply");
+  await question.getByRole("button", { name: "Cancel" }).click();
+  await expect(question).toBeHidden();
+  await expect(page).toHaveURL(/\/notifications\/rules$/);
+  await expect(page.getByLabel("Notify after (seconds)")).toHaveValue("300");
+  await expect(page.getByLabel("Remind after (minutes)")).toHaveValue("7");
 
   await page.goBack();
   await expectAccessibleEverywhere(page);
   await question.getByRole("button", { name: "Leave" }).click();
-  await expect(page.getByRole("heading", { name: "Team", level: 1 })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Delivery log" })).toBeVisible();
   await expect(question).toBeHidden();
 });
 
 test("the bar that saves does not cover what is typed into", async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 640 });
-  await page.goto(`${server.url}/notifications`);
-  const minutes = page.getByLabel("Minutes until then");
+  await page.goto(`${server.url}/notifications/rules`);
+  const minutes = page.getByLabel("Remind after (minutes)");
   await minutes.evaluate((field) => field.scrollIntoView({ block: "end" }));
   await minutes.fill("7");
   await expect(page.getByRole("button", { name: "Save" })).toBeInViewport({ ratio: 1 });
@@ -223,8 +235,8 @@ test("the bar that saves does not cover what is typed into", async ({ page, serv
 });
 
 test("a window with something unsaved asks before it closes", async ({ page, server }) => {
-  await page.goto(`${server.url}/notifications`);
-  await page.getByLabel("Texts a day").fill("300");
+  await page.goto(`${server.url}/notifications/usage`);
+  await page.getByLabel("Team texts per day").fill("300");
   const asked = page.waitForEvent("dialog");
   await page.close({ runBeforeUnload: true });
   const dialog = await asked;
@@ -234,10 +246,10 @@ test("a window with something unsaved asks before it closes", async ({ page, ser
 
 test("what is edited while something is saved stays, and is saved next", async ({ page, server, desk }) => {
   const office = officeOf(desk);
-  await page.goto(`${server.url}/notifications`);
-  const cap = page.getByLabel("Texts a day");
+  await page.goto(`${server.url}/notifications/usage`);
+  const cap = page.getByLabel("Team texts per day");
   const save = page.getByRole("button", { name: "Save" });
-  await page.getByLabel("Minutes until then").fill("7");
+  await page.getByLabel("Customer texts per day").fill("7");
   await cap.fill("300");
   const open = server.hold();
   await save.click();
@@ -249,30 +261,30 @@ test("what is edited while something is saved stays, and is saved next", async (
   await save.click();
   await expect.poll(() => office.settings.daily_cap_segments).toBe(400);
   await expect(save).toBeHidden();
-  expect(office.settings.unassigned_after_s).toBe(420);
+  expect(office.settings.customer_texts?.daily_cap_segments).toBe(7);
   expect(server.requests.filter((request) => request.startsWith("PUT"))).toHaveLength(2);
 });
 
 test.describe("somebody else saves at the same time", () => {
   test("something else: both are kept", async ({ page, server, desk }) => {
     const office = officeOf(desk);
-    await page.goto(`${server.url}/notifications`);
+    await page.goto(`${server.url}/notifications/rules`);
     await expect(page.getByText("of 160 characters")).toBeVisible();
     office.settings = { ...office.settings, version: 8, unassigned_after_s: 600 };
     await page.getByRole("switch", { name: "New chat" }).click();
     await page.getByRole("button", { name: "Save" }).click();
-    await expect(page.getByText("both are kept")).toBeVisible();
-    await expect(page.getByLabel("Minutes until then")).toHaveValue("10");
+    await expect(page.getByText("Their changes were kept too")).toBeVisible();
+    await expect(page.getByLabel("Remind after (minutes)")).toHaveValue("10");
     expect(office.settings.types).not.toContain("new_chat");
     expect(office.settings.unassigned_after_s).toBe(600);
   });
 
   test("the same: a person chooses", async ({ page, server, desk }) => {
     const office = officeOf(desk);
-    await page.goto(`${server.url}/notifications`);
-    await expect(page.getByText("of 160 characters")).toBeVisible();
-    const cap = page.getByLabel("Texts a day");
-    const dialog = page.getByRole("dialog", { name: "Somebody else changed this too" });
+    await page.goto(`${server.url}/notifications/usage`);
+    await expect(page.getByText("12 of 200 texts")).toBeVisible();
+    const cap = page.getByLabel("Team texts per day");
+    const dialog = page.getByRole("dialog", { name: "Conflicting changes" });
     await cap.fill("300");
     office.settings = { ...office.settings, version: 8, daily_cap_segments: 50 };
     await page.getByRole("button", { name: "Save" }).click();
@@ -285,8 +297,8 @@ test.describe("somebody else saves at the same time", () => {
     await expect(dialog).toBeHidden();
 
     await cap.fill("400");
-    await page.getByText("What a text costs", { exact: true }).click();
-    await page.getByLabel("Price of a text").fill("0.02");
+    await page.getByText("Costs", { exact: true }).click();
+    await page.getByLabel("Price per text").fill("0.02");
     office.settings = { ...office.settings, version: 20, daily_cap_segments: 60 };
     await page.getByRole("button", { name: "Save" }).click();
     await dialog.getByRole("button", { name: "Keep theirs" }).click();
@@ -302,7 +314,7 @@ test("the page works with a keyboard alone", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
-  const tabTo = async (name: string | RegExp, role: "button" | "switch" = "button") => {
+  const tabTo = async (name: string | RegExp, role: "button" | "switch" | "link" = "button") => {
     const target = page.getByRole(role, { name, exact: typeof name === "string" }).first();
     for (let presses = 0; presses < 120; presses += 1) {
       if (await target.evaluate((element) => element === document.activeElement)) return;
@@ -321,7 +333,7 @@ test("the page works with a keyboard alone", async ({ page, server, desk }) => {
   await expect(page.getByRole("list", { name: "Recipients" })).toContainText("Night desk");
   await expect(page.getByRole("dialog", { name: "Add a phone number" })).toBeHidden();
   await expect(page.getByRole("button", { name: "Add a phone number" })).toBeFocused();
-  await tabTo("More for Night desk");
+  await tabTo("More actions for Night desk");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("menu")).toBeVisible();
   await page.keyboard.press("End");
@@ -329,6 +341,8 @@ test("the page works with a keyboard alone", async ({ page, server, desk }) => {
   await expect(page.getByRole("dialog", { name: "Remove Night desk?" })).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog", { name: "Remove Night desk?" })).toBeHidden();
+  await tabTo("Rules", "link");
+  await page.keyboard.press("Enter");
   await tabTo("New chat", "switch");
   await page.keyboard.press("Space");
   await tabTo("Save");
@@ -338,13 +352,13 @@ test("the page works with a keyboard alone", async ({ page, server, desk }) => {
 
 test("a page that could not be read is tried again", async ({ page, server, desk, complaints }) => {
   noticesOf(desk).fill();
-  await page.goto(`${server.url}/quick-replies`);
-  await expect(page.getByRole("heading", { name: "Quick replies", level: 1 })).toBeVisible();
+  await page.goto(`${server.url}/replies`);
+  await expect(page.getByRole("heading", { name: "Replies", level: 1 })).toBeVisible();
   server.down = true;
   await page.getByRole("link", { name: "Mobile Notifications" }).click();
-  await expect(page.getByText("The server cannot be reached").first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("Couldn't reach the server").first()).toBeVisible({ timeout: 30_000 });
   server.down = false;
   await expect(page.getByText("1 person is texted")).toBeVisible({ timeout: 20_000 });
   // React tells the console of every page that could not be shown.
-  for (const complaint of complaints.splice(0)) expect(complaint).toContain("The server cannot be reached");
+  for (const complaint of complaints.splice(0)) expect(complaint).toContain("Couldn't reach the server");
 });

@@ -19,29 +19,29 @@ const comeBack = (page: Page) => page.evaluate(() => document.dispatchEvent(new 
 
 /** Comes back, and waits until the comparison that this begins has ended. */
 async function compared(page: Page): Promise<void> {
-  await expect(button(page, "Switch on")).toBeVisible();
+  await expect(button(page, "Turn on")).toBeVisible();
   await comeBack(page);
   await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
 }
 
 test("texts wait only once the test alarm was heard", { tag: "@quick" }, async ({ page, server, desk }) => {
   await switchOn(page, server);
-  await button(page, "Ring this phone in 5 seconds").click();
-  await expect(page.getByText("Lock the phone now")).toBeVisible();
+  await button(page, "Test this phone in 5 seconds").click();
+  await expect(page.getByText("Lock your phone now")).toBeVisible();
   await deliverPush(page, pushOf(server, null, "test_notification"));
-  await expect(page.getByText(/^It arrived after [\d.]+ s\. Did you hear it\?$/)).toBeVisible();
+  await expect(page.getByText(/^Delivered in [\d.]+ seconds\. Did you hear it\?$/)).toBeVisible();
   await button(page, "No").click();
-  await expect(page.getByText("Is the phone on silent")).toBeVisible();
+  await expect(page.getByText("Make sure your phone isn't muted")).toBeVisible();
   await expectAccessible(page);
   expect(alertsOf(desk).textAfterS).toBe(0);
 
-  await button(page, "Ring again").click();
-  await expect(page.getByText("Lock the phone now")).toBeVisible();
+  await button(page, "Test again").click();
+  await expect(page.getByText("Lock your phone now")).toBeVisible();
   await deliverPush(page, pushOf(server, null, "test_notification"));
   await page.reload();
   await button(page, "Yes, I heard it").click();
-  await expect(page.getByLabel("The text comes")).toHaveValue("60");
-  await page.getByLabel("The text comes").selectOption("After 2 minutes");
+  await expect(page.getByLabel("Text me if I haven't opened the chat")).toHaveValue("60");
+  await page.getByLabel("Text me if I haven't opened the chat").selectOption("After 2 minutes");
   await expect.poll(() => alertsOf(desk).textAfterS).toBe(120);
   await expect(button(page, "Dismiss")).toBeVisible();
   await expectAccessible(page);
@@ -50,11 +50,11 @@ test("texts wait only once the test alarm was heard", { tag: "@quick" }, async (
 test("a test alarm that does not arrive says what to do", async ({ page, server }) => {
   await page.clock.install();
   await switchOn(page, server);
-  await button(page, "Ring this phone in 5 seconds").click();
-  await expect(page.getByText("Lock the phone now")).toBeVisible();
+  await button(page, "Test this phone in 5 seconds").click();
+  await expect(page.getByText("Lock your phone now")).toBeVisible();
   await page.clock.fastForward(30_000);
-  await expect(page.getByRole("heading", { name: "It has not arrived" })).toBeVisible();
-  await expect(button(page, "Ring again")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "The test hasn't arrived" })).toBeVisible();
+  await expect(button(page, "Test again")).toBeVisible();
 });
 
 test("a lost subscription, another key and a new login are mended unasked", async ({
@@ -88,7 +88,7 @@ test("a device that was removed, here or elsewhere, does not come back", async (
   await switchOn(page, server);
   alerts.devices = [];
   await page.reload();
-  await expect(page.getByText("Alerts are off on this device")).toBeVisible();
+  await expect(page.getByText("Push notifications are off on this device")).toBeVisible();
   await loseSubscription(page);
   await compared(page);
   expect(alerts.devices).toEqual([]);
@@ -102,7 +102,7 @@ test("somebody else who logs in here gets no alerts unasked", async ({ page, ser
   await page.reload();
   await compared(page);
   expect(alertsOf(desk).devices).toEqual([]);
-  await expect(button(page, "Switch off")).toHaveCount(0);
+  await expect(button(page, "Turn off")).toHaveCount(0);
 });
 
 test("a phone that blocks alerts is no device any more, and is told where to allow them", async ({
@@ -113,24 +113,26 @@ test("a phone that blocks alerts is no device any more, and is told where to all
   await switchOn(page, server);
   await page.evaluate(() => Object.defineProperty(Notification, "permission", { value: "denied" }));
   await comeBack(page);
-  await expect(page.getByText("App info → Notifications")).toBeVisible();
+  await expect(page.getByText("App info > Notifications")).toBeVisible();
   await expect.poll(() => alertsOf(desk).devices).toEqual([]);
 });
 
 test("with texts off, nothing is promised before alerts are set up", async ({ page, server, desk }) => {
   officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
   await page.goto(`${server.url}/phone`);
-  await expect(page.getByText("Texts are switched off for the whole company")).toBeVisible();
-  await expect(page.getByRole("main")).not.toContainText(/keep getting texts|Then it rings|always ring/);
+  await expect(page.getByText("Texts and push notifications are off for your business")).toBeVisible();
+  await expect(page.getByRole("main")).not.toContainText(
+    /still get texts|Get notified of customer messages|You can then get push|unless a chat is urgent/,
+  );
 });
 
 test("nothing is said to ring while texts and alerts are switched off", async ({ page, server, desk }) => {
   await switchOn(page, server);
-  await expect(page.getByText("All of them ring.")).toBeVisible();
+  await expect(page.getByText("Push notifications go to all of these devices.")).toBeVisible();
   officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
   await page.reload();
-  await expect(page.getByRole("heading", { name: "Alerts do not ring" })).toBeVisible();
-  await expect(page.getByText("None of them rings now.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Push notifications aren't active" })).toBeVisible();
+  await expect(page.getByText("None of your devices are getting push notifications.")).toBeVisible();
 });
 
 for (const [name, userAgent] of [
@@ -143,6 +145,6 @@ for (const [name, userAgent] of [
       await switchOn(page, server);
       for (const device of alertsOf(desk).devices) device.failing_since = new Date().toISOString();
       await page.goto(`${server.url}/inbox`);
-      await expect(page.getByText(`Alerts do not reach this ${name}`).first()).toBeVisible();
+      await expect(page.getByText(`Push notifications aren't reaching this ${name}`).first()).toBeVisible();
     });
   });

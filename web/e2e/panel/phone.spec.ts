@@ -1,4 +1,4 @@
-/** "Your phone" and the card that leads there, on each kind of device. */
+/** "My notifications" and the card that leads there, on each kind of device. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import { alertsOf } from "../fake/admin/alerts.ts";
@@ -6,13 +6,13 @@ import { noticesOf } from "../fake/admin/notices.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 import { ANDROID, asInstalled, button, iphone, linkNumber } from "./phones.ts";
 
-const card = (page: Page) => page.getByRole("region", { name: "Deskbell as an app" });
+const card = (page: Page) => page.getByRole("region", { name: "Deskbell app" });
 
 for (const [name, device, words] of [
   ["Safari", iphone("18_0"), "Add to Home Screen"],
   ["another app", iphone("18_0", "Mobile/15E148"), "Open this page in Safari first."],
-  ["an old iPhone", iphone("16_3"), "too old for alerts"],
-  ["Android without an offer", ANDROID, "Open the menu"],
+  ["an old iPhone", iphone("16_3"), "require iOS 16.4 or later"],
+  ["Android without an offer", ANDROID, "Open the ⋮ menu"],
 ] as const)
   test.describe(() => {
     test.use(device);
@@ -20,11 +20,11 @@ for (const [name, device, words] of [
       await page.goto(server.url);
       await expect(card(page)).toContainText(words);
       await expectAccessible(page);
-      await button(page, "Do not show this again").click();
+      await button(page, "Don't show again").click();
       await page.goto(`${server.url}/phone`);
       await expect(page.getByRole("main")).toContainText(words);
       await page.getByRole("link", { name: /Live Chat|Chats/ }).click();
-      await expect(page.getByText("Nobody is waiting")).toBeVisible();
+      await expect(page.getByText("No open chats")).toBeVisible();
       await expect(card(page)).toHaveCount(0);
     });
   });
@@ -49,8 +49,8 @@ test.describe("on Android", () => {
   test("in the app the card leads to the alerts", async ({ page, context, server }) => {
     await asInstalled(context);
     await page.goto(server.url);
-    await card(page).getByRole("link", { name: "Set up alerts" }).click();
-    await expect(page.getByRole("heading", { name: "On your home screen" })).toBeVisible();
+    await card(page).getByRole("link", { name: "Set up notifications" }).click();
+    await expect(page.getByRole("heading", { name: "Added to your home screen" })).toBeVisible();
     await page.getByRole("link", { name: "Back to all chats" }).click();
     await expect(card(page)).toBeVisible();
   });
@@ -63,21 +63,23 @@ test("what keeps it from ringing is said, and an administrator links their own n
 }) => {
   const dana = noticesOf(desk).recipient("Dana", "+14155552671", { verified: false });
   await page.goto(`${server.url}/phone`);
-  await expect(page.getByRole("img", { name: `QR code of ${server.url}/phone` })).toBeVisible();
-  await page.getByRole("button", { name: "This is mine" }).click();
+  await expect(page.getByRole("img", { name: `QR code for ${server.url}/phone` })).toBeVisible();
+  await page.getByRole("button", { name: "Link to me" }).click();
   await expect(page.getByText("is confirmed")).toBeVisible();
   expect(dana.user_id).toBe(desk.me.id);
   alertsOf(desk).publicKey = null;
   await page.reload();
-  await expect(page.getByText("This server cannot ring a closed app")).toBeVisible();
+  await expect(
+    page.getByText("This server can't send push notifications while the app is closed"),
+  ).toBeVisible();
 });
 
 test("without a network the page says so, and goes on by itself", async ({ page, server }) => {
   await page.route("**/me/alerts", (route) => route.abort());
   await page.goto(`${server.url}/phone`);
-  await expect(page.getByRole("alert")).toContainText("cannot be reached");
+  await expect(page.getByRole("alert")).toContainText("Couldn't reach the server");
   await page.unroute("**/me/alerts");
-  await expect(page.getByRole("list", { name: "Steps" })).toBeVisible();
+  await expect(page.getByRole("list", { name: "Setup steps" })).toBeVisible();
 });
 
 test("the shortcut asks before one is away; own quiet hours and the contact are saved", async ({
@@ -88,21 +90,21 @@ test("the shortcut asks before one is away; own quiet hours and the contact are 
   const dana = linkNumber(desk);
   noticesOf(desk).companyNumber = "+14155550100";
   await page.goto(`${server.url}/phone?away=2h`);
-  await expect(page.getByRole("dialog", { name: "Away for 2 hours?" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Set yourself as away for 2 hours?" })).toBeVisible();
   expect(desk.me.away_until).toBeNull();
-  await button(page, "Yes, I am away").click();
-  await expect(page.getByText("Now: Back")).toBeVisible();
+  await button(page, "Set as away").click();
+  await expect(page.getByText("Status: Back")).toBeVisible();
   await expect(page).toHaveURL(`${server.url}/phone`);
 
   const download = page.waitForEvent("download");
   await button(page, "Save as contact").click();
   expect(await readFile(await (await download).path(), "utf8")).toContain("TEL;TYPE=CELL:+14155550100\r\n");
 
-  await page.getByRole("radio", { name: "My own" }).check({ force: true });
+  await page.getByRole("radio", { name: "Custom" }).check({ force: true });
   await page.getByLabel("From", { exact: true }).fill("20:00");
   await button(page, "Save").press("Enter");
   await expect.poll(() => dana.quiet_hours?.weekly.monday?.[0]?.from).toBe("20:00");
-  await expect(page.getByText("Not saved yet")).toHaveCount(0);
+  await expect(page.getByText("Unsaved changes")).toHaveCount(0);
 });
 
 test("the log and the chat show the alert above the text that it made needless", async ({
@@ -113,7 +115,11 @@ test("the log and the chat show the alert above the text that it made needless",
   const dana = linkNumber(desk);
   const { id } = desk.begins("Ada", "My sink leaks");
   const event = { event_id: crypto.randomUUID(), customer: "Ada" };
-  const explanation = { title: "They had looked at it in the app.", remedy: "Nothing to do." };
+  const explanation = {
+    title: "They had looked at it in the app.",
+    remedy: "Nothing to do.",
+    is_routine: true,
+  };
   for (const rest of [
     { state: "suppressed", step: "not_sent", reason: "seen", explanation, text_after_s: 60 },
     { provider: "push", shown_at: new Date().toISOString() },
@@ -123,14 +129,15 @@ test("the log and the chat show the alert above the text that it made needless",
       delivery: noticesOf(desk).text("new_chat", dana, 0, { ...event, ...rest }),
     });
   await page.goto(`${server.url}/inbox/${id}`);
-  await page.getByText("Alerted Dana").click();
+  await page.getByText("Push delivered to Dana").click();
   await expect(page.getByRole("log").getByRole("listitem")).toHaveText([
-    /^App · Dana: arrived/,
+    /^Push · Dana: delivered/,
     /^Dana: not sent\. They had/,
   ]);
-  await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("No text is known to have arrived")).toBeVisible();
-  await page.getByRole("button", { name: /Dana, by app in/ }).click();
-  await expect(page.getByRole("term")).toHaveText(["App · Dana", "Text · Dana"]);
-  await expect(page.getByRole("definition")).toHaveText([/^Arrived/, /^Not texted: They had looked/]);
+  await page.goto(`${server.url}/notifications/log`);
+  await expect(page.getByText("No recent texts are confirmed as delivered")).toBeVisible();
+  await page.getByRole("button", { name: /delivered to Dana by push in/ }).click();
+  await expect(page.getByRole("term")).toHaveText(["Push · Dana", "Text · Dana"]);
+  await expect(page.getByRole("definition")).toHaveText([/^Delivered/, /^Text not sent: They had looked/]);
+  await expect(page.getByText(explanation.remedy)).toHaveCount(0);
 });

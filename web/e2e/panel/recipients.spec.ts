@@ -9,15 +9,15 @@ test("nobody is texted yet: the page says what to do, and a number is looked at 
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("Nobody is texted yet. Add your mobile number.")).toBeVisible();
+  await expect(page.getByText("No one gets texts yet. Add your mobile number.")).toBeVisible();
   await page.getByRole("button", { name: "Add your number" }).click();
   const dialog = page.getByRole("dialog", { name: "Add a phone number" });
   await expect(dialog.getByLabel("Name")).toBeFocused();
   await expect(dialog.getByLabel("Owner")).toBeChecked();
 
   await dialog.getByRole("button", { name: "Add" }).click();
-  await expect(dialog.getByText("Say whose number it is.")).toBeVisible();
-  await expect(dialog.getByText("Enter a number.")).toBeVisible();
+  await expect(dialog.getByText("Enter a name.")).toBeVisible();
+  await expect(dialog.getByText("Enter a phone number.")).toBeVisible();
 
   await dialog.getByLabel("Name").fill("Dana");
   const phone = dialog.getByLabel("Mobile number");
@@ -28,9 +28,9 @@ test("nobody is texted yet: the page says what to do, and a number is looked at 
   await expect(dialog.getByText("+1 415 555 2671 · United States")).toBeVisible();
   await phone.fill("+44 20 7183 8750");
   await expect(dialog.getByText("+442071838750 · United Kingdom")).toBeVisible();
-  await dialog.getByLabel("Only some").check();
-  await dialog.getByLabel("Chat while closed").uncheck();
-  await dialog.getByLabel("This number is theirs").check();
+  await dialog.getByLabel("Selected types").check();
+  await dialog.getByLabel("After-hours chat").uncheck();
+  await dialog.getByLabel("This is their number").check();
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(dialog).toBeHidden();
 
@@ -47,7 +47,7 @@ test("nobody is texted yet: the page says what to do, and a number is looked at 
       types: ["new_chat", "urgent_chat", "customer_reply", "unassigned_chat"],
     },
   ]);
-  await expect(page.getByText("1 person is texted within seconds")).toBeVisible();
+  await expect(page.getByText("1 person is texted when a customer starts a chat")).toBeVisible();
 });
 
 test("a number that somebody has already is refused at its field", async ({ page, server, desk }) => {
@@ -72,9 +72,9 @@ test("who is switched off says why, and is switched on again; who is not confirm
   luis.verified = false;
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("1 person is texted")).toBeVisible();
-  await expect(page.getByText("Answered STOP")).toBeVisible();
-  await page.getByRole("button", { name: "START was texted: Workshop phone" }).click();
-  await expect(page.getByText("Answered STOP")).toBeHidden();
+  await expect(page.getByText("Opted out")).toBeVisible();
+  await page.getByRole("button", { name: "Mark as opted in: Workshop phone" }).click();
+  await expect(page.getByText("Opted out")).toBeHidden();
   expect(old.disabled_reason).toBeNull();
   await page.getByRole("button", { name: "Confirm: Luis Ortega" }).click();
   await expect(page.getByText("Not confirmed")).toBeHidden();
@@ -91,7 +91,7 @@ test("whose texts do not arrive is told apart, and the log says why", async ({ p
     .getByRole("listitem")
     .filter({ hasText: "Luis Ortega" });
   await expect(row).toContainText("(415) 555-0134");
-  await expect(row).toContainText("Texts do not arrive");
+  await expect(row).toContainText("Texts failing");
   await row.getByRole("link", { name: "See why" }).click();
   await expect(page.getByRole("list", { name: "Texts" }).getByRole("listitem")).toHaveCount(2);
   await expect(page.getByLabel("Sent to")).toHaveValue(luis.id);
@@ -99,8 +99,8 @@ test("whose texts do not arrive is told apart, and the log says why", async ({ p
 
 test("a link leads to the limits, and nothing else scrolls", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
-  await page.goto(`${server.url}/notifications?text#limits`);
-  await expect(page.getByLabel("Texts a day")).toBeInViewport();
+  await page.goto(`${server.url}/notifications/usage?text#limits`);
+  await expect(page.getByLabel("Team texts per day")).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBeLessThanOrEqual(
     0,
   );
@@ -109,31 +109,31 @@ test("a link leads to the limits, and nothing else scrolls", async ({ page, serv
 test("somebody has quiet hours of their own", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
-  await page.getByRole("button", { name: "More for Luis Ortega" }).click();
+  await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
   await page.getByRole("menuitem", { name: "Edit" }).click();
   const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Their own").check();
+  await dialog.getByLabel("Custom", { exact: true }).check();
   await dialog.getByLabel("From").fill("02:00");
   await dialog.getByLabel("Until").fill("02:00");
   await dialog.getByLabel("Time zone").selectOption("Europe/Berlin");
   await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(dialog.getByText("These are the same.")).toBeVisible();
+  await expect(dialog.getByText("Start and end times must be different.")).toBeVisible();
   await dialog.getByLabel("Until").fill("10:00");
   await dialog.getByRole("button", { name: "Save" }).click();
   const row = page
     .getByRole("list", { name: "Recipients" })
     .getByRole("listitem")
     .filter({ hasText: "Luis Ortega" });
-  await expect(row).toContainText("Only urgent ones 02:00 to 10:00, every day, Europe/Berlin");
+  await expect(row).toContainText("Quiet hours: 2:00 AM to 10:00 AM, every day, Europe/Berlin");
   const quiet = noticesOf(desk).recipients[1]?.quiet_hours;
   expect(quiet?.weekly.sunday).toEqual([{ from: "02:00", to: "10:00" }]);
 
-  await page.getByRole("button", { name: "More for Luis Ortega" }).click();
+  await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
   await page.getByRole("menuitem", { name: "Edit" }).click();
   await expect(dialog.getByLabel("From")).toHaveValue("02:00");
-  await dialog.getByLabel("The company's").check();
+  await dialog.getByLabel("Business default").check();
   await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(row).not.toContainText("Only urgent ones");
+  await expect(row).not.toContainText("Quiet hours:");
 });
 
 test("recipients are put into order by keys, by menu and by hand", async ({ page, server, desk }) => {
@@ -146,11 +146,11 @@ test("recipients are put into order by keys, by menu and by hand", async ({ page
   await page.getByRole("button", { name: "Move Dana Whitfield" }).focus();
   await page.keyboard.press("ArrowDown");
   await expect(names).toHaveText(["Luis Ortega", "Dana Whitfield", "Workshop phone"]);
-  await expect(page.getByText("Dana Whitfield: now 2 of 3")).toBeAttached();
+  await expect(page.getByText("Dana Whitfield moved to position 2 of 3")).toBeAttached();
   await expect(page.getByRole("button", { name: "Move Dana Whitfield" })).toBeFocused();
   await expect.poll(order).toEqual(["Luis", "Dana", "Workshop"]);
 
-  await page.getByRole("button", { name: "More for Workshop phone" }).click();
+  await page.getByRole("button", { name: "More actions for Workshop phone" }).click();
   await page.getByRole("menuitem", { name: "Move up" }).click();
   await expect.poll(order).toEqual(["Luis", "Workshop", "Dana"]);
 
@@ -169,11 +169,11 @@ test("recipients are put into order by keys, by menu and by hand", async ({ page
 test("an order that is not stored goes back", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("of 160 characters")).toBeVisible();
+  await expect(page.getByText("Texts are working")).toBeVisible();
   const names = page.getByRole("list", { name: "Recipients" }).locator("bdi");
   server.refusals.push(problem(500, "internal"));
   await page.getByRole("button", { name: "Move Dana Whitfield" }).press("End");
-  await expect(page.getByText("The order was not saved").first()).toBeVisible();
+  await expect(page.getByText("Couldn't save the order").first()).toBeVisible();
   await expect(names).toHaveText(["Dana Whitfield", "Luis Ortega", "Workshop phone"]);
 });
 
@@ -181,7 +181,7 @@ test("somebody is removed only after a question", async ({ page, server, desk })
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   const remove = async () => {
-    await page.getByRole("button", { name: "More for Luis Ortega" }).click();
+    await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
     await page.getByRole("menuitem", { name: "Remove" }).click();
   };
   await remove();
@@ -207,10 +207,10 @@ test("name, number and consent are all that is needed, and a colleague's number 
   await dialog.getByLabel("Name").fill("luis ortega");
   await dialog.getByLabel("Mobile number").fill("(415) 555-2672");
   const add = dialog.getByRole("button", { name: "Add" });
-  for (const seen of [dialog.getByText("This number is theirs"), add])
+  for (const seen of [dialog.getByText("This is their number"), add])
     await expect(seen).toBeInViewport({ ratio: 1 });
   await add.click();
-  await expect(page.getByText("only tests until you press Confirm").first()).toBeVisible();
+  await expect(page.getByText("only get test texts until you confirm their number").first()).toBeVisible();
   expect(noticesOf(desk).recipients).toMatchObject([{ user_id: desk.colleague.id, verified: false }]);
 });
 

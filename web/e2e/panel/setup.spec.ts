@@ -10,7 +10,7 @@ import { expectAccessibleEverywhere } from "./office.ts";
 const CODE = "q7Xk-2mVb";
 
 async function fillAccount(page: Page, password = "four words in a row"): Promise<void> {
-  await page.getByLabel("Your business").fill("Harbor Plumbing");
+  await page.getByLabel("Business name").fill("Harbor Plumbing");
   await page.getByLabel("Your name").fill("Dana Whitfield");
   await page.getByLabel("Email").fill("dana@harbor.example");
   await page.getByLabel("Password", { exact: true }).fill(password);
@@ -27,9 +27,9 @@ test("an account, a phone, a test and the website", { tag: "@quick" }, async ({ 
   await expect(page.getByRole("heading", { name: "Welcome to Deskbell" })).toBeVisible();
   await expect(page.getByLabel("Setup code")).toHaveCount(0);
   await page.getByRole("button", { name: "Continue" }).click();
-  for (const words of ["What do your customers call you?", "Say who you are.", "Enter an address such as"])
+  for (const words of ["Enter your business name.", "Enter your name.", "Enter a valid email address"])
     await expect(page.getByText(words)).toBeVisible();
-  await expect(page.getByLabel("Your business")).toBeFocused();
+  await expect(page.getByLabel("Business name")).toBeFocused();
   await expectAccessibleEverywhere(page);
   await fillAccount(page, "password1");
   await page.getByRole("button", { name: "Continue" }).click();
@@ -39,7 +39,7 @@ test("an account, a phone, a test and the website", { tag: "@quick" }, async ({ 
   await page.getByLabel("Password", { exact: true }).fill("four words in a row");
   await page.getByRole("button", { name: "Continue" }).click();
 
-  await expect(page.getByRole("heading", { name: "Which phone shall we text?" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
   await expect(page).toHaveURL(`${server.url}/setup?step=phone`);
   expect(officeOf(desk).settings).toMatchObject({
     business_name: "Harbor Plumbing",
@@ -50,23 +50,26 @@ test("an account, a phone, a test and the website", { tag: "@quick" }, async ({ 
   await expect(page.getByText("+1 415 555 2671 · United States")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "Does it arrive?" })).toBeVisible();
-  await expect(page.getByText("The links in texts open on this computer only.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
+  await expect(page.getByText("Links in texts work on this computer only.")).toBeVisible();
   expect(notices.recipients).toMatchObject([{ name: "Dana Whitfield", role: "owner", verified: true }]);
 
   await expectAccessibleEverywhere(page);
   await page.getByRole("button", { name: "Send a test to +1 415 555 2671" }).click();
-  await expect(page.getByRole("region", { name: "Dana Whitfield" })).toContainText("Waiting to go out");
+  await expect(page.getByRole("region", { name: "Dana Whitfield" })).toContainText("Queued");
   notices.testGets("Dana Whitfield", "delivered");
-  await expect(page.getByText("It arrived at")).toBeVisible();
+  await expect(page.getByText("Delivered at")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await page.getByRole("button", { name: "Continue" }).click();
 
-  await expect(page.getByRole("heading", { name: "The last step: your website" })).toBeVisible();
-  await expect(page.getByText("This works on this computer only.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
+  await expect(page.getByText("This snippet works on this computer only.")).toBeVisible();
   await expect(page.getByText("<script").first()).toBeVisible();
   await expectAccessibleEverywhere(page);
-  await expect(page.getByRole("link", { name: "put it on your phone" })).toHaveAttribute("href", "/phone");
+  await expect(page.getByRole("link", { name: "install Deskbell on your phone" })).toHaveAttribute(
+    "href",
+    "/phone",
+  );
   await page.getByRole("button", { name: "Go to Live Chat" }).click();
   await expect(page).toHaveURL(/\/inbox$/);
 });
@@ -81,14 +84,14 @@ test("whoever comes without an account to a new server is led to the first run",
   await expect(page).toHaveURL(`${server.url}/setup`);
   await fillAccount(page);
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByText("Without it anybody could take this server over.")).toBeVisible();
+  await expect(page.getByText("Enter the setup code to confirm this is your server.")).toBeVisible();
   await page.getByLabel("Setup code").fill("wrong");
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByText("This code does not work.")).toBeVisible();
+  await expect(page.getByText("That code isn't valid.")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await page.getByLabel("Setup code").fill(`${server.url}/setup#${CODE}`);
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "Which phone shall we text?" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
 });
 
 test("a code that has gone stale can be replaced where it is refused", async ({ page, server, desk }) => {
@@ -110,32 +113,32 @@ test("the address in the log can be opened where the page stands already", async
   await page.goto(`${server.url}/setup#${CODE}`);
   await expect(page.getByLabel("Setup code")).toHaveCount(0);
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "Which phone shall we text?" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
 });
 
 test("goes on where it was left, and steps can be left for later", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   await page.goto(`${server.url}/setup`);
-  await expect(page.getByRole("heading", { name: "Which phone shall we text?" })).toBeVisible();
-  await page.getByRole("button", { name: "Later" }).click();
-  await expect(page.getByRole("heading", { name: "The last step" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
+  await page.getByRole("button", { name: "Skip for now" }).click();
+  await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
   await page.getByRole("button", { name: "Phone" }).click();
   await page.getByLabel("Your mobile number").fill("not a number");
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByText("Enter digits only").first()).toBeVisible();
   await page.getByLabel("Your mobile number").fill("415 555 2671");
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "Does it arrive?" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
   await page.goto(`${server.url}/setup`);
-  await expect(page.getByRole("heading", { name: "Does it arrive?" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
   notices.isDry = true;
   await page.getByRole("button", { name: /Send a test/ }).click();
-  await expect(page.getByText("Not really sent.")).toBeVisible();
+  await expect(page.getByText("Logged only.")).toBeVisible();
   await page.getByRole("button", { name: "Change number" }).click();
-  await expect(page.getByLabel("Mobile number of")).toHaveValue("+1 415 555 2671");
-  await page.getByRole("button", { name: "Keep the old one" }).click();
+  await expect(page.getByLabel("Mobile number for")).toHaveValue("+1 415 555 2671");
+  await page.getByRole("button", { name: "Keep current number" }).click();
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "The last step" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
 });
 
 test("is over once there is an account", async ({ page, server, desk }) => {
@@ -161,7 +164,7 @@ test("somebody else was faster", async ({ page, server, desk }) => {
 test("works with a keyboard alone", async ({ page, server, desk }) => {
   nobodyYet(desk, CODE);
   await page.goto(`${server.url}/setup#${CODE}`);
-  await page.getByLabel("Your business").focus();
+  await page.getByLabel("Business name").focus();
   for (const text of ["Harbor Plumbing", "Dana", "dana@harbor.example"]) {
     await page.keyboard.type(text);
     await page.keyboard.press("Tab");
@@ -171,5 +174,5 @@ test("works with a keyboard alone", async ({ page, server, desk }) => {
   await expect(page.getByLabel("Your mobile number")).toBeFocused();
   await page.keyboard.type("415 555 2671");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("heading", { name: "Does it arrive?" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
 });

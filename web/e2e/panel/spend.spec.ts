@@ -10,10 +10,10 @@ test("what was sent on each day is drawn, told where it is pointed at, and liste
   const notices = noticesOf(desk);
   notices.fill();
   notices.spentByDay = [...Array(28).fill(0), 7, 1];
-  await page.goto(`${server.url}/notifications`);
-  const card = page.getByRole("region", { name: "Limits and cost" });
-  await card.getByText("Day by day").click();
-  await expect(card).toContainText("The last 30 days");
+  await page.goto(`${server.url}/notifications/usage`);
+  const card = page.getByRole("region", { name: "Daily limits" });
+  await card.getByText("Daily usage").click();
+  await expect(card).toContainText("Last 30 days");
   await card.locator("[aria-hidden] > div").nth(28).hover();
   await expect(card).toContainText(/: 7 texts, \$0\.06/);
   await expect(card.getByRole("listitem")).toHaveText([/1 text,/, /7 texts,/]);

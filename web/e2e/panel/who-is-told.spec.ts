@@ -1,4 +1,4 @@
-/** The tab "Who is told", and calls wherever deliveries are shown. */
+/** The tab "Routing", and calls wherever deliveries are shown. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
@@ -7,7 +7,7 @@ import { officeOf } from "../fake/admin/office.ts";
 import { routingOf } from "../fake/admin/routing.ts";
 import { expect, test } from "./fixtures.ts";
 
-const PATH = "/notifications/who-is-told";
+const PATH = "/notifications/routing";
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 function team(desk: Desk) {
@@ -26,23 +26,27 @@ test("turns, calls and groups are rehearsed before they are saved", { tag: "@qui
 }) => {
   const { sam, ana, ben } = team(desk);
   await page.goto(`${server.url}${PATH}`);
-  const rehearsal = page.getByRole("region", { name: "The rehearsal" });
-  await expect(rehearsal).toContainText("Urgent, because of “burst pipe”. Everybody is told at once.");
+  const rehearsal = page.getByRole("region", { name: "Routing preview" });
+  await expect(rehearsal).toContainText(
+    "Urgent, based on the keyword “burst pipe”. Everyone is notified immediately.",
+  );
   await expect(rehearsal.getByRole("listitem")).toHaveText([
-    /3:00.*Text to Sam, Ana and Ben.*5 more times until Mon 10:05/,
+    /3:00.*Text to Sam, Ana, and Ben.*5 more times until Mon 10:05/,
   ]);
 
-  await press(page, "Take turns…");
-  await page.getByLabel("Call", { exact: true }).selectOption("after 3 minutes");
+  await press(page, "Set up rotation");
+  await page.getByLabel("Call", { exact: true }).selectOption("After 3 minutes");
   await expect(rehearsal.getByRole("listitem")).toHaveText([
-    /Text to SamNot to Ana and Ben: Sam is on duty/,
+    /Text to SamSkips Ana and Ben: Sam is on duty/,
     /3:03.*Call to Sam/,
-    /3:10.*Text to Sam, Ana and Ben/,
+    /3:10.*Text to Sam, Ana, and Ben/,
   ]);
-  await expect(rehearsal).toContainText("takes the chat or presses 1");
-  await page.getByRole("button", { name: "Move Sam" }).press("ArrowDown");
+  await expect(rehearsal).toContainText("claims the chat, or presses 1");
+  await page.getByRole("button", { name: "Move Sam", exact: true }).press("ArrowDown");
   await page.getByLabel("On", { exact: true }).selectOption("Friday");
-  await expect(page.getByText("is on duty now")).toContainText(/^Sam is on duty now.*Ben follows on Friday/);
+  await expect(page.getByText("is on call now")).toContainText(
+    /^Sam is on call now.*Ben takes over on Friday/,
+  );
 
   await page.locator("summary", { hasText: "Groups" }).click();
   await press(page, "Add a group");
@@ -52,9 +56,9 @@ test("turns, calls and groups are rehearsed before they are saved", { tag: "@qui
   await press(page, "Save");
   await expect(added).toContainText("Add at least one person.");
   await added.getByRole("button", { name: "Add Ben" }).click();
-  await page.getByLabel("Who is texted").selectOption("Your own question…");
-  await page.getByLabel("On which page").fill("/electric/fuses");
-  await expect(rehearsal).toContainText("It is for Electricians.");
+  await page.getByLabel("Scenario").selectOption("Custom scenario…");
+  await page.getByLabel("Page", { exact: true }).fill("/electric/fuses");
+  await expect(rehearsal).toContainText("Routed to Electricians.");
   expect(routingOf(desk).routing.groups).toEqual([]);
 
   await press(page, "Save");
@@ -81,26 +85,26 @@ test("a colleague's change is kept, and asked about only if it is of the same th
   };
   const call = page.getByLabel("Call", { exact: true });
   await page.goto(`${server.url}${PATH}`);
-  await call.selectOption("at once");
+  await call.selectOption("Immediately");
   colleague({ share: { on: true, most: 2, back_after_min: 2 } });
   await press(page, "Save");
-  await expect(page.getByText("Handing out chats at desks: on")).toBeVisible();
+  await expect(page.getByText("Auto-assignment: on")).toBeVisible();
   expect(stored.routing).toMatchObject({ urgent: { call_after_min: 0 }, share: { on: true } });
 
-  await call.selectOption("after 3 minutes");
+  await call.selectOption("After 3 minutes");
   colleague({ urgent: { ...stored.routing.urgent, call_after_min: 30 } });
   await press(page, "Save");
   await press(page, "Keep theirs");
   await expect(call).toHaveValue("30");
 
-  await call.selectOption("never");
+  await call.selectOption("Never");
   colleague({ urgent: { ...stored.routing.urgent, call_after_min: 10 } });
   await press(page, "Save");
   await press(page, "Use mine");
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
   expect(stored.routing.urgent.call_after_min).toBeNull();
 
-  await page.getByRole("link", { name: "Texts and settings" }).click();
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
   const saved = page.waitForResponse((answer) => answer.request().method() === "PUT");
   await page.getByRole("switch", { name: "Texts are on" }).click();
   expect((await saved).status()).toBe(200);
@@ -109,23 +113,25 @@ test("a colleague's change is kept, and asked about only if it is of the same th
 test("turns need a time, and the list of people tells of them", async ({ page, server, desk }) => {
   team(desk);
   await page.goto(`${server.url}${PATH}`);
-  await press(page, "Take turns…");
+  await press(page, "Set up rotation");
   await page.getByLabel("At", { exact: true }).fill("");
   await press(page, "Save");
-  await expect(page.getByText("Enter the time at which turns change.", { exact: true })).toBeVisible();
+  await expect(page.getByText("Enter a shift change time.", { exact: true })).toBeVisible();
   expect(routingOf(desk).routing.groups).toEqual([]);
   await page.getByLabel("At", { exact: true }).fill("07:00");
-  await expect(page.getByText("unless away")).toBeVisible();
+  await expect(page.getByText("unless they have time off")).toBeVisible();
   await press(page, "Save");
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
-  await expect(page.getByText("unless away")).toBeHidden();
+  await expect(page.getByText("unless they have time off")).toBeHidden();
 
-  await page.getByRole("link", { name: "Texts and settings" }).click();
-  await expect(page.getByText("3 people can be texted")).toContainText("whoever is on duty is told first");
-  await press(page, "More for Sam");
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
+  await expect(page.getByText("3 people can be texted")).toContainText(
+    "the person on call is notified first",
+  );
+  await press(page, "More actions for Sam");
   await page.getByRole("menuitem", { name: "Remove" }).click();
   await expect(page.getByRole("dialog", { name: "Remove Sam?" })).toContainText(
-    "Sam is on duty now and takes turns. The next in turn takes over.",
+    "Sam is on call now and is in a rotation. The next person in the rotation will cover.",
   );
 });
 
@@ -134,10 +140,10 @@ test("what the server lacks is said", async ({ page, server, desk }) => {
   Object.assign(routingOf(desk), { can_call: false, time_zone: null });
   await page.goto(`${server.url}${PATH}`);
   await expect(page.getByLabel("Call", { exact: true })).toBeDisabled();
-  await expect(page.getByText("no number to call from")).toBeVisible();
-  await press(page, "Take turns…");
-  await expect(page.getByText("Turns change in UTC")).toBeVisible();
-  await press(page, "Tell everybody at once");
+  await expect(page.getByText("Calling isn't set up")).toBeVisible();
+  await press(page, "Set up rotation");
+  await expect(page.getByText("Shift times are in UTC")).toBeVisible();
+  await press(page, "Notify everyone instead");
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
 });
 
@@ -154,19 +160,20 @@ test("a call is tried out, saved as a contact, and never counted as a text", asy
   notices.text("urgent_chat", sam, 5, event);
   notices.text("urgent_chat", ana, 5, { ...event, step: "not_sent", reason: "not_in_turn" });
   notices.text("urgent_chat", sam, 4, { ...event, provider: "call", step: "failed", reason: "no_key" });
-  await page.goto(`${server.url}/notifications`);
-  await expect(page.getByText("Texts arrive. The last one: to Sam")).toBeVisible();
-  await page.getByRole("button", { name: /Sam, in 3 s · called Sam/ }).click();
-  await expect(page.getByText("Rang, nobody pressed 1", { exact: true })).toBeVisible();
+  await page.goto(`${server.url}/notifications/log`);
+  await expect(page.getByText("Texts are working. The last one reached Sam")).toBeVisible();
+  await page.getByRole("button", { name: /delivered to Sam in 3 s · called Sam/ }).click();
+  await expect(page.getByText("No one pressed 1", { exact: true })).toBeVisible();
 
-  await press(page, "More for Ana");
-  await page.getByRole("menuitem", { name: "Call me now" }).click();
-  const result = page.getByRole("region", { name: "Ana, by call" });
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
+  await press(page, "More actions for Ana");
+  await page.getByRole("menuitem", { name: "Place test call" }).click();
+  const result = page.getByRole("region", { name: "Ana, by phone call" });
   await expect(result).toContainText("Calling");
   notices.testGets("Ana", "delivered");
-  await expect(result).toContainText("Pressed 1. Calls reach this phone.");
+  await expect(result).toContainText("Pressed 1. This phone can receive calls.");
 
-  await press(page, "More for Ana");
+  await press(page, "More actions for Ana");
   await page.getByRole("menuitem", { name: "Save as contact" }).click();
   const download = page.waitForEvent("download");
   await press(page, "Save as contact");

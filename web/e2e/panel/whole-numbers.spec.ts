@@ -3,26 +3,30 @@ import { officeOf } from "../fake/admin/office.ts";
 import { expect, test } from "./fixtures.ts";
 
 const TYPED = [
-  ["Texts a day", "1.000"],
-  ["Daily limit for customers", "2.500"],
-  ["Seconds in which you can read it", "1'200"],
-  ["Minutes until then", "1 000"],
+  ["Rules", "Notify after (seconds)", "1'200"],
+  ["Rules", "Remind after (minutes)", "1 000"],
+  ["Usage", "Team texts per day", "1.000"],
+  ["Usage", "Customer texts per day", "2.500"],
 ] as const;
 
 test("thousands are typed key by key, stay as typed, and are saved", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/notifications`);
-  for (const [label, typed] of TYPED) {
+  for (const [tab, label, typed] of TYPED) {
+    await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: tab }).click();
     const field = page.getByLabel(label);
     await field.clear();
     await field.pressSequentially(typed);
     await expect(field).toHaveValue(typed);
     await expect(field).toHaveAttribute("inputmode", "numeric");
+    await field.press("Enter");
+    await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
   }
-  await page.getByText("What a text costs", { exact: true }).click();
-  await page.getByLabel("Price of a text").clear();
-  await page.getByLabel("Price of a text").pressSequentially("0,05");
+  await page.getByText("Costs", { exact: true }).click();
+  await page.getByLabel("Price per text").clear();
+  await page.getByLabel("Price per text").pressSequentially("0,05");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
+  await expect(page.getByText("Saved", { exact: true }).first()).toBeVisible();
   expect(officeOf(desk).settings).toMatchObject({
     daily_cap_segments: 1_000,
     customer_texts: { daily_cap_segments: 2_500 },
@@ -35,7 +39,8 @@ test("thousands are typed key by key, stay as typed, and are saved", async ({ pa
 test("parts are refused under the field, and Undo brings the number back", async ({ page, server, desk }) => {
   const { version } = officeOf(desk).settings;
   await page.goto(`${server.url}/notifications`);
-  for (const [label] of TYPED) {
+  for (const [tab, label] of TYPED) {
+    await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: tab }).click();
     const field = page.getByLabel(label);
     const before = await field.inputValue();
     for (const typed of ["1.5", "2,50"]) {

@@ -76,7 +76,7 @@ export const INBOX = [
   route("POST", "/conversations/{id}/claim", ({ desk, params }) => {
     const conversation = desk.find(params.id ?? "");
     if (conversation.assignee && conversation.assignee.id !== desk.me.id)
-      return problem(409, "already_claimed", `${conversation.assignee.name} has it`);
+      return problem(409, "already_claimed", `${conversation.assignee.name} has already claimed this chat`);
     return ok(claim(desk, conversation.id));
   }),
   change("assign", ({ desk, body }) => {
