@@ -14,25 +14,25 @@ test("no such page, the keys, the details", async ({ page, server, desk }) => {
   await expectAccessibleEverywhere(page);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toBeHidden();
-  await page.getByRole("textbox", { name: "Answer" }).press("Escape");
+  await page.getByRole("textbox", { name: "Reply" }).press("Escape");
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
   await expectAccessibleEverywhere(page);
   await page.goto(`${server.url}/no/such/page`);
-  await expect(page.getByRole("heading", { name: "There is no such page" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Page not found" })).toBeVisible();
   await expectAccessibleEverywhere(page);
 });
 
 test("lists, nothing found, nothing there", async ({ page, server, desk }) => {
   await page.goto(server.url);
-  await expect(page.getByText("Nobody is waiting")).toBeVisible();
+  await expect(page.getByText("No open chats")).toBeVisible();
   await expectAccessibleEverywhere(page);
   fill(desk);
   await page.goto(`${server.url}/inbox?q=nobody%20wrote%20this`);
-  await expect(page.getByText("Nothing found")).toBeVisible();
+  await expect(page.getByText("No results")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await page.goto(`${server.url}/inbox/0197a000-0000-7000-8000-000000000000`);
-  await expect(page.getByText("not there any more")).toBeVisible();
+  await expect(page.getByText("Chat not found")).toBeVisible();
   await expectAccessibleEverywhere(page);
 });
 
@@ -62,8 +62,8 @@ test("menu, closed chat with a way back, answer that did not get through", async
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(page.getByRole("log")).toBeVisible();
   server.die();
-  await page.getByRole("textbox", { name: "Answer" }).fill("Are you there?");
+  await page.getByRole("textbox", { name: "Reply" }).fill("Are you there?");
   await page.keyboard.press("Control+Enter");
-  await expect(page.getByText("Waits for a network")).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("Waiting for connection")).toBeVisible({ timeout: 30_000 });
   await expectAccessibleEverywhere(page);
 });

@@ -8,8 +8,8 @@ test("one stands in the chat as what it is", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "My tap drips.");
   desk.machineSays(id, "We are closed now.");
   await page.goto(`${server.url}/inbox/${id}`);
-  await expect(page.getByRole("log")).toContainText("Automatic: We are closed now.");
-  await expect(page.getByRole("log")).not.toContainText("By SMS");
+  await expect(page.getByRole("log")).toContainText("Auto-reply: We are closed now.");
+  await expect(page.getByRole("log")).not.toContainText("By text");
 });
 
 test("are switched off, reworded, and made standard again", { tag: "@quick" }, async ({
@@ -17,13 +17,13 @@ test("are switched off, reworded, and made standard again", { tag: "@quick" }, a
   server,
   desk,
 }) => {
-  await page.goto(`${server.url}/hours`);
-  const card = page.getByRole("region", { name: "Automatic answers" });
-  await card.getByRole("switch", { name: "When nobody has answered" }).click();
+  await page.goto(`${server.url}/replies/auto`);
+  const card = page.getByRole("region", { name: "Auto-replies" });
+  await card.getByRole("switch", { name: "No reply yet" }).click();
   await expect.poll(() => autoAnswersOf(desk).late.on).toBe(false);
 
-  const change = card.getByRole("button", { name: "Change… In an emergency" });
-  const dialog = page.getByRole("dialog", { name: "In an emergency" });
+  const change = card.getByRole("button", { name: "Edit Urgent chat" });
+  const dialog = page.getByRole("dialog", { name: "Urgent chat" });
   const save = dialog.getByRole("button", { name: "Save" });
   await change.click();
   await dialog.getByLabel("English").fill("Hello {name}");
@@ -39,7 +39,7 @@ test("are switched off, reworded, and made standard again", { tag: "@quick" }, a
   await expect(card).toContainText("Customers who write in Spanish, French");
 
   await change.click();
-  await dialog.getByRole("button", { name: "Standard text" }).click();
+  await dialog.getByRole("button", { name: "Reset to default" }).click();
   await save.click();
   await expect(card).toContainText("We are being texted now");
   expect(autoAnswersOf(desk).urgent.texts).toEqual({});
@@ -47,19 +47,19 @@ test("are switched off, reworded, and made standard again", { tag: "@quick" }, a
 
 test("what is never said or left out is pointed out", async ({ page, server, desk }) => {
   officeOf(desk).settings.opening_hours = null;
-  await page.goto(`${server.url}/hours`);
-  const card = page.getByRole("region", { name: "Automatic answers" });
-  await expect(card).toContainText("never said, since there are no opening hours");
+  await page.goto(`${server.url}/replies/auto`);
+  const card = page.getByRole("region", { name: "Auto-replies" });
+  await expect(card).toContainText("won't be sent until you set business hours");
   await expect(card).not.toContainText("will be answered");
-  await card.getByRole("link", { name: "Set it under Chat window" }).click();
-  await expect(page.getByLabel("Phone number for emergencies")).toBeVisible();
+  await card.getByRole("link", { name: "Add a number" }).click();
+  await expect(page.getByLabel("Emergency phone number")).toBeVisible();
 });
 
 test("a colleague's words are shown before they are replaced", async ({ page, context, server, desk }) => {
   const other = await context.newPage();
   for (const one of [page, other]) {
-    await one.goto(`${server.url}/hours`);
-    await one.getByRole("button", { name: "Change… In an emergency" }).click();
+    await one.goto(`${server.url}/replies/auto`);
+    await one.getByRole("button", { name: "Edit Urgent chat" }).click();
   }
   await other.getByLabel("English").fill("Theirs.");
   await other.getByLabel("German").fill("Ihres.");
@@ -69,7 +69,7 @@ test("a colleague's words are shown before they are replaced", async ({ page, co
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("English").fill("Mine.");
   await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(dialog).toContainText(/Somebody else saved.*Theirs/);
+  await expect(dialog).toContainText(/Someone else saved.*Theirs/);
   expect(autoAnswersOf(desk).urgent.texts.en).toBe("Theirs.");
   await dialog.getByRole("button", { name: "Save" }).click();
   await expect(dialog).toBeHidden();

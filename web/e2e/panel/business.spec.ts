@@ -5,35 +5,35 @@ import { expect, test } from "./fixtures.ts";
 const barOf = (page: Page) => page.getByRole("group", { name: "Unsaved changes" });
 
 async function more(page: Page, day: string, entry: string): Promise<void> {
-  await page.getByRole("button", { name: `More for ${day}` }).click();
+  await page.getByRole("button", { name: `More actions for ${day}` }).click();
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
 async function addHoliday(page: Page, first: string, last = ""): Promise<void> {
-  await page.getByRole("button", { name: "Add a holiday" }).click();
-  await page.getByLabel("First day").fill(first);
-  await page.getByLabel("Last day").fill(last);
+  await page.getByRole("button", { name: "Add holiday" }).click();
+  await page.getByLabel("Start date").fill(first);
+  await page.getByLabel("End date").fill(last);
   await page.keyboard.press("Enter");
 }
 
 test("hours are changed: a break, a night, a holiday", { tag: "@quick" }, async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/hours`);
+  await page.goto(`${server.url}/business`);
   await expect(page.getByLabel("Monday from")).toHaveCount(2);
-  await expect(page.getByText("Until the next morning")).toBeVisible();
+  await expect(page.getByText("Ends the next day")).toBeVisible();
   await expect(barOf(page)).toBeHidden();
 
   await page.getByRole("button", { name: "Remove Monday 2:00 PM to 6:00 PM" }).click();
   await page.getByRole("switch", { name: "Open on Saturday" }).click();
   await page.getByLabel("Saturday from").fill("10:00");
   await page.getByLabel("Saturday to").fill("00:00");
-  await more(page, "Tuesday", "Add another time");
+  await more(page, "Tuesday", "Add hours");
   await page.getByLabel("Time zone").selectOption({ label: "Berlin" });
   await page.getByLabel("Country").selectOption({ label: "Germany" });
   await addHoliday(page, "2030-04-30", "2030-05-02");
   await expect(page.getByText("Tuesday to Thursday, 3 days")).toBeVisible();
   await page.getByRole("button", { name: "Remove December 25, 2030" }).click();
   await expect(barOf(page).getByRole("status")).toHaveText(
-    "Not saved yet: Monday, Tuesday, Saturday, Holidays, Country, Time zone",
+    "Unsaved changes: Monday, Tuesday, Saturday, Holidays, Country, Time zone",
   );
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
@@ -68,12 +68,12 @@ test("the head says whether the saved hours are open, by the fields’ clock", a
   officeOf(desk).settings.country = "GB";
   // Noon on a Tuesday in New York.
   await page.clock.install({ time: "2030-12-03T17:00:00Z" });
-  await page.goto(`${server.url}/hours`);
-  await expect(page.getByText("Open now, until 6:00 PM.")).toBeVisible();
+  await page.goto(`${server.url}/business`);
+  await expect(page.getByText("Open until 6:00 PM.")).toBeVisible();
   await expect(page.getByText("25 December 2030")).toBeVisible();
   await page.getByRole("switch", { name: "Open on Tuesday" }).click();
   await expect(barOf(page)).toContainText("Tuesday");
-  await expect(page.getByText("Open now, until 6:00 PM.")).toBeVisible();
+  await expect(page.getByText("Open until 6:00 PM.")).toBeVisible();
   await page.getByLabel("Country").selectOption("US");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Closed now. Opens tomorrow at 8:00 AM.")).toBeVisible();
@@ -81,22 +81,22 @@ test("the head says whether the saved hours are open, by the fields’ clock", a
 });
 
 test("mistakes stand where they are and in the bar, and nothing is sent", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/hours`);
+  await page.goto(`${server.url}/business`);
   await page.getByLabel("Tuesday from").fill("18:00");
-  await expect(barOf(page)).toContainText("Tuesday: It opens and closes at the same time.");
+  await expect(barOf(page)).toContainText("Tuesday: Opening and closing times are the same.");
   await page.getByLabel("Monday from").nth(1).fill("12:00");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByLabel("Monday from").nth(1)).toHaveAccessibleDescription(
-    /overlaps with a time above/,
+    /overlap a time range above/,
   );
   await expect(page.getByLabel("Tuesday from")).toHaveAccessibleDescription(
-    /opens and closes at the same time/,
+    /Opening and closing times are the same/,
   );
   await expect(page.getByLabel("Monday from").nth(1)).toBeFocused();
   expect(officeOf(desk).settings.version).toBe(7);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(page.getByLabel("Tuesday from")).toHaveValue("08:00");
-  await expect(page.getByText("This overlaps")).toHaveCount(0);
+  await expect(page.getByText("These hours overlap")).toHaveCount(0);
 });
 
 test.describe("in Denver", () => {
@@ -105,8 +105,8 @@ test.describe("in Denver", () => {
     const office = officeOf(desk);
     const { time_zone: _, opening_hours: __, ...settings } = office.settings;
     office.settings = settings;
-    await page.goto(`${server.url}/hours`);
-    await expect(page.getByText("Texts now show the time of Denver")).toBeVisible();
+    await page.goto(`${server.url}/business`);
+    await expect(page.getByText("Texts now use Denver time")).toBeVisible();
     expect(office.settings.time_zone).toBe("America/Denver");
     await expect(page.getByLabel("Time zone")).toHaveValue("America/Denver");
   });
@@ -115,8 +115,8 @@ test.describe("in Denver", () => {
 test("a holiday lasts until midnight where the business is", async ({ page, server }) => {
   // Half past eight in the evening of Christmas Day in New York.
   await page.clock.install({ time: "2030-12-26T01:30:00Z" });
-  await page.goto(`${server.url}/hours`);
+  await page.goto(`${server.url}/business`);
   await expect(page.getByRole("button", { name: "Remove December 25, 2030" })).toBeVisible();
   await page.getByLabel("Time zone").selectOption({ label: "Berlin" });
-  await expect(page.getByText("One day has passed.")).toBeVisible();
+  await expect(page.getByText("1 past date")).toBeVisible();
 });

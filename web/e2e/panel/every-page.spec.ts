@@ -1,6 +1,7 @@
 /** What has to hold on every page around the chats. Live Chat has tests of its own. */
 import type { Page } from "@playwright/test";
 import { alertsOf } from "../fake/admin/alerts.ts";
+import { connectionsOf } from "../fake/admin/connections.ts";
 import { ago, type Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { installation, type Office, officeOf } from "../fake/admin/office.ts";
@@ -31,6 +32,7 @@ interface Row {
 }
 
 const [SCRIPT, IMAGE, SVG, , ADDRESS] = PAYLOADS;
+const ADMIN_BUTTONS = /^(Add(?! time off)|Save$|Send|More actions for (?!.*Whitfield)|Move|Resume texts)/;
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
 const recipients = (desk: Desk) =>
   PAYLOADS.map((name, index) => noticesOf(desk).recipient(name, `+1415555010${index}`));
@@ -41,53 +43,66 @@ const ratedChats = (desk: Desk) =>
 
 const PAGES: Row[] = [
   {
-    path: "/numbers",
+    path: "/reports",
     fill: (_, desk) => ratedChats(desk),
     shows: { "#pages bdi": [SCRIPT, IMAGE, ADDRESS] },
-    steps: [{ take: (page) => page.getByText("3 did not. Read why.").click(), until: SVG }],
+    steps: [{ take: (page) => page.getByText("3 rated not helpful").click(), until: SVG }],
   },
   {
     path: "/notifications",
+    fill: (_, desk) => {
+      noticesOf(desk).fill();
+      recipients(desk);
+    },
+    shows: { "[aria-label=Recipients] bdi": PAYLOADS },
+    steps: [
+      {
+        take: async (page) => {
+          await press(page, /More actions for <script>/);
+          await page.getByRole("menuitem", { name: "Remove" }).click();
+        },
+        until: `Remove ${SCRIPT}`,
+      },
+    ],
+    agent: { reads: ["Luis Ortega"], noButton: ADMIN_BUTTONS },
+  },
+  {
+    path: "/notifications/rules",
     fill: (office, desk) => {
       noticesOf(desk).fill();
       recipients(desk);
       const weekly = { monday: [{ from: "22:00", to: "07:00" }] };
       office.settings.quiet_hours = { time_zone: "America/New_York", weekly };
     },
-    shows: { "[aria-label=Recipients] bdi": PAYLOADS },
     steps: [
       {
         take: async (page) => {
           await page.getByText("burst pipe, flooding").click();
-          await page.getByText("Try other words").click();
-          await page.getByLabel("Texts a day").fill("9");
+          await page.getByText("Edit sample message").click();
+          await page.getByRole("switch", { name: "New chat" }).click();
         },
-        until: "Not saved yet",
-      },
-      {
-        take: async (page) => {
-          await press(page, /More for <script>/);
-          await page.getByRole("menuitem", { name: "Remove" }).click();
-        },
-        until: `Remove ${SCRIPT}`,
+        until: "Unsaved changes",
       },
     ],
-    agent: {
-      reads: ["Only an administrator can change these settings.", "Luis Ortega"],
-      noButton: /^(Add|Save$|Send|More for (?!.*Whitfield)|Move|Switch on)/,
-      locked: ["Texts a day", "Other countries", "your terms"],
-    },
+    agent: { reads: ["Only administrators can change these settings."], noButton: ADMIN_BUTTONS },
   },
   {
-    path: "/notifications?tab=log",
+    path: "/notifications/usage",
+    fill: (_, desk) => noticesOf(desk).fill(),
+    steps: [{ take: (page) => page.getByLabel("Team texts per day").fill("9"), until: "Unsaved changes" }],
+    agent: { reads: ["Team texts per day"], noButton: ADMIN_BUTTONS, locked: ["Team texts per day"] },
+  },
+  {
+    path: "/notifications/log",
     fill: (_, desk) =>
       recipients(desk)
         .slice(0, 3)
         .map((one) => noticesOf(desk).text("new_chat", one, 1, { customer: one.name })),
     shows: { "[aria-label=Texts] *": [SCRIPT, IMAGE, SVG] },
+    agent: { reads: ["Luis Ortega"], noButton: ADMIN_BUTTONS },
   },
   {
-    path: "/notifications/who-is-told",
+    path: "/notifications/routing",
     fill: (_, desk) => {
       const members = recipients(desk).map(({ id }) => id);
       const turns = { every: "week", since: "2026-12-21", at: "08:00" } as const;
@@ -97,15 +112,15 @@ const PAGES: Row[] = [
       ];
     },
     shows: { "#rehearsal bdi": PAYLOADS, "#turns li bdi": PAYLOADS },
-    steps: [{ take: (page) => page.getByText("Groups: 2").click(), until: "Remove this group" }],
+    steps: [{ take: (page) => page.getByText("Groups: 2").click(), until: "Remove group" }],
     agent: {
-      reads: ["Only an administrator can change these settings.", "Text to Dana Whitfield"],
-      noButton: /^(?!I am away)./,
+      reads: ["Only administrators can change these settings.", "Text to Dana Whitfield"],
+      noButton: /^(?!Add time off)./,
       locked: [/^Call$/],
     },
   },
   {
-    path: "/quick-replies",
+    path: "/replies",
     fill: (_, desk) => {
       desk.quickReplies.replies = PAYLOADS.map((body) => ({
         id: crypto.randomUUID(),
@@ -114,27 +129,68 @@ const PAGES: Row[] = [
       }));
     },
     shows: { "li p bdi": PAYLOADS },
-    agent: { reads: ["Only an administrator can change them."], noButton: /./ },
+    agent: { reads: ["Only administrators can edit quick replies."], noButton: /./ },
   },
   {
-    path: "/hours",
+    path: "/replies/auto",
+    fill: () => undefined,
+    shows: { "main *": ["After hours"] },
+    steps: [
+      { take: (page) => press(page, "Edit Urgent chat"), until: "The first sentence is skipped" },
+      {
+        take: async (page) => {
+          await page.getByLabel("English").fill(IMAGE);
+          await press(page, "Save");
+          await expect(page.getByRole("dialog")).toBeHidden();
+        },
+        until: IMAGE,
+      },
+    ],
+    agent: { reads: ["After hours"], noButton: /./ },
+  },
+  {
+    path: "/replies/offline",
+    fill: (_, desk) => noticesOf(desk).fill(),
+    steps: [
+      {
+        take: (page) => page.getByText("Terms, privacy, and other countries").click(),
+        until: "Privacy policy URL",
+      },
+    ],
+    agent: {
+      reads: ["Text unread replies"],
+      noButton: ADMIN_BUTTONS,
+      locked: ["Other countries", "Terms of service URL"],
+    },
+  },
+  {
+    path: "/replies/blocked",
+    fill: (_, desk) => desk.blockedNumbers.set("+14155550199", ago(60)),
+    shows: { "#blocked li": ["0199"] },
+    agent: { reads: ["Number to block"] },
+  },
+  {
+    path: "/business",
     fill: (office) => Object.assign(office.settings, { business_name: IMAGE }),
-    holds: { Name: IMAGE },
+    holds: { "Business name": IMAGE },
     steps: [
       {
         take: async (page) => {
           await page.getByLabel("Tuesday from").fill("18:00");
           await press(page, "Save");
         },
-        until: "Tuesday: It opens and closes at the same time.",
+        until: "Tuesday: Opening and closing times are the same.",
       },
-      { take: (page) => press(page, "Add a holiday"), until: "First day" },
+      { take: (page) => press(page, "Add holiday"), until: "Start date" },
     ],
-    agent: { reads: ["Administrators can change this."], locked: ["Monday from"] },
-    edit: { label: "Name", says: /^Saved$/, stored: (office) => office.settings.business_name },
+    agent: {
+      reads: ["Only administrators can edit these settings."],
+      locked: ["Monday from", "Emergency phone number"],
+    },
+    edit: { label: "Business name", says: /^Saved$/, stored: (office) => office.settings.business_name },
   },
   {
-    path: "/website",
+    path: "/widget",
     fill: ({ site, installations }) => {
       site.business_name = IMAGE;
       site.widget.greeting = SCRIPT;
@@ -145,10 +201,19 @@ const PAGES: Row[] = [
     shows: { "[data-testid=preview] *": [SCRIPT, SVG.slice(0, 40)], "main *": [ADDRESS] },
     holds: { "Page 1": IMAGE },
     steps: [
-      { take: (page) => page.getByText("from your own button").click(), until: "To hide our round button" },
+      {
+        take: (page) => page.getByText("Custom chat button").click(),
+        until: "To hide the default chat button",
+      },
     ],
-    agent: { reads: ["Administrators can change this."], locked: [/^Code$/] },
+    agent: { reads: ["Only administrators can edit these settings."], locked: [/^Hex code$/] },
     edit: { label: "Greeting", says: /^Saved$/, stored: ({ site }) => site.widget.greeting },
+  },
+  {
+    path: "/widget/ratings",
+    fill: (_, desk) =>
+      Object.assign(connectionsOf(desk).afterChat, { has_mail: true, ask_rating: true, review_url: ADDRESS }),
+    holds: { "Review link": ADDRESS },
   },
   {
     path: "/team",
@@ -159,9 +224,9 @@ const PAGES: Row[] = [
     },
     shows: { "li bdi": PAYLOADS },
     steps: [{ take: (page) => press(page, "Invite"), until: "Cancel" }],
-    agent: { reads: ["Luis Ortega"], noButton: /Invite|Change/ },
+    agent: { reads: ["Luis Ortega"], noButton: /Invite|Manage/ },
   },
-  { path: "/connections", fill: () => undefined, shows: { h1: ["Connections"] } },
+  { path: "/integrations", fill: () => undefined, shows: { h1: ["Integrations"] } },
   {
     path: "/health",
     fill: (office) => {
@@ -175,10 +240,10 @@ const PAGES: Row[] = [
       };
     },
     steps: [
-      { take: (page) => page.getByText("For whoever runs the server").click(), until: SCRIPT },
-      { take: (page) => press(page, "Run the check-up"), until: "1 of 3 need a look." },
+      { take: (page) => page.getByText("For your server administrator").click(), until: SCRIPT },
+      { take: (page) => press(page, "Run diagnostics"), until: "Found issues in 1 of 3 checks." },
     ],
-    agent: { reads: ["Everything works"], noButton: /check-up/ },
+    agent: { reads: ["Everything is working"], noButton: /diagnostics/ },
   },
   {
     path: "/audit",
@@ -195,13 +260,13 @@ const PAGES: Row[] = [
       passkeys.push({ id: "1", credential: "AQID", name: SCRIPT, created_at: ago(60), last_used_at: null }),
     shows: { "main *": [SCRIPT] },
     steps: [
-      { take: (page) => press(page, "Set up"), until: "It cannot be scanned" },
+      { take: (page) => press(page, "Set up"), until: "Can't scan the code?" },
       {
         take: async (page) => {
-          await page.getByLabel("Type the code").fill("123456");
+          await page.getByLabel("Enter the code").fill("123456");
           await page.keyboard.press("Enter");
         },
-        until: "They are shown only now",
+        until: "You won't see these codes again",
       },
     ],
   },
@@ -211,11 +276,11 @@ const PAGES: Row[] = [
       recipients(desk);
       for (const name of PAYLOADS) alertsOf(desk).device(name, { failing_since: ago(3_000) });
     },
-    shows: { "#devices bdi": PAYLOADS, "[aria-label^=Numbers] bdi": PAYLOADS },
+    shows: { "#devices bdi": PAYLOADS, "[aria-label='Unlinked numbers'] bdi": PAYLOADS },
     steps: [
-      { take: (page) => page.getByText("What an app from the stores").click(), until: "Not on iPhones" },
+      { take: (page) => page.getByText("Web app limitations").click(), until: "Not supported on iPhone" },
     ],
-    agent: { reads: ["Ask an administrator to link your number."], noButton: /This is mine/ },
+    agent: { reads: ["Ask an administrator to link your number."], noButton: /Link to me/ },
   },
   {
     path: "/invite",
@@ -266,7 +331,9 @@ for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit
       for (const label of agent.locked ?? []) await expect(main.getByLabel(label).first()).not.toBeEditable();
       await expect(main.getByRole("switch", { disabled: false })).toHaveCount(0);
       if (agent.noButton) await expect(main.getByRole("button", { name: agent.noButton })).toHaveCount(0);
-      await expect(page.getByRole("link", { name: /^(Changes|Connections)$/ })).toHaveCount(0);
+      await expect(
+        page.getByRole("link", { name: /^(Audit log|Integrations|Ratings and transcripts)$/ }),
+      ).toHaveCount(0);
       await expectAccessibleEverywhere(page);
       expect(refused).toEqual([]);
     });

@@ -8,7 +8,7 @@ test("two letters and Enter open a chat, and none of them goes to the customer b
 }, async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
-  const answer = page.getByRole("textbox", { name: "Answer" });
+  const answer = page.getByRole("textbox", { name: "Reply" });
   await expect(page.getByRole("link", { name: "Tom Baker" })).toBeVisible();
   await answer.fill("Half an ans");
   await page.keyboard.press("Control+k");
@@ -39,20 +39,24 @@ test("it finds closed chats, words in messages, colleagues and settings from any
   };
   await go("sam l", "Chats", "Sam Lee");
   await expect(chatOf(page).locator("h1")).toHaveText("Sam Lee");
-  await go("sediment", "In messages", "Tom Baker: That is usually sediment");
+  await go("sediment", "Messages and contact details", "Tom Baker: That is usually sediment");
   await expect(chatOf(page).locator("h1")).toHaveText("Tom Baker");
   await go("ort", "People", "Luis Ortega");
   await expect(page.locator("nav[aria-label$=chats] a bdi")).toHaveText(["Tom Baker"]);
   await go("password", "Settings", "Password");
-  await expect(page.getByRole("heading", { name: "Logging in" })).toBeInViewport();
+  await expect(page.getByRole("heading", { name: "Security" })).toBeInViewport();
   await page.keyboard.press("Control+k");
-  await expect(page.getByRole("option", { name: "Opening hours" })).toBeVisible();
+  await expect(page.getByRole("option", { name: "Business" })).toBeVisible();
   await expectAccessible(page);
 });
 
 test("every setting that it offers is on its page", async ({ page, server }) => {
-  for (const [path, settings] of Object.entries(SETTINGS)) {
-    await page.goto(server.url + path);
-    for (const [anchor, label] of settings) await expect(page.locator(`#${anchor}`), label).toBeAttached();
+  for (const { to, settings } of SETTINGS) {
+    await page.goto(server.url + to);
+    for (const [anchor, label] of settings)
+      await expect(
+        page.locator(anchor ? `#${anchor}` : `nav a[aria-current=page][href="${to}"]`).first(),
+        label,
+      ).toBeAttached();
   }
 });

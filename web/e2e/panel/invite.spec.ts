@@ -37,10 +37,10 @@ test("an invited person joins with a name and a password", { tag: "@quick" }, as
 test("a revoked or truncated link explains what to do", async ({ page, server }) => {
   for (const fragment of ["#gone", ""]) {
     await page.goto(`${server.url}/invite${fragment}`);
-    await expect(page.getByRole("heading", { name: "This link does not work" })).toBeVisible();
-    await expect(page.getByText("can make a new one")).toBeVisible();
+    await expect(page.getByRole("heading", { name: "This link isn't valid" })).toBeVisible();
+    await expect(page.getByText("Ask the sender for a new link")).toBeVisible();
   }
   await expectAccessibleEverywhere(page);
-  await page.getByRole("link", { name: "Go to the login page" }).click();
+  await page.getByRole("link", { name: "Go to login" }).click();
   await expect(page).toHaveURL(/\/login/);
 });

@@ -28,43 +28,43 @@ test("every number opens the chats that it counts, and the way back keeps the pe
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   fill(desk);
-  await page.goto(`${server.url}/numbers?days=90`);
+  await page.goto(`${server.url}/reports?days=90`);
   const main = page.getByRole("main");
   const link = (name: string | RegExp) => main.getByRole("link", { name });
   await expect(main).toContainText("6 chats. 3 were answered within 5 minutes.");
-  await expect(main).toContainText(/0\.10 a chat/);
+  await expect(main).toContainText(/0\.10 per chat/);
   await expect(main).not.toContainText("Still waiting");
   const names = main.getByRole("list", { name: "Chats" }).locator("b");
   const expectChats = (expected: string) =>
     expect.poll(async () => (await names.allTextContents()).sort().join(" ")).toBe(expected);
   for (const [number, heading, chats] of [
     [/^6 chats/, "All chats", "Ada Ben Cem Dora Eve Finn"],
-    [/^3 were/, "Chats answered within 5 minutes", "Ada Ben Cem"],
-    ["had no answer", "Chats without an answer", "Finn"],
-    [/^1 to 5 min/, "Chats answered after 1 to 5 minutes", "Ben Cem"],
-    ["2 of 6 waited", "that waited over 15 minutes", "Eve Finn"],
-    [/^Answered/, "Chats that were answered", "Ada Ben Cem Dora Eve"],
-    ["1 stopped here", "that nobody opened", "Finn"],
+    [/^3 were/, "Chats with a reply within 5 minutes", "Ada Ben Cem"],
+    ["got no reply", "Chats with no reply", "Finn"],
+    [/^1 to 5 min/, "Chats with a reply in 1 to 5 minutes", "Ben Cem"],
+    ["2 of 6 waited", "with a wait over 15 minutes", "Eve Finn"],
+    [/^Replied/, /Chats with a reply$/, "Ada Ben Cem Dora Eve"],
+    ["1 stopped here", "not opened after the text was delivered", "Finn"],
     ["Boilers", "Chats from “Boilers”", "Ben"],
-    ["said that we helped", "Chats where we helped", "Ada"],
+    ["rated helpful", "Chats rated helpful", "Ada"],
   ] as const) {
     await link(number).click();
     await expect(main.locator("h1")).toContainText(heading);
     await expectChats(chats);
-    await link("Back to Numbers").click();
-    await expect(page.getByLabel("Period")).toHaveValue("90");
+    await link("Back to Reports").click();
+    await expect(page.getByLabel("Date range")).toHaveValue("90");
   }
 
   await link(": 6 chats, 2 waited over 15 minutes").click();
   await expectChats("Ada Ben Cem Dora Eve Finn");
-  await link("Show only those that waited").click();
+  await link("Show only waits over").click();
   await expectChats("Eve Finn");
   await link("Nobody came.").click();
   await expect(chatOf(page).locator("h1")).toHaveText("Eve");
   await page.goBack();
   await expectChats("Eve Finn");
 
-  await link("Back to Numbers").click();
+  await link("Back to Reports").click();
   const log = page.waitForRequest(/deliveries\?from=.*until=/);
   await link("for 12 texts").click();
   const asked = new URL((await log).url()).searchParams;
@@ -79,11 +79,11 @@ test("on a phone, the arrow of a chat leads back to the chats of its number", as
 }) => {
   fill(desk);
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto(`${server.url}/numbers`);
-  await page.getByRole("link", { name: "had no answer" }).click();
-  await page.getByRole("link", { name: /Finn.*No answer/ }).click();
-  await page.getByRole("button", { name: "Back to the list" }).click();
-  await expect(page.getByRole("heading", { name: "Chats without an answer" })).toBeVisible();
+  await page.goto(`${server.url}/reports`);
+  await page.getByRole("link", { name: "got no reply" }).click();
+  await page.getByRole("link", { name: /Finn.*No reply/ }).click();
+  await page.getByRole("button", { name: "Back to list" }).click();
+  await expect(page.getByRole("heading", { name: "Chats with no reply" })).toBeVisible();
 });
 
 test("an agent sees counts where chats are few, is told when there are none or no network, and downloads nothing", async ({
@@ -94,19 +94,19 @@ test("an agent sees counts where chats are few, is told when there are none or n
 }) => {
   desk.me = { ...desk.me, role: "agent" };
   desk.begins("Ada", "Hello", { minutesAgo: 40 * DAY_MIN });
-  await page.goto(`${server.url}/numbers`);
+  await page.goto(`${server.url}/reports`);
   const main = page.getByRole("main");
-  await expect(main).toContainText("Numbers appear with the first chat.");
+  await expect(main).toContainText("Reports will appear once a customer starts a chat.");
   desk.begins("Ben", "Hello");
   await context.setOffline(true);
-  await page.getByLabel("Period").selectOption("Last 12 months");
-  await expect(main).toContainText("Needs a network");
+  await page.getByLabel("Date range").selectOption("Last 12 months");
+  await expect(main).toContainText("You're offline");
   await context.setOffline(false);
-  await expect(main).toContainText("2 chats. None was answered within 5 minutes.");
+  await expect(main).toContainText("2 chats. None were answered within 5 minutes.");
   await expect(page).toHaveURL(/days=365/);
-  await expect(main).toContainText("Too few chats to tell.");
+  await expect(main).toContainText("Not enough data yet.");
   await expect(main.getByRole("link", { name: "Still waiting 1" })).toBeVisible();
-  await expect(main.getByRole("link", { name: "Download" })).toHaveCount(0);
+  await expect(main.getByRole("link", { name: "Export" })).toHaveCount(0);
 });
 
 test.describe("where 1,5 is one and a half", () => {
@@ -118,8 +118,8 @@ test.describe("where 1,5 is one and a half", () => {
     desk,
   }) => {
     fill(desk);
-    await page.goto(`${server.url}/numbers`);
-    await expect(page.getByRole("link", { name: "Download" })).toHaveAttribute(
+    await page.goto(`${server.url}/reports`);
+    await expect(page.getByRole("link", { name: "Export" })).toHaveAttribute(
       "href",
       /^\/api\/v1\/export\/chats\?from=[\d-]{10}&to=[\d-]{10}&separator=semicolon$/,
     );

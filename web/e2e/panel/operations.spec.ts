@@ -19,22 +19,22 @@ test("the log tells who changed what, from what to what, page by page", { tag: "
   );
   await page.goto(`${server.url}/audit`);
   await expect(page.getByRole("main").getByRole("listitem").first()).toContainText(
-    "Dana Whitfield changed “Texts a day” from 100 to 200",
+    "Dana Whitfield changed “Team texts per day” from 100 to 200",
   );
-  await expect(page.getByText("This is where it begins")).toHaveCount(0);
+  await expect(page.getByText("No older activity")).toHaveCount(0);
 
-  await page.getByLabel("About").selectOption({ label: "Team" });
-  await expect(page.getByText("Nothing fits")).toBeVisible();
+  await page.getByLabel("Category").selectOption({ label: "Team" });
+  await expect(page.getByText("No matching activity")).toBeVisible();
   await expect(page.getByText(/Searched back to/)).toBeVisible();
-  await page.getByRole("button", { name: "Look further back" }).click();
+  await page.getByRole("button", { name: "Load more" }).click();
   await expect(page.getByText("added Luis Ortega to the team")).toBeVisible();
-  await expect(page.getByText("This is where it begins")).toBeVisible();
+  await expect(page.getByText("No older activity")).toBeVisible();
 
-  await page.getByLabel("About").selectOption({ label: "Everything" });
+  await page.getByLabel("Category").selectOption({ label: "All activity" });
   await page.getByLabel("Search").fill("LUIS added");
   await expect(page.locator("main time")).toHaveCount(1);
   await page.getByLabel("Search").fill("nobody at all");
-  await page.getByRole("button", { name: "Show everything" }).click();
+  await page.getByRole("button", { name: "Clear filters" }).click();
   await expect(page.locator("main time")).toHaveCount(132);
 });
 
@@ -44,7 +44,7 @@ test("health says in plain words what is wrong and what mends it, and heals by i
   await page.clock.install();
   const office = officeOf(desk);
   await page.goto(`${server.url}/health`);
-  await expect(page.getByText("Everything works")).toBeVisible();
+  await expect(page.getByText("Everything is working")).toBeVisible();
   office.words[1] = {
     part: "broker",
     status: "alarm",
@@ -56,17 +56,17 @@ test("health says in plain words what is wrong and what mends it, and heals by i
       await page.clock.runFor(5_000);
       await check();
     }).toPass();
-  await inTime(() => expect(page.getByText("Something is broken")).toBeVisible({ timeout: 500 }));
-  const toDo = page.getByRole("region", { name: "What to do" });
-  await expect(toDo).toContainText(/Broken.*Nobody is texted.*Nothing is lost meanwhile/);
+  await inTime(() => expect(page.getByText("Something isn't working")).toBeVisible({ timeout: 500 }));
+  const toDo = page.getByRole("region", { name: "Issues" });
+  await expect(toDo).toContainText(/Error.*Nobody is texted.*Nothing is lost meanwhile/);
   await expect(toDo.getByText("Start RabbitMQ again")).toBeHidden();
-  await toDo.getByText("For whoever runs the server").click();
+  await toDo.getByText("For your server administrator").click();
   await expect(toDo.getByText("Start RabbitMQ again")).toBeVisible();
   server.down = true;
-  await inTime(() => expect(page.getByRole("alert")).toContainText("may be old", { timeout: 500 }));
+  await inTime(() => expect(page.getByRole("alert")).toContainText("may be out of date", { timeout: 500 }));
   server.down = false;
   office.words[1] = { part: "broker", status: "ok", title: "It takes messages.", remedy: null };
-  await inTime(() => expect(page.getByText("Everything works")).toBeVisible({ timeout: 500 }));
+  await inTime(() => expect(page.getByText("Everything is working")).toBeVisible({ timeout: 500 }));
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
@@ -77,17 +77,17 @@ test("a message that was set aside is sent again", async ({ page, server, desk }
   await page.goto(`${server.url}/health`);
   const row = page.getByRole("listitem").filter({ hasText: /Urgent chat/ });
   await expect(row).toContainText("it names a conversation that is not there");
-  await row.getByRole("button", { name: "Send again" }).click();
-  await expect(page.getByText("On its way again")).toBeVisible();
+  await row.getByRole("button", { name: "Retry" }).click();
+  await expect(page.getByText("Retrying event")).toBeVisible();
   await expect(row).toBeHidden();
 
   office.deadLetters = [];
   await page
     .getByRole("listitem")
     .filter({ hasText: /New chat/ })
-    .getByRole("button", { name: "Send again" })
+    .getByRole("button", { name: "Retry" })
     .click();
-  await expect(page.getByText("Somebody has sent it through already")).toBeVisible();
-  await expect(page.getByRole("region", { name: "Messages set aside" })).toBeHidden();
+  await expect(page.getByText("Someone already retried this event")).toBeVisible();
+  await expect(page.getByRole("region", { name: "Failed events" })).toBeHidden();
   await expectUnharmed(page);
 });

@@ -7,7 +7,7 @@ import { copiedFrom, expectUnharmed } from "./office.ts";
 test("the name is changed, and everything shows it", { tag: "@quick" }, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();
-  await page.getByRole("menuitem", { name: "Your profile" }).click();
+  await page.getByRole("menuitem", { name: "Profile" }).click();
   await expect(page).toHaveURL(/\/profile$/);
   const name = page.getByLabel("Your name");
   await expect(page.getByRole("button", { name: "Save" })).toHaveCount(0);
@@ -52,7 +52,7 @@ test("a new password needs the old one and a new login", async ({ page, server, 
   await current.fill(desk.password);
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/\/login/);
-  await expect(page.getByText("The password was changed")).toBeVisible();
+  await expect(page.getByText("Password changed")).toBeVisible();
   expect(desk.password).toBe("a longer password");
   expect(desk.me.name).toBe("Dana Whitfield");
 });
@@ -60,10 +60,10 @@ test("a new password needs the old one and a new login", async ({ page, server, 
 test("one browser is logged out alone", async ({ page, server, desk }) => {
   const { sessions } = officeOf(desk);
   await page.goto(`${server.url}/profile`);
-  const lines = page.getByRole("region", { name: "Where you are logged in" }).getByRole("listitem");
+  const lines = page.getByRole("region", { name: "Active sessions" }).getByRole("listitem");
   await expect(lines).toHaveCount(sessions.length);
   await lines
-    .getByRole("button", { name: /^Log out the browser of/ })
+    .getByRole("button", { name: /^Log out of the session started/ })
     .first()
     .click();
   await expect(lines).toHaveCount(sessions.length - 1);
@@ -81,9 +81,9 @@ test("codes at log in: scanned or typed, proven, with recovery codes shown once"
   await page.getByRole("button", { name: "Set up" }).click();
   const dialog = page.getByRole("dialog");
   await expect(dialog.getByRole("img", { name: "QR code for the authenticator app" })).toBeVisible();
-  await dialog.getByText("It cannot be scanned").click();
+  await dialog.getByText("Can't scan the code?").click();
   await expect(dialog.getByText("JBSW Y3DP")).toBeVisible();
-  const code = dialog.getByLabel("Type the code that the app shows");
+  const code = dialog.getByLabel("Enter the code from your app");
   await code.fill("000000");
   await page.keyboard.press("Enter");
   await expect(code).toHaveAccessibleDescription(/Is not the code that the app shows now\./);
@@ -97,9 +97,9 @@ test("codes at log in: scanned or typed, proven, with recovery codes shown once"
   await expect(dialog).toBeVisible();
   await page.emulateMedia({ media: "print" });
   // On paper the dialog itself is gone; what it is about stays.
-  await expect(page.getByText("Recovery codes of dana@harbor.example")).toBeVisible();
+  await expect(page.getByText("Deskbell recovery codes for dana@harbor.example")).toBeVisible();
   await page.emulateMedia({ media: "screen" });
-  await dialog.getByRole("button", { name: "I have saved them" }).click();
+  await dialog.getByRole("button", { name: "I've saved my codes" }).click();
   await expect(dialog).toBeHidden();
   expect(desk.me.totp).toBe(true);
 
@@ -156,7 +156,7 @@ for (const [how, prepare] of [
     await expect(password).toHaveAccessibleDescription(/Is not your password\./);
     await password.fill(desk.password);
     await page.keyboard.press("Enter");
-    await expect(page.getByRole("listitem").filter({ hasText: "Work laptop" })).toContainText("not used yet");
+    await expect(page.getByRole("listitem").filter({ hasText: "Work laptop" })).toContainText("never used");
     await expect(dialog).toBeHidden();
 
     desk.loggedIn = false;
@@ -192,13 +192,13 @@ test("a device that already has a passkey, or whose owner says no, adds none", a
     };
   });
   await dialog.getByRole("button", { name: "Continue" }).click();
-  await expect(dialog.getByText("Nothing was added")).toBeVisible();
+  await expect(dialog.getByText("No passkey was added")).toBeVisible();
   await dialog.getByRole("button", { name: "Continue" }).click();
   await expect(dialog).toBeHidden();
   await page.getByRole("button", { name: "Add a passkey" }).click();
   await password.fill(desk.password);
   await dialog.getByRole("button", { name: "Continue" }).click();
-  await expect(dialog.getByText("has a passkey for this account already")).toBeVisible();
+  await expect(dialog.getByText("already has a passkey for this account")).toBeVisible();
   expect(officeOf(desk).passkeys).toHaveLength(1);
 });
 

@@ -7,24 +7,24 @@ test("are added, edited, put into order, removed and brought back", { tag: "@qui
   desk,
 }) => {
   const titles = () => desk.quickReplies.replies.map(({ title }) => title);
-  await page.goto(`${server.url}/quick-replies`);
-  await page.getByRole("button", { name: "Add a reply" }).click();
-  const dialog = page.getByRole("dialog", { name: "Add a reply" });
+  await page.goto(`${server.url}/replies`);
+  await page.getByRole("button", { name: "Add quick reply" }).click();
+  const dialog = page.getByRole("dialog", { name: "Add quick reply" });
   await dialog.getByRole("button", { name: "Add" }).click();
-  await expect(dialog.getByText("Give it a short title.")).toBeVisible();
-  await expect(dialog.getByText("Write what is sent.")).toBeVisible();
+  await expect(dialog.getByText("Enter a title.")).toBeVisible();
+  await expect(dialog.getByText("Enter a message.")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await dialog.getByLabel("Title").fill("x".repeat(41));
-  await expect(dialog.getByText("At most 40 characters.")).toBeVisible();
+  await expect(dialog.getByText("Use 40 characters or fewer.")).toBeVisible();
   await dialog.getByLabel("Title").fill("  Closed today ");
-  await dialog.getByLabel("Text").fill("We are closed today.\nTomorrow from 8 we are back.");
+  await dialog.getByLabel("Message").fill("We are closed today.\nTomorrow from 8 we are back.");
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(dialog).toBeHidden();
   await expect.poll(titles).toHaveLength(5);
   expect(desk.quickReplies.replies[4]).toMatchObject({ title: "Closed today" });
 
   await page.getByRole("button", { name: "Edit On my way" }).click();
-  const edit = page.getByRole("dialog", { name: "Edit the reply" });
+  const edit = page.getByRole("dialog", { name: "Edit quick reply" });
   await edit.getByLabel("Title").fill("Coming");
   await edit.getByLabel("Title").press("Enter");
   await expect(edit).toBeHidden();
@@ -35,7 +35,7 @@ test("are added, edited, put into order, removed and brought back", { tag: "@qui
 
   await page.getByRole("button", { name: "Move Closed today" }).press("Home");
   await expect.poll(() => titles()[0]).toBe("Closed today");
-  await page.getByRole("button", { name: "More for Closed today" }).click();
+  await page.getByRole("button", { name: "More actions for Closed today" }).click();
   await page.getByRole("menuitem", { name: "Remove" }).click();
   await expect.poll(titles).toHaveLength(4);
   await page.getByRole("button", { name: "Undo" }).click();
@@ -43,9 +43,9 @@ test("are added, edited, put into order, removed and brought back", { tag: "@qui
 });
 
 test("the customer's name is put in where the cursor is", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/quick-replies`);
+  await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Edit On my way" }).click();
-  const text = page.getByRole("dialog").getByLabel("Text");
+  const text = page.getByRole("dialog").getByLabel("Message");
   await text.fill("Hello !");
   await text.press("ArrowLeft");
   await page.getByRole("button", { name: "Insert {name}" }).click();
@@ -56,18 +56,18 @@ test("the customer's name is put in where the cursor is", async ({ page, server,
 
 test("none: the page teaches what they are for", async ({ page, server, desk }) => {
   desk.quickReplies.replies = [];
-  await page.goto(`${server.url}/quick-replies`);
+  await page.goto(`${server.url}/replies`);
   await expect(page.getByRole("heading", { name: "No quick replies" })).toBeVisible();
   await expectAccessibleEverywhere(page);
 });
 
 test("on a phone, a new one comes into view", async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 480 });
-  await page.goto(`${server.url}/quick-replies`);
-  await page.getByRole("button", { name: "Add a reply" }).click();
-  const dialog = page.getByRole("dialog", { name: "Add a reply" });
+  await page.goto(`${server.url}/replies`);
+  await page.getByRole("button", { name: "Add quick reply" }).click();
+  const dialog = page.getByRole("dialog", { name: "Add quick reply" });
   await dialog.getByLabel("Title").fill("Prices");
-  await dialog.getByLabel("Text").fill("A visit costs $80.");
+  await dialog.getByLabel("Message").fill("A visit costs $80.");
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(dialog).toBeHidden();
   await expect(page.getByText("A visit costs $80.")).toBeInViewport({ ratio: 1 });

@@ -23,7 +23,7 @@ test("a colleague is invited with a link that is shown once", { tag: "@quick" },
 
   await email.fill("kim@harbor.example");
   await page.keyboard.press("Enter");
-  await expect(dialog.getByText("It is shown only now")).toBeVisible();
+  await expect(dialog.getByText("You won't see this link again")).toBeVisible();
   const [invitation] = officeOf(desk).invitations;
   expect(invitation).toMatchObject({ name: "Kim Park", role: "admin" });
   const link = `${server.url}/invite#${invitation?.token}`;
@@ -37,8 +37,8 @@ test("a colleague is invited with a link that is shown once", { tag: "@quick" },
   await dialog.getByRole("button", { name: "Done" }).click();
   const row = page.getByRole("listitem").filter({ hasText: /Kim Park/ });
   await expect(row).toContainText("in 7 days");
-  await row.getByRole("button", { name: "Withdraw" }).click();
-  await expect(page.getByText("The invitation was withdrawn")).toBeVisible();
+  await row.getByRole("button", { name: "Revoke" }).click();
+  await expect(page.getByText("Invitation revoked")).toBeVisible();
   await expect(row).toBeHidden();
 });
 
@@ -51,11 +51,11 @@ test("whoever finds the panel open invites nobody", async ({ page, server, desk 
     await page.getByLabel("Email").fill("kim@harbor.example");
     await page.keyboard.press("Enter");
   };
-  const question = page.getByRole("dialog", { name: "Is it still you?" });
+  const question = page.getByRole("dialog", { name: "Confirm your identity" });
   await invite();
   await question.getByRole("button", { name: "Close" }).click();
-  const dialog = page.getByRole("dialog", { name: "Invite a colleague" });
-  await expect(dialog.getByRole("alert")).toContainText("you did not show who you are");
+  const dialog = page.getByRole("dialog", { name: "Invite a teammate" });
+  await expect(dialog.getByRole("alert")).toContainText("Confirm your identity and try again");
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();
 
@@ -72,6 +72,6 @@ test("whoever finds the panel open invites nobody", async ({ page, server, desk 
   await question.getByLabel("Your password", { exact: true }).fill(desk.password);
   await page.keyboard.press("Enter");
   await expect(question).toBeHidden();
-  await expect(page.getByText("It is shown only now")).toBeVisible();
+  await expect(page.getByText("You won't see this link again")).toBeVisible();
   expect(officeOf(desk).invitations).toHaveLength(1);
 });

@@ -8,12 +8,12 @@ test("whoever pastes the snippet sees it work without reloading", async ({ page,
   await page.clock.install();
   const office = officeOf(desk);
   office.installations = [];
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   await expect(page.getByText("Not installed yet.")).toBeVisible();
-  await expect(page.getByText("Not seen on your website yet.")).toBeVisible();
+  await expect(page.getByText("Not detected on your website yet.")).toBeVisible();
   const line = page.locator("pre", { hasText: "<script" }).first().locator("..");
   expect(await copiedFrom(line)).toContain("/widget.js");
-  await page.getByLabel("Show the steps for").selectOption("React or Next.js");
+  await page.getByLabel("Website platform").selectOption("React or Next.js");
   await expect(page.getByText("DeskbellChat src=")).toBeVisible();
 
   office.installations = [
@@ -22,34 +22,34 @@ test("whoever pastes the snippet sees it work without reloading", async ({ page,
     installation("https://copycat.example", 5, false),
   ];
   await page.clock.runFor(11_000);
-  const list = page.getByRole("list", { name: "Where the chat is installed" });
+  const list = page.getByRole("list", { name: "Detected websites" });
   await expect(list.getByRole("listitem")).toHaveText([
     /harbor\.example Installed, last seen 2 min ago/,
     /old\.harbor\.example Last seen 9 days ago/,
-    /copycat\.example Has the line, but may not use the chat.*5 min ago/,
+    /copycat\.example Installed but not allowed.*5 min ago/,
   ]);
-  await expect(page.getByText("Works on harbor.example. Is copycat.example yours?")).toBeVisible();
+  await expect(page.getByText("Live on harbor.example. Is copycat.example yours?")).toBeVisible();
 });
 
 test("each kind of website has its steps, and the line stays the same", async ({ page, server, desk }) => {
   const line = `<script src="${officeOf(desk).chatUrl}/widget.js" async></script>`;
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   for (const [name, place] of [
     ["Wix", "Custom Code"],
     ["WordPress", "Header & Footer"],
     ["Squarespace", "Code Injection"],
     ["Shopify", "theme.liquid"],
     ["Google Tag Manager", "Custom HTML"],
-    ["Another website", "</body>"],
+    ["Other platforms", "</body>"],
   ] as const) {
-    await page.getByLabel("Show the steps for").selectOption(name);
+    await page.getByLabel("Website platform").selectOption(name);
     await expect(page.getByRole("list", { name: `Steps for ${name}` })).toContainText(place);
     const steps = page.getByRole("list", { name: `Steps for ${name}` }).getByRole("listitem");
-    await expect(steps.last()).toContainText("come back here and press Allow");
+    await expect(steps.last()).toContainText("come back here and click Allow");
     await expect(page.getByText(line)).toBeVisible();
   }
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
-  await page.getByText("Open the chat from your own button").click();
+  await page.getByText("Custom chat button").click();
   await expect(page.getByText('<a href="#chat">')).toBeVisible();
   await expect(page.getByText('async data-button="none"></script>')).toBeVisible();
   await expect(page.getByText("push(['open', { message:")).toBeVisible();
@@ -58,18 +58,18 @@ test("each kind of website has its steps, and the line stays the same", async ({
 
 test("words beside the button are shown, kept short, saved and undone", async ({ page, server, desk }) => {
   const office = officeOf(desk);
-  await page.goto(`${server.url}/website`);
-  const field = page.getByLabel("A few words beside the button");
+  await page.goto(`${server.url}/widget`);
+  const field = page.getByLabel("Button label");
   const bar = page.getByRole("group", { name: "Unsaved changes" });
-  await expect(field).toHaveAccessibleDescription(/40 characters.*not show on phones/);
+  await expect(field).toHaveAccessibleDescription(/40 characters.*Hidden on phones/);
   await field.fill("x".repeat(41));
-  await expect(bar).toContainText("A few words beside the button: Shorten it to 40 characters.");
+  await expect(bar).toContainText("Button label: Use 40 characters or fewer.");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(field).toBeFocused();
   expect(office.site.version).toBe(3);
   await field.fill(" Ask us ");
   await expect(page.getByTestId("preview")).toContainText("Ask us");
-  await expect(bar).toContainText("Not saved yet: A few words beside the button");
+  await expect(bar).toContainText("Unsaved changes: Button label");
   await field.press("Enter");
   await expect(bar).toBeHidden();
   expect(office.site.widget.label).toBe("Ask us");
@@ -83,9 +83,9 @@ test("pages without the chat are written in any way; a bad one is refused at its
   server,
   desk,
 }) => {
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   for (const typed of ["", "checkout", "/?page_id=12", "https://example.com/%C3%9Cber%20uns/?x=1"]) {
-    await page.getByRole("button", { name: "Add a page" }).click();
+    await page.getByRole("button", { name: "Add page" }).click();
     await page.keyboard.insertText(typed);
   }
   await page.getByRole("button", { name: "Save" }).click();
@@ -102,9 +102,9 @@ test("pages without the chat are written in any way; a bad one is refused at its
 
 test("there is room for fifty pages", async ({ page, server, desk }) => {
   officeOf(desk).site.widget.hidden_on = Array.from({ length: 50 }, (_, index) => `/${index}`);
-  await page.goto(`${server.url}/website`);
-  await expect(page.getByText("There is room for 50.")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Add a page" })).toBeDisabled();
+  await page.goto(`${server.url}/widget`);
+  await expect(page.getByText("You've reached the limit of 50 pages.")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Add page" })).toBeDisabled();
 });
 
 test("a website that was forgotten is allowed by one click, whatever is being edited", async ({
@@ -114,13 +114,16 @@ test("a website that was forgotten is allowed by one click, whatever is being ed
 }) => {
   const office = officeOf(desk);
   office.installations = [installation("https://shop.harbor.example", 1, false)];
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   await page.getByLabel("Greeting").fill("Hi!");
   await page.getByRole("button", { name: "Allow https://shop.harbor.example" }).click();
   await expect(page.getByText("shop.harbor.example Installed, last seen")).toBeVisible();
   expect(office.site.allowed_origins).toContain("https://shop.harbor.example");
   expect(office.site.widget.greeting).toBeNull();
-  await page.getByLabel("Phone number for emergencies").fill("(415) 555-2671");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
+  await page.getByRole("link", { name: "Business" }).click();
+  await page.getByLabel("Emergency phone number").fill("(415) 555-2671");
   await page.getByRole("button", { name: "Save" }).click();
   await expect
     .poll(() => office.site)
@@ -132,16 +135,16 @@ test("a website that was forgotten is allowed by one click, whatever is being ed
 });
 
 test("what customers will read is never cut off where it is pasted", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/business`);
   const phone = "(415) 555-2671, day and night, ask for Dana";
-  await page.getByLabel("Phone number for emergencies").focus();
+  await page.getByLabel("Emergency phone number").focus();
   await page.keyboard.insertText(phone);
   await page.getByRole("button", { name: "Save" }).click();
   await expect.poll(() => officeOf(desk).site.emergency_phone).toBe(phone);
 });
 
 test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   const preview = page.getByTestId("preview");
   await page.getByRole("radio", { name: "Berry" }).check({ force: true });
   await expect(preview).toContainText("Write a message…");
@@ -149,7 +152,7 @@ test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, 
   await expect(send).toHaveCSS("background-color", "rgb(163, 40, 95)");
   await expect(send).toHaveCSS("color", "rgb(255, 255, 255)");
   // A light colour gets dark text.
-  await page.getByLabel("Code", { exact: true }).fill("#fd0");
+  await page.getByLabel("Hex code", { exact: true }).fill("#fd0");
   await expect(send).toHaveCSS("color", "rgb(0, 0, 0)");
   await page.getByRole("radio", { name: "Left" }).check({ force: true });
   await expect(preview).toHaveAttribute("data-at", "left");
@@ -164,31 +167,31 @@ test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, 
 });
 
 test("a colour that is none is not saved", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/website`);
-  const code = page.getByLabel("Code", { exact: true });
+  await page.goto(`${server.url}/widget`);
+  const code = page.getByLabel("Hex code", { exact: true });
   await code.fill("red");
-  await expect(code).toHaveAccessibleDescription("Write it like #0f6b66.");
+  await expect(code).toHaveAccessibleDescription("Enter a hex code, such as #0f6b66.");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(code).toHaveAttribute("aria-invalid", "true");
   expect(officeOf(desk).site.version).toBe(3);
 });
 
 test("websites are added as people write them, and removed", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   const field = page.getByLabel("Add a website");
   await field.fill("javascript:alert(1)");
   await page.keyboard.press("Enter");
-  await expect(field).toHaveAccessibleDescription(/address/);
+  await expect(field).toHaveAccessibleDescription(/Enter a valid URL/);
   await field.fill("shop.harbor.example/contact?x=1");
   await page.keyboard.press("Enter");
   await expect(page.getByText("https://shop.harbor.example", { exact: true })).toBeVisible();
   await expect(field).toHaveValue("");
   await field.fill("http://intern.harbor.example");
   await page.getByRole("button", { name: "Add", exact: true }).click();
-  await expect(page.getByText("Not encrypted")).toBeVisible();
+  await expect(page.getByText("Not secure")).toBeVisible();
   await field.fill("https://harbor.example/");
   await page.keyboard.press("Enter");
-  await expect(page.getByText("in the list already")).toBeVisible();
+  await expect(page.getByText("already added this website")).toBeVisible();
   await page.getByRole("button", { name: "Remove https://www.harbor.example" }).click();
 
   const errors = [{ pointer: "/allowed_origins/1", message: "is not allowed here" }];
@@ -213,12 +216,12 @@ test("when two save, the second chooses", async ({ page, server, desk }) => {
       widget: { ...office.site.widget, colour: "#22313f" },
     };
   };
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   await page.getByRole("radio", { name: "Rust" }).check({ force: true });
   colleague();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByRole("alert")).toContainText("Somebody else");
-  await page.getByRole("button", { name: "Take theirs" }).click();
+  await expect(page.getByRole("alert")).toContainText("Someone else");
+  await page.getByRole("button", { name: "Use theirs" }).click();
   await expect(page.getByRole("radio", { name: "Slate" })).toBeChecked();
 
   await page.getByRole("radio", { name: "Violet" }).check({ force: true });
@@ -229,7 +232,7 @@ test("when two save, the second chooses", async ({ page, server, desk }) => {
 });
 
 test("the owner chooses that name and number are asked for first", async ({ page, server, desk }) => {
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   const first = page.getByRole("switch", { name: "Ask for name and number first" });
   await expect(first).not.toBeChecked();
   await first.click();
@@ -243,8 +246,8 @@ test("the chat's own page comes as a link, as HTML and as a QR code to keep", as
   desk,
 }) => {
   const url = `${officeOf(desk).chatUrl}/chat`;
-  await page.goto(`${server.url}/website`);
-  const part = page.getByRole("region", { name: "Link and QR code" });
+  await page.goto(`${server.url}/widget`);
+  const part = page.getByRole("region", { name: "Chat link and QR code" });
   await expect(part.locator("pre")).toHaveText([url, `<a href="${url}">Chat with us</a>`]);
   await expect(part.getByRole("img", { name: "QR code" })).toBeVisible();
   const saving = page.waitForEvent("download");
@@ -256,13 +259,13 @@ test("the chat's own page comes as a link, as HTML and as a QR code to keep", as
 
 test("a number that customers can text has a QR code of its own", async ({ page, server, desk }) => {
   noticesOf(desk).companyNumber = "+14155550100";
-  await page.goto(`${server.url}/website`);
+  await page.goto(`${server.url}/widget`);
   await expect(page.getByText("Text us: +1 415 555 0100")).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download QR code for texts" }).click();
   expect((await download).suggestedFilename()).toBe("text-us-qr-code.png");
-  await expect(page.getByText("gets no answer by text")).toBeHidden();
+  await expect(page.getByText("can't text customers back")).toBeHidden();
   officeOf(desk).settings.needs_text_terms = true;
   await page.reload();
-  await expect(page.getByText("gets no answer by text")).toBeVisible();
+  await expect(page.getByText("can't text customers back")).toBeVisible();
 });

@@ -32,23 +32,25 @@ const PAGES: {
     before: (desk) => Object.assign(desk, { loggedIn: false }),
   },
   { path: "/setup", heading: "Welcome to Deskbell", before: (desk) => nobodyYet(desk, "code") },
-  { path: "/setup?step=phone", heading: "Which phone shall we text?" },
-  { path: "/setup?step=test", heading: "Does it arrive?" },
-  { path: "/setup?step=website", heading: "The last step: your website" },
+  { path: "/setup?step=phone", heading: "Where should we text you?" },
+  { path: "/setup?step=test", heading: "Test your notifications" },
+  { path: "/setup?step=website", heading: "Add chat to your website" },
   { path: "/inbox", heading: "Live Chat" },
   {
-    path: "/numbers",
-    heading: "Numbers",
+    path: "/reports",
+    heading: "Reports",
     open: (page) => expect(page.getByRole("table")).toBeVisible(),
   },
   {
-    path: "/numbers/chats?from=2020-01-01&to=2099-12-31",
+    path: "/reports/chats?from=2020-01-01&to=2099-12-31",
     heading: "All chats",
     open: (page) => expect(page.getByRole("list", { name: "Chats" })).toBeVisible(),
   },
   { path: "/notifications", heading: "Mobile Notifications" },
+  { path: "/notifications/rules", heading: "Mobile Notifications" },
+  { path: "/notifications/routing", heading: "Mobile Notifications" },
   {
-    path: "/notifications?tab=log",
+    path: "/notifications/log",
     heading: "Mobile Notifications",
     open: (page) =>
       page
@@ -56,22 +58,36 @@ const PAGES: {
         .first()
         .click(),
   },
-  { path: "/phone", heading: "Your phone" },
-  { path: "/hours", heading: "Opening hours" },
-  { path: "/website", heading: "Chat window" },
-  { path: "/quick-replies", heading: "Quick replies" },
+  { path: "/notifications/usage", heading: "Mobile Notifications" },
+  { path: "/phone", heading: "My notifications" },
+  { path: "/business", heading: "Business" },
+  { path: "/widget", heading: "Chat widget" },
+  { path: "/widget/ratings", heading: "Chat widget" },
+  { path: "/replies", heading: "Replies" },
+  {
+    path: "/replies/auto",
+    heading: "Replies",
+    open: (page) => expect(page.getByRole("switch", { name: "After hours" })).toBeVisible(),
+  },
+  { path: "/replies/offline", heading: "Replies" },
+  {
+    path: "/replies/blocked",
+    heading: "Replies",
+    before: (desk) => desk.blockedNumbers.set("+4915123456789012", new Date().toISOString()),
+    open: (page) => expect(page.getByRole("button", { name: "Unblock" })).toBeVisible(),
+  },
   { path: "/team", heading: "Team" },
-  { path: "/connections", heading: "Connections" },
+  { path: "/integrations", heading: "Integrations" },
   {
     path: "/health",
     heading: "Health",
     open: async (page) => {
-      await page.getByRole("button", { name: "Run the check-up" }).click();
-      await expect(page.getByText("1 of 3 need a look.")).toBeVisible();
+      await page.getByRole("button", { name: "Run diagnostics" }).click();
+      await expect(page.getByText("Found issues in 1 of 3 checks.")).toBeVisible();
     },
   },
-  { path: "/audit", heading: "Changes" },
-  { path: "/profile", heading: "Your profile" },
+  { path: "/audit", heading: "Audit log" },
+  { path: "/profile", heading: "Profile" },
 ];
 
 for (const { path, heading, before, open } of PAGES)
@@ -106,7 +122,7 @@ test("the last message, the field and its button are seen above a phone's keyboa
   await page.setViewportSize({ width: 360, height: 420 });
   await page.goto(`${server.url}/inbox/${chat?.id}`);
   await expect(page.getByRole("log").getByText(ARABIC).last()).toBeInViewport({ ratio: 1 });
-  await expect(page.getByLabel("Answer", { exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByLabel("Reply", { exact: true })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("button", { name: "Send", exact: true })).toBeInViewport({ ratio: 1 });
 });
 
