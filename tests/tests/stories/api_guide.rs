@@ -10,22 +10,22 @@ const GUIDE: &str = include_str!("../../../docs/api.md");
 async fn api_guide_examples_work(deskbell: &mut Deployment) {
     let request = json!({ "name": "Examples", "role": "admin", "days": 1 });
     let created = deskbell.admin().await.post("/api/v1/tokens", &request).await;
-    let (_setup, examples) = GUIDE.split_once("### 1.").unwrap();
+    let (_setup, examples) = GUIDE.split_once("### 1.").expect("the guide has examples");
     let script: String = examples.split("```").filter_map(|block| block.strip_prefix("sh\n")).collect();
 
     let output = std::process::Command::new("bash")
         .args(["-euc", &script])
         .env("CHAT_URL", deskbell.url(Service::ChatApi))
         .env("ADMIN_URL", deskbell.url(Service::AdminApi))
-        .env("TOKEN", created["token"].as_str().unwrap())
+        .env("TOKEN", created["token"].as_str().expect("a token"))
         .output()
-        .unwrap();
+        .expect("bash runs");
 
     assert!(output.status.success(), "{output:?}");
     let responses: Vec<Value> =
         Deserializer::from_slice(&output.stdout).into_iter().map(Result::unwrap).collect();
     let [waiting, _reply, messages, recipient] = &responses[..] else { panic!("{responses:?}") };
-    assert_eq!(waiting["conversations"].as_array().unwrap().len(), 1);
+    assert_eq!(waiting["conversations"].as_array().expect("a list").len(), 1);
     assert_eq!(messages["messages"][1]["body"], "Yes. Does Thursday at 10 AM work?");
     assert_eq!(recipient["name"], "Sam");
 }
