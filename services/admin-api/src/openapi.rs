@@ -21,7 +21,7 @@ const TOKEN_SCHEME: &str = "token";
 const TAGS: [(&str, &str); 11] = [
     ("conversations", "Chats"),
     ("notifications", "Notifications and routing"),
-    ("site", "Widget and replies"),
+    ("site", "Chat widget"),
     ("numbers", "Reports"),
     ("connections", "Integrations"),
     ("export", "Export"),
