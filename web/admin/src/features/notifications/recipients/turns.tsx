@@ -24,9 +24,11 @@ export function ToldFirst({ groups }: { groups: readonly Group[] }) {
 
 /** What somebody leaves behind who is removed. */
 export function TurnsLeft({ recipient: { id, name } }: { recipient: Recipient }) {
-  const now = useNow();
   const groups = useQuery(routingQuery).data?.routing.groups ?? [];
-  const { shifts = [], absences = [] } = useQuery({ ...dutyQuery, staleTime: 0 }).data ?? {};
+  const { data, dataUpdatedAt } = useQuery({ ...dutyQuery, staleTime: 0 });
+  const { shifts = [], absences = [] } = data ?? {};
+  // The current shift starts at the time of the request, which can be after the last tick.
+  const now = Math.max(useNow(), dataUpdatedAt);
   const own = groups.filter(({ turns, members }) => turns && members.includes(id));
   const isOnDuty = shifts.some(
     ({ recipient, from, until }) =>
