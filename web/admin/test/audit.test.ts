@@ -3,9 +3,6 @@ import { type Line, namesOf } from "../src/features/audit/names.ts";
 import { fits, rowsOf } from "../src/features/audit/rows.ts";
 import { textOf } from "../src/features/audit/sentence.ts";
 
-// The auto-reply titles load the API client, which reads the origin on import.
-vi.hoisted(() => vi.stubGlobal("location", { origin: "https://desk.example" }));
-
 beforeEach(() => void vi.stubGlobal("navigator", { language: "en-GB" }));
 
 const USERS = [

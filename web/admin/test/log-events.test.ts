@@ -40,12 +40,12 @@ describe("the outcome", () => {
   const stopped = to("Ben", { step: "not_sent", reason: "recipient_disabled" });
   const cases: [string, LogEvent, number][] = [
     [
-      "delivered to Lena and Sam, first in 3 s",
+      "delivered to Lena and Sam, first in 3 sec",
       [to("Sam", { updated_at: "2026-11-23T14:02:09Z" }), to("Lena"), stopped],
       0,
     ],
     [
-      "delivered to Sam and Lena, first in 1 s",
+      "delivered to Sam and Lena, first in 1 sec",
       [
         to("Lena"),
         to("Sam", { provider: "push", shown_at: "2026-11-23T14:02:01Z", updated_at: "2026-11-23T14:02:30Z" }),
@@ -53,17 +53,17 @@ describe("the outcome", () => {
       0,
     ],
     [
-      "delivered to Sam in 63 s",
+      "delivered to Sam in 63 sec",
       [
         to("Sam", { provider: "push", step: "sent" }),
         to("Sam", { due_at: "2026-11-23T14:03:00Z", updated_at: "2026-11-23T14:03:03Z" }),
       ],
       0,
     ],
-    ["delivered to Lena and 2 more, first in 3 s", [to("Lena"), to("Sam"), to("Ben")], 0],
-    ["delivered to Lena in 3 s", [to("Lena"), to("Lena", { provider: "mail", step: "sent" })], 0],
-    ["delivered to Lena in 3 s · sent to Sam", [to("Sam", { step: "sent" }), to("Lena")], 0],
-    ["delivered to Lena in 3 s · pending for Sam", [to("Sam", { step: "queued" }), to("Lena")], 0],
+    ["delivered to Lena and 2 more, first in 3 sec", [to("Lena"), to("Sam"), to("Ben")], 0],
+    ["delivered to Lena in 3 sec", [to("Lena"), to("Lena", { provider: "mail", step: "sent" })], 0],
+    ["delivered to Lena in 3 sec · sent to Sam", [to("Sam", { step: "sent" }), to("Lena")], 0],
+    ["delivered to Lena in 3 sec · pending for Sam", [to("Sam", { step: "queued" }), to("Lena")], 0],
     ["sent to Lena and Sam", [to("Lena", { step: "sent" }), to("Sam", { step: "sent" })], 0],
     ["logged only", [to("Lena", { step: "simulated" })], 0],
     ["didn't reach Night service", [to("Night service", failed)], 1],
@@ -78,8 +78,8 @@ describe("the outcome", () => {
     ["sent to Sam", [to("Sam", { step: "sent" }), to("Ben", { step: "not_sent", reason: "away" })], 0],
     ["didn't reach Sam", [to("Sam", failed), to("Ben", { step: "not_sent", reason: "not_in_turn" })], 1],
     ["didn't reach Sam", [to("Sam", failed), call({ ...failed, reason: "no_key" })], 1],
-    ["delivered to Sam in 3 s · called Sam", [to("Sam"), call({ ...failed, reason: "not_picked_up" })], 0],
-    ["delivered to Sam in 3 s · Sam pressed 1", [to("Sam"), call({})], 0],
+    ["delivered to Sam in 3 sec · called Sam", [to("Sam"), call({ ...failed, reason: "not_picked_up" })], 0],
+    ["delivered to Sam in 3 sec · Sam pressed 1", [to("Sam"), call({})], 0],
     ["the call didn't reach Sam", [to("Sam"), call({ ...failed, reason: "call_refused" })], 1],
     ["call to Sam: no one pressed 1", [call({ ...failed, reason: "no_key" })], 0],
   ];
@@ -93,7 +93,7 @@ it("a chat without a name is a visitor's", () => {
   const event: LogEvent = [to("Lena", { customer: "" })];
   expect([titleOf(event), outcomeOf(event, Date.parse(AT))]).toEqual([
     "Customer",
-    "New chat · delivered to Lena in 3 s",
+    "New chat · delivered to Lena in 3 sec",
   ]);
 });
 

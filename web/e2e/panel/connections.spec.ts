@@ -64,7 +64,7 @@ test("a webhook is added, tested, switched off and removed", { tag: "@quick" }, 
   await hook.getByRole("button", { name: "Resend" }).click();
   await expect(hook).toContainText("Test → sending");
   all.settle({ last_status: 200 });
-  await expect(hook).toContainText("Test → 200 in 0.3 s");
+  await expect(hook).toContainText("Test → 200 in 0.3 sec");
   // Nothing is on its way, and the open log still looks for new calls.
   await page.waitForRequest(/outgoing\?hook=/);
 

@@ -84,7 +84,7 @@ const PAGES: Row[] = [
         until: "Unsaved changes",
       },
     ],
-    agent: { reads: ["Only administrators can change these settings."], noButton: ADMIN_BUTTONS },
+    agent: { reads: ["Only administrators can edit these settings."], noButton: ADMIN_BUTTONS },
   },
   {
     path: "/notifications/usage",
@@ -114,7 +114,7 @@ const PAGES: Row[] = [
     shows: { "#rehearsal bdi": PAYLOADS, "#turns li bdi": PAYLOADS },
     steps: [{ take: (page) => page.getByText("Groups: 2").click(), until: "Remove group" }],
     agent: {
-      reads: ["Only administrators can change these settings.", "Text to Dana Whitfield"],
+      reads: ["Only administrators can edit these settings.", "Text to Dana Whitfield"],
       noButton: /^(?!Add time off)./,
       locked: [/^Call$/],
     },

@@ -150,7 +150,7 @@ test("every page says that texts are switched off", async ({ page, server, desk 
     page.getByText("Notifications are off. No one gets a text or push notification about new messages."),
   ).toBeVisible();
   await page.getByRole("link", { name: "Turn on notifications" }).click();
-  await page.getByRole("switch", { name: "Texts are off" }).click();
+  await page.getByRole("switch", { name: "Notifications off" }).click();
   await expect(
     page.getByText("Notifications are off. No one gets a text or push notification about new messages."),
   ).toBeHidden();

@@ -23,10 +23,10 @@ test("an event is one row, and unfolds to each person and each attempt", { tag: 
   await page.goto(`${server.url}/notifications/log`);
   await expect(rowsOf(page)).toContainText([
     /Maria Keller.*Urgent chat · didn't reach Luis/,
-    /Tom Becker.*New chat · delivered to Dana Whitfield in 3 s/,
+    /Tom Becker.*New chat · delivered to Dana Whitfield in 3 sec/,
     /Priya Nair.*Unanswered chat · sent to Luis/,
     /Salma Haddad.*After-hours chat/,
-    /Test.*Delivered to Dana Whitfield in 3 s/,
+    /Test.*Delivered to Dana Whitfield in 3 sec/,
   ]);
   await expect(rowsOf(page)).toHaveCount(5);
   await expect(rowsOf(page).first()).toBeInViewport();

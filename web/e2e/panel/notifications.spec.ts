@@ -152,7 +152,7 @@ test("quiet hours that differ by day are said, and replaced only when asked", as
   };
   await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Quiet hours" });
-  await expect(card).toContainText("Mon 8:00 PM to 7:00 AM, Sun 12:00 AM to 12:00 AM, America/New York");
+  await expect(card).toContainText("Mon 8:00 PM to 7:00 AM, Sun all day, America/New York");
   await card.getByRole("button", { name: "Use the same hours every day" }).click();
   await expect(card.getByLabel("From")).toHaveValue("22:00");
   await page.getByRole("button", { name: "Undo" }).click();
@@ -187,10 +187,7 @@ test("a text is shown as it would be, with what it costs", async ({ page, server
   await expect.poll(() => officeOf(desk).settings.other_scripts).toBe("named");
 });
 
-test("what is not saved stays while the log is searched, and is asked about once before the page is left", async ({
-  page,
-  server,
-}) => {
+test("unsaved changes prompt before leaving the tab or page", async ({ page, server }) => {
   await page.goto(`${server.url}/team`);
   await page.getByRole("link", { name: "Mobile Notifications" }).click();
   await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Log" }).click();

@@ -195,6 +195,6 @@ test("a panel that the browser has translated goes on, and shows what changes", 
   await expect(page.getByRole("button", { name: "Save note" })).toHaveText("»Save note");
 
   await page.getByRole("link", { name: "Notifications" }).first().click();
-  await page.getByRole("switch", { name: "Texts are on" }).click();
+  await page.getByRole("switch", { name: "Notifications on" }).click();
   await expect(page.getByText("even for urgent chats")).toBeVisible();
 });

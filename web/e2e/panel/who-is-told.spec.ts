@@ -106,7 +106,7 @@ test("a colleague's change is kept, and asked about only if it is of the same th
 
   await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
   const saved = page.waitForResponse((answer) => answer.request().method() === "PUT");
-  await page.getByRole("switch", { name: "Texts are on" }).click();
+  await page.getByRole("switch", { name: "Notifications on" }).click();
   expect((await saved).status()).toBe(200);
 });
 
@@ -162,7 +162,7 @@ test("a call is tried out, saved as a contact, and never counted as a text", asy
   notices.text("urgent_chat", sam, 4, { ...event, provider: "call", step: "failed", reason: "no_key" });
   await page.goto(`${server.url}/notifications/log`);
   await expect(page.getByText("Texts are working. The last one reached Sam")).toBeVisible();
-  await page.getByRole("button", { name: /delivered to Sam in 3 s · called Sam/ }).click();
+  await page.getByRole("button", { name: /delivered to Sam in 3 sec · called Sam/ }).click();
   await expect(page.getByText("No one pressed 1", { exact: true })).toBeVisible();
 
   await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();

@@ -1,10 +1,10 @@
 /** The search index of settings, by page or tab. */
-import type { Place } from "../navigation.ts";
+import type { LinkProps } from "@tanstack/react-router";
 
 type Setting = readonly [anchor: string, label: string, keywords: string];
 
 interface Page {
-  to: Place["to"];
+  to: NonNullable<LinkProps["to"]>;
   adminOnly?: true;
   settings: readonly Setting[];
 }

@@ -1,5 +1,5 @@
 /** The server writes down the automatic answers as they are; what changed follows from the line before. */
-import { TITLES } from "../business/auto-answers/data.ts";
+import { TITLES } from "../business/auto-answers/kinds.ts";
 import { counted } from "../notifications/words.ts";
 import type { Action } from "./actions.ts";
 import { namesIn, parts, type Teller } from "./differences.ts";

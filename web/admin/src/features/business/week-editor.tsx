@@ -41,17 +41,6 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
       }
     >
       <ul className="lines">
-        {DAYS.map((day) => (
-          <DayLine
-            key={day}
-            day={day}
-            slots={always ? allDay() : week[day]}
-            usual={usual}
-            wrong={wrong}
-            locked={locked}
-            onChange={(slots, days = [day]) => set(slots, days)}
-          />
-        ))}
         <li id="always-open">
           <Switch
             label="Always open"
@@ -63,6 +52,18 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
             onChange={(on) => onChange({ ...draft, always: on })}
           />
         </li>
+
+        {DAYS.map((day) => (
+          <DayLine
+            key={day}
+            day={day}
+            slots={always ? allDay() : week[day]}
+            usual={usual}
+            wrong={wrong}
+            locked={locked}
+            onChange={(slots, days = [day]) => set(slots, days)}
+          />
+        ))}
       </ul>
     </Section>
   );

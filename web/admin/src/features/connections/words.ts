@@ -37,5 +37,5 @@ export function fateOf(call: Outgoing, now: number): string {
   if (state === "failed") return last_status ? `${last_status}, failed` : "failed";
   if (next_at) return `${answer}, retrying ${coming(next_at, now)}`;
   const seconds = Math.max(0.1, (last_ms ?? 0) / 1_000);
-  return `${answer} in ${seconds.toLocaleString(locale(), { maximumFractionDigits: 1 })} s`;
+  return `${answer} in ${seconds.toLocaleString(locale(), { maximumFractionDigits: 1 })} sec`;
 }

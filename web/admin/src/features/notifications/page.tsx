@@ -49,6 +49,7 @@ export function NotificationsPage() {
         }
       />
       {status.remedy}
+      {readOnly && <small>Only administrators can edit these settings.</small>}
       <TestSection test={test} />
       <Tabs tabs={TABS} />
       <TestContext value={test}>

@@ -173,7 +173,7 @@ function Sample() {
       </span>
       <b>Test notification</b>
       <small>now</small>
-      <p>It works! You'll be notified of new chats like this.</p>
+      <p>This is how you'll be notified of new chats.</p>
     </div>
   );
 }

@@ -29,9 +29,27 @@ export function RepliesPage() {
 export function AutoRepliesTab() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
   const canWrite = useMe().role === "admin";
-  return <AutoAnswersSection settings={settings} canWrite={canWrite} />;
+  return (
+    <>
+      <AutoAnswersSection settings={settings} canWrite={canWrite} />
+      <AdminsOnly />
+    </>
+  );
 }
 
 export function OfflineRepliesTab() {
-  return <SettingsForm>{(part) => <Customers {...part} />}</SettingsForm>;
+  return (
+    <SettingsForm>
+      {(part) => (
+        <>
+          <Customers {...part} />
+          <AdminsOnly />
+        </>
+      )}
+    </SettingsForm>
+  );
+}
+
+function AdminsOnly() {
+  return useMe().role !== "admin" && <small>Only administrators can edit these settings.</small>;
 }

@@ -62,13 +62,13 @@ export function SetupTab() {
 
   return (
     <form ref={form} className={styles.form} onSubmit={submit} noValidate>
+      <Section title="Installation" anchor="install">
+        <Installed site={site} allow={allow} />
+        <InstallSteps />
+        <OwnButton />
+      </Section>
+
       <div className="columns">
-        <Section title="Installation" anchor="install">
-          <Installed site={site} allow={allow} />
-          <InstallSteps />
-          <OwnButton />
-        </Section>
-        <OwnPage />
         <fieldset className={styles.all} disabled={locked} aria-label="Widget design">
           <Look draft={draft} errors={errors} onChange={set} />
         </fieldset>
@@ -91,6 +91,7 @@ export function SetupTab() {
             />
           </fieldset>
         </div>
+        <OwnPage />
       </div>
       <SaveBar
         changed={changed}

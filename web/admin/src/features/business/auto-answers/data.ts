@@ -4,14 +4,6 @@ import { queryOptions, useMutation, useQueryClient } from "@tanstack/react-query
 import { api, the } from "../../../api/client.ts";
 
 export type AutoAnswers = Required<Schemas["AutoAnswers"]>;
-export type Kind = "closed" | "urgent" | "late" | "safety";
-
-export const TITLES: Readonly<Record<Kind, string>> = {
-  closed: "After hours",
-  urgent: "Urgent chat",
-  late: "No reply yet",
-  safety: "Safety advice",
-};
 
 export const LANGUAGES: Readonly<Record<string, string>> = {
   en: "English",

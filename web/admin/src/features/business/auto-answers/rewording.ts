@@ -1,5 +1,6 @@
 /** Two people reword one answer at once: only the same language is asked about. */
-import { type AutoAnswers, type Kind, LANGUAGES } from "./data.ts";
+import { type AutoAnswers, LANGUAGES } from "./data.ts";
+import type { Kind } from "./kinds.ts";
 
 type Answer = AutoAnswers[Kind];
 

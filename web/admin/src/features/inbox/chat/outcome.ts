@@ -42,7 +42,10 @@ export function outcomeOf(delivery: Delivery): Outcome {
   const at = exactTime(arrivedAt(delivery));
   const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
   // What to do about a phone that fails is written for recipients. Of a customer, "Not reached" says it.
-  const remedy = isForCustomer(delivery) && step === "failed" ? null : (explanation?.remedy ?? null);
+  const remedy =
+    explanation?.is_routine || (isForCustomer(delivery) && step === "failed")
+      ? null
+      : (explanation?.remedy ?? null);
   const plain = (text: string): Outcome => ({ who, text, remedy: null, tone: "plain" });
   if (
     isUnanswered(delivery) ||

@@ -28,7 +28,7 @@ export function secondsTaken(delivery: Delivery): number {
 /** "3 s" or "3 seconds". */
 export function took(delivery: Delivery, length: "short" | "long"): string {
   const seconds = secondsTaken(delivery);
-  if (seconds < 120) return length === "short" ? `${seconds} s` : counted(seconds, "second");
+  if (seconds < 120) return length === "short" ? `${seconds} sec` : counted(seconds, "second");
   const minutes = Math.round(seconds / 60);
   return length === "short" ? `${minutes} min` : counted(minutes, "minute");
 }

@@ -1,7 +1,7 @@
 /** Everybody who may be texted, in their order. */
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { Button, IconButton } from "../../../ui/button.tsx";
+import { Button } from "../../../ui/button.tsx";
 import { Confirm } from "../../../ui/confirm.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import type { MenuEntry } from "../../../ui/menu-button.tsx";
@@ -82,7 +82,13 @@ export function Recipients({ settings, recipients, readOnly, onTest, onCall }: P
     <Section
       title="Recipients"
       anchor="people"
-      actions={!readOnly && <IconButton icon="plus" label="Add a phone number" onClick={add} />}
+      actions={
+        !readOnly && (
+          <Button look="quiet" icon="plus" onClick={add}>
+            Add a phone number
+          </Button>
+        )
+      }
     >
       {recipients.length === 0 ? (
         <div className={styles.nobody}>

@@ -11,9 +11,7 @@ export function Kinds(part: Part) {
   const { value, set, faults, readOnly } = part;
   const turn = (type: NoticeType, on: boolean) =>
     set({ types: TYPES.filter((other) => (other === type ? on : value.types.includes(other))) });
-  const text = readOnly
-    ? "Only administrators can change these settings."
-    : "Choose which notifications your team gets. You can narrow these down for each recipient.";
+  const text = "Choose which notifications your team gets. You can narrow these down for each recipient.";
   return (
     <Section title="Notification types" anchor="kinds" text={text}>
       <div className={styles.rows}>

@@ -46,7 +46,8 @@ export function dayName(day: Day, length: "short" | "long" = "long"): string {
   return length === "short" ? name.slice(0, 3) : name;
 }
 
-const range = ({ from, to }: Slot) => `${fieldClock(from)} to ${fieldClock(to)}`;
+const range = (slot: Slot) =>
+  isAllDay(slotFromWire(slot)) ? "all day" : `${fieldClock(slot.from)} to ${fieldClock(slot.to)}`;
 
 /** "10:00 PM to 7:00 AM, every day, America/Chicago". */
 export function summary({ time_zone, weekly }: QuietHours): string {

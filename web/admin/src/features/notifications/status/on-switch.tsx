@@ -9,10 +9,10 @@ export function OnSwitch({ isOn, readOnly }: { isOn: boolean; readOnly: boolean 
   const turn = (enabled: boolean) =>
     saving
       .mutateAsync({ change: { enabled } })
-      .catch((error) => toastError(`Couldn't turn ${enabled ? "on" : "off"} texts`, error));
+      .catch((error) => toastError(`Couldn't turn ${enabled ? "on" : "off"} notifications`, error));
   return (
     <Switch
-      label={shown ? "Texts are on" : "Texts are off"}
+      label={shown ? "Notifications on" : "Notifications off"}
       checked={shown}
       disabled={readOnly}
       onChange={turn}

@@ -1,0 +1,9 @@
+/** The kinds of auto-reply. */
+export type Kind = "closed" | "urgent" | "late" | "safety";
+
+export const TITLES: Readonly<Record<Kind, string>> = {
+  closed: "After hours",
+  urgent: "Urgent chat",
+  late: "No reply yet",
+  safety: "Safety advice",
+};
