@@ -94,7 +94,7 @@ test("mistakes stand where they are and in the bar, and nothing is sent", async 
   );
   await expect(page.getByLabel("Monday from").nth(1)).toBeFocused();
   expect(officeOf(desk).settings.version).toBe(7);
-  await page.getByRole("button", { name: "Undo" }).click();
+  await page.getByRole("button", { name: "Discard" }).click();
   await expect(page.getByLabel("Tuesday from")).toHaveValue("08:00");
   await expect(page.getByText("These hours overlap")).toHaveCount(0);
 });

@@ -155,7 +155,7 @@ test("quiet hours that differ by day are said, and replaced only when asked", as
   await expect(card).toContainText("Mon 8:00 PM to 7:00 AM, Sun all day, America/New York");
   await card.getByRole("button", { name: "Use the same hours every day" }).click();
   await expect(card.getByLabel("From")).toHaveValue("22:00");
-  await page.getByRole("button", { name: "Undo" }).click();
+  await page.getByRole("button", { name: "Discard" }).click();
   await expect(card).toContainText("Mon 8:00 PM to 7:00 AM");
 });
 
@@ -170,7 +170,7 @@ test("a text is shown as it would be, with what it costs", async ({ page, server
   const name = page.getByLabel("Business name");
   await name.fill(" ");
   await expect(name).toHaveAccessibleDescription(/Enter your business name/);
-  await page.getByRole("button", { name: "Undo" }).click();
+  await page.getByRole("button", { name: "Discard" }).click();
   await expect(name).toHaveValue("Harbor Plumbing");
   await name.fill("Åsa’s Rör 🔧");
   await page.getByRole("button", { name: "Save" }).click();
@@ -181,7 +181,7 @@ test("a text is shown as it would be, with what it costs", async ({ page, server
   await card.getByText("Edit sample message").click();
   await card.getByLabel("Customer message").fill("x".repeat(300));
   await expect(card).toContainText("6 texts");
-  await page.getByRole("group", { name: "Unsaved changes" }).getByRole("button", { name: "Undo" }).click();
+  await page.getByRole("group", { name: "Unsaved changes" }).getByRole("button", { name: "Discard" }).click();
   await card.getByRole("switch", { name: "Include non-Latin text" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect.poll(() => officeOf(desk).settings.other_scripts).toBe("named");

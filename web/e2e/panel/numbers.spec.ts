@@ -44,7 +44,7 @@ test("every number opens the chats that it counts, and the way back keeps the pe
     [/^1 to 5 min/, "Chats with a reply in 1 to 5 minutes", "Ben Cem"],
     ["2 of 6 waited", "with a wait over 15 minutes", "Eve Finn"],
     [/^Replied/, /Chats with a reply$/, "Ada Ben Cem Dora Eve"],
-    ["1 stopped here", "not opened after the text was delivered", "Finn"],
+    ["1 dropped off", "not opened after the text was delivered", "Finn"],
     ["Boilers", "Chats from “Boilers”", "Ben"],
     ["rated helpful", "Chats rated helpful", "Ada"],
   ] as const) {

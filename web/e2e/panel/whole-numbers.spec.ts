@@ -36,7 +36,11 @@ test("thousands are typed key by key, stay as typed, and are saved", async ({ pa
   });
 });
 
-test("parts are refused under the field, and Undo brings the number back", async ({ page, server, desk }) => {
+test("parts are refused under the field, and Discard brings the number back", async ({
+  page,
+  server,
+  desk,
+}) => {
   const { version } = officeOf(desk).settings;
   await page.goto(`${server.url}/notifications`);
   for (const [tab, label] of TYPED) {
@@ -49,7 +53,7 @@ test("parts are refused under the field, and Undo brings the number back", async
       await expect(field).toHaveAccessibleDescription(/Enter a whole number/);
       await expect(field).toHaveValue(typed);
     }
-    await page.getByRole("button", { name: "Undo" }).click();
+    await page.getByRole("button", { name: "Discard" }).click();
     await expect(field).toHaveValue(before);
   }
   expect(officeOf(desk).settings.version).toBe(version);

@@ -37,7 +37,7 @@ export function SaveBar({ changed, fault, saving, onUndo, trouble }: Props) {
         )}
       </p>
       <Button look="quiet" disabled={saving} onClick={onUndo}>
-        Undo
+        Discard
       </Button>
       <Button look="primary" type="submit" busy={saving}>
         {saving ? "Saving…" : "Save"}

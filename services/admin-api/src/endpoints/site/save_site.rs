@@ -54,7 +54,7 @@ async fn check_phone(state: &AppState, typed: Option<&str>) -> Result<(), Proble
     if names_a_number(typed, state.country().await?) {
         return Ok(());
     }
-    let expected = "must be a valid phone number without letters, such as (415) 555-2671";
+    let expected = "must be a valid phone number, such as (415) 555-2671";
     Err(Problem::invalid_field("/emergency_phone", expected))
 }
 

@@ -30,7 +30,7 @@ const rhythm: Reader = (turns) => {
 const turns: Teller = (change) => {
   const { from, to, of = "" } = change;
   if (from && to && rhythm(from) === rhythm(to)) return [say`changed who's on call for ${of}`];
-  return value("Shifts change", rhythm, "never")(change);
+  return value("Shift frequency", rhythm, "never")(change);
 };
 
 function groups(names: Names): Teller {

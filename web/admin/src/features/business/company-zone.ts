@@ -6,7 +6,7 @@ import { toast } from "../../ui/toast.tsx";
 import { settingsQuery } from "../notifications/data.ts";
 import { useSave } from "../notifications/settings/save.ts";
 import type { Settings } from "../notifications/types.ts";
-import { ownTimeZone, zoneName } from "./time-zones.ts";
+import { ownTimeZone, zoneLabel } from "./time-zones.ts";
 
 /** `null` while the server has no way to know, and writes UTC. */
 export function zoneOf({ opening_hours, time_zone, local_time_zone }: Settings): string | null {
@@ -25,7 +25,7 @@ export default function CompanyZone(): null {
     if (time_zone === "UTC") return;
     const told = () =>
       toast({
-        title: `Texts now use ${zoneName(time_zone)} time`,
+        title: `Texts now use ${zoneLabel(time_zone)}`,
         text: "They previously used UTC. You can change the time zone in Settings > Business.",
       });
     mutate({ change: { time_zone }, base: settings }, { onSuccess: told });

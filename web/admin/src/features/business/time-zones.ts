@@ -52,3 +52,6 @@ export function zoneGroups(zones: readonly string[], set: string): readonly Zone
     .map(([region, list]) => ({ region, zones: list.sort((a, b) => a.label.localeCompare(b.label)) }))
     .sort((a, b) => a.region.localeCompare(b.region));
 }
+
+/** "New York time", or "UTC". */
+export const zoneLabel = (zone: string) => (zone === "UTC" ? zone : `${zoneName(zone)} time`);

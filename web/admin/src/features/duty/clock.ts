@@ -1,7 +1,7 @@
 /** The company's wall clock, by which turns change wherever the browser is. */
 import { locale } from "../../ui/locale.ts";
 import { local } from "../business/open-now.ts";
-import { ownTimeZone, zoneName } from "../business/time-zones.ts";
+import { ownTimeZone, zoneLabel } from "../business/time-zones.ts";
 
 export const DAY_MS = 86_400_000;
 
@@ -61,7 +61,7 @@ export class CompanyClock {
   /** " (New York time)" for whoever's own clock shows another time. */
   where(now: number): string {
     const isOwn = new CompanyClock(ownTimeZone()).wall(now) === this.wall(now);
-    return isOwn ? "" : ` (${zoneName(this.zone)} time)`;
+    return isOwn ? "" : ` (${zoneLabel(this.zone)})`;
   }
 
   #words(at: Instant, how: Intl.DateTimeFormatOptions): string {

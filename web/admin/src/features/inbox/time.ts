@@ -29,7 +29,7 @@ export function waited(since: string, now: number): string {
   const minutes = Math.max(1, Math.floor((now - Date.parse(since)) / MINUTE_MS));
   if (minutes < 60) return `${minutes} min`;
   const hours = Math.floor(minutes / 60);
-  if (hours < 24) return `${hours} hr ${minutes % 60} min`;
+  if (hours < 24) return minutes % 60 === 0 ? `${hours} hr` : `${hours} hr ${minutes % 60} min`;
   const days = Math.floor(hours / 24);
   return days === 1 ? "1 day" : `${days} days`;
 }

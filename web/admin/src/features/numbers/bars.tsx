@@ -34,7 +34,7 @@ export function Steps({ numbers: { steps, chats } }: Props) {
             <Bar label={STEPS[step].label} count={reached} most={chats} which={{ reached: step }} />
             {step !== "answered" && stopped > 0 && (
               <ToChats count={stopped} which={{ stopped_at: step }} className={styles.stopped}>
-                {figure(stopped)} stopped here<span className="unseen">: {STEPS[step].label}</span>
+                {figure(stopped)} dropped off<span className="unseen">: {STEPS[step].label}</span>
               </ToChats>
             )}
           </li>

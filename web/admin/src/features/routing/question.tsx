@@ -1,6 +1,6 @@
 /** Three ready questions for the rehearsal, and a free one. */
 import { SelectField, TextField } from "../../ui/field.tsx";
-import { zoneName } from "../business/time-zones.ts";
+import { zoneLabel } from "../business/time-zones.ts";
 import styles from "./page.module.css";
 import { nextDate, reading, timeWords, WEEKDAYS } from "./wall-clock.ts";
 
@@ -59,12 +59,7 @@ export function Ask({ question, onChange, today, zone, hasGroups }: Props) {
         <>
           <div className={styles.fields}>
             <TextField label="Date" type="date" max="2099-12-31" {...typed("date")} />
-            <TextField
-              label="Time"
-              type="time"
-              hint={zone === "UTC" ? zone : `${zoneName(zone)} time`}
-              {...typed("time")}
-            />
+            <TextField label="Time" type="time" hint={zoneLabel(zone)} {...typed("time")} />
           </div>
           <TextField label="Customer message" autoComplete="off" maxLength={1000} {...typed("message")} />
           {hasGroups && (

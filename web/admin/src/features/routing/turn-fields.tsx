@@ -1,6 +1,6 @@
 /** When turns change, and whose turn that makes it. */
 import { SelectField, TextField } from "../../ui/field.tsx";
-import { zoneName } from "../business/time-zones.ts";
+import { zoneLabel } from "../business/time-zones.ts";
 import { type Editing, nameOf } from "./members.tsx";
 import styles from "./page.module.css";
 import { changed, givenTo, onWeekday, turnAt } from "./rota.ts";
@@ -26,7 +26,7 @@ export function TurnFields(props: Props) {
     <>
       <div className={styles.fields}>
         <SelectField
-          label="Shifts change"
+          label="Shift frequency"
           disabled={readOnly}
           value={turns.every}
           onChange={({ target }) =>
@@ -80,7 +80,7 @@ export function TurnFields(props: Props) {
             {members.length > 1 && (
               <>
                 . {name(place + 1)} takes over on {dayWords(until)} at {timeWords(until)},{" "}
-                {zone ? `${zoneName(zone)} time` : "UTC"}
+                {zoneLabel(zone ?? "UTC")}
               </>
             )}
             .{" "}
