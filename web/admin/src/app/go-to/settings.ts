@@ -10,6 +10,7 @@ interface Page {
 }
 
 export const SETTINGS: readonly Page[] = [
+  { to: "/inbox", settings: [["", "Inbox", "conversations"]] },
   { to: "/reports", settings: [["", "Response times", "statistics analytics numbers ratings results"]] },
   {
     to: "/notifications",
@@ -95,7 +96,7 @@ export const SETTINGS: readonly Page[] = [
     to: "/integrations",
     settings: [
       ["webhooks", "Webhooks", "Zapier Slack"],
-      ["tokens", "API tokens", "keys access"],
+      ["tokens", "API tokens", "keys access docs reference"],
       ["known-customers", "Identity verification", "verified customers secret"],
       ["export", "Export data", "download CSV Excel"],
     ],

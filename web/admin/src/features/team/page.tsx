@@ -1,6 +1,6 @@
 /** Who works here. Administrators invite, change and disable; agents see whom they work with. */
 import { useQuery, useSuspenseQuery } from "@tanstack/react-query";
-import { useLocation, useNavigate } from "@tanstack/react-router";
+import { Link, useLocation, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Member } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
@@ -46,6 +46,16 @@ export function TeamPage() {
         </Section>
         <div>
           {waiting.length > 0 && <PendingInvitations invitations={waiting} />}
+          <Section title="Phones and on-call schedule">
+            <ul className="lines">
+              <li>
+                <Link to="/notifications">Phone numbers that get texts</Link>
+              </li>
+              <li>
+                <Link to="/notifications/routing">On-call rotation and time off</Link>
+              </li>
+            </ul>
+          </Section>
           <Section title="Roles" anchor="roles">
             <ul className="lines">
               {Object.values(ROLES).map(({ name, hint }) => (
