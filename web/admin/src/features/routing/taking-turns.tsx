@@ -5,6 +5,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { useNow } from "../../ui/time.tsx";
 import { same } from "../notifications/settings/merge.ts";
+import { isTexted } from "../notifications/way.ts";
 import type { Part } from "./form.tsx";
 import { Members } from "./members.tsx";
 import styles from "./page.module.css";
@@ -60,7 +61,9 @@ export function GroupTurns({
   const onChange = (next: Group) => set({ groups: group ? groups.with(place, next) : [next] });
   const turns = group?.turns;
   const toggle = () => {
-    if (!turns) onChange(takingTurns(group ?? firstGroup(recipients), now));
+    const reachable = recipients.filter((one) => isTexted(one) || (one.verified && one.has_device));
+    const members = reachable.length > 1 ? reachable : recipients;
+    if (!turns) onChange(takingTurns(group ?? firstGroup(members), now));
     else set({ groups: isOnly ? [] : groups.with(place, { ...group, turns: null }) });
   };
   const saved = stored.routing.groups.find(({ id }) => id === group?.id);
