@@ -2,7 +2,7 @@ import { waitFor } from "@testing-library/react";
 import { expect } from "vitest";
 import { officeOf } from "../../../e2e/fake/admin/office.ts";
 import { open, test } from "./panel.tsx";
-import { expectFieldError, expectGone, fill, press } from "./user.ts";
+import { expectFieldError, expectGone, expectText, fill, press } from "./user.ts";
 
 const PHONE = "Emergency phone number";
 
@@ -30,6 +30,7 @@ test("a teammate's number is only replaced after a warning, and their other chan
   const office = officeOf(desk);
   await open("/business");
   await fill(PHONE, "415 555 0111");
+  await fill("Business name", "Ace Plumbing");
   const allowed_origins = ["https://ace.example"];
   office.site = {
     ...office.site,
@@ -39,6 +40,7 @@ test("a teammate's number is only replaced after a warning, and their other chan
   };
   await press("Save");
   await expectFieldError(PHONE, /A teammate just changed this to 415 555 0122/);
+  await expectText("Saved everything except the emergency phone number");
   expect(office.site.emergency_phone).toBe("415 555 0122");
   await save();
   expect(office.site).toMatchObject({ emergency_phone: "415 555 0111", allowed_origins });

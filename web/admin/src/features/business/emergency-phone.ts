@@ -4,7 +4,7 @@ import { useState } from "react";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import { queries } from "../../app/queries.ts";
-import { toastError, toastSaved } from "../../ui/toast.tsx";
+import { toast, toastError, toastSaved } from "../../ui/toast.tsx";
 import { siteQuery } from "../website/queries.ts";
 
 export const EMERGENCY_PHONE = "Emergency phone number";
@@ -16,9 +16,7 @@ interface Edit {
 
 class Conflict extends Error {
   constructor(readonly theirs: string) {
-    super(
-      `A teammate just ${theirs ? `changed this to ${theirs}` : "removed this number"}. Save again to use yours.`,
-    );
+    super(`A teammate just ${theirs ? `changed this to ${theirs}` : "removed this number"}.`);
   }
 }
 
@@ -47,27 +45,34 @@ export function useEmergencyPhone() {
   };
   /** Runs after the rest of the page is saved, because the number is validated against the country. */
   const save = (undoRest?: () => Promise<unknown>) => {
-    const confirm = (reverse?: Edit) => {
-      const undo = async () => {
-        await undoRest?.();
-        if (reverse) await store(reverse);
-      };
-      toastSaved(() => undo().catch((error) => toastError("Couldn't undo", error)));
+    const undo = async (reverse?: Edit) => {
+      await undoRest?.().catch((error) => toastError("Couldn't undo", error));
+      if (reverse)
+        await store(reverse).catch((error) =>
+          toastError("Couldn't restore the emergency phone number", error),
+        );
     };
-    if (!isChanged) return confirm();
+    if (!isChanged) return toastSaved(() => undo());
     mutate(edit, {
       onSuccess: (saved) => {
         setEdit((latest) => (latest && latest !== edit ? { ...latest, from: saved } : null));
-        confirm({ from: saved, to: edit.from });
+        toastSaved(() => undo({ from: saved, to: edit.from }));
       },
       onError: (error) => {
+        if (undoRest)
+          toast({
+            title: "Saved everything except the emergency phone number",
+            action: { label: "Undo", run: () => undo() },
+          });
         if (error instanceof Conflict) setEdit((latest) => latest && { ...latest, from: error.theirs });
       },
     });
   };
   return {
     value: edit?.to ?? stored,
-    error: (Problem.is(error) && error.fields.emergency_phone) || error?.message,
+    error:
+      (Problem.is(error) && error.fields.emergency_phone) ||
+      (error instanceof Conflict ? `${error.message} Save again to use yours.` : error?.message),
     isChanged,
     isPending,
     set: (to: string) => change({ from: edit?.from ?? stored, to }),
