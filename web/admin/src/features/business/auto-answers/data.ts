@@ -25,7 +25,11 @@ export function useChange() {
     scope: { id: "auto-answers" },
     mutationFn: async (change: (known: AutoAnswers) => AutoAnswers) =>
       the(api.PUT("/api/v1/auto-answers", { body: change(await read()) })) as Promise<AutoAnswers>,
-    onSuccess: (stored) => queries.setQueryData(autoAnswersQuery.queryKey, stored),
+    onSuccess: (stored) => {
+      queries.setQueryData(autoAnswersQuery.queryKey, stored);
+      // The previews include the emergency phone, which may have been set in another tab.
+      void queries.invalidateQueries({ queryKey: ["site"] });
+    },
     onError: () => void queries.invalidateQueries({ queryKey: autoAnswersQuery.queryKey }),
   });
 }

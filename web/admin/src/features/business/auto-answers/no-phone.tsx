@@ -6,7 +6,7 @@ import { siteQuery } from "../../website/queries.ts";
 
 /** `inNewTab`: so that what is being typed stays. */
 export function NoPhone({ inNewTab = false }: { inNewTab?: boolean }) {
-  const { data: site } = useQuery(siteQuery);
+  const { data: site } = useQuery({ ...siteQuery, staleTime: 0, refetchOnWindowFocus: true });
   if (!site || site.emergency_phone) return null;
   return (
     <Notice>
