@@ -1,13 +1,13 @@
 //! Runs the shell examples in `docs/api.md` as written.
 
-use deskbell_e2e::{Deployment, Service, stories};
+use deskbell_e2e::{Deployment, Mode, Service, Setup};
 use serde_json::{Deserializer, Value, json};
-
-stories! { api_guide_examples_work }
 
 const GUIDE: &str = include_str!("../../../docs/api.md");
 
-async fn api_guide_examples_work(deskbell: &mut Deployment) {
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn api_guide_examples_work() {
+    let deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
     let request = json!({ "name": "Examples", "role": "admin", "days": 1 });
     let created = deskbell.admin().await.post("/api/v1/tokens", &request).await;
     let (_setup, examples) = GUIDE.split_once("### 1.").expect("the guide has examples");
