@@ -5,9 +5,9 @@ import { click, find, press } from "./user.ts";
 
 test("a new rotation leaves out people who can't be texted", async ({ desk }) => {
   const notices = noticesOf(desk);
-  notices.add("Al", "+14155550101");
-  notices.add("Bo", "+14155550102");
-  notices.add("Cy", "+14155550103").verified = false;
+  notices.recipient("Al", "+14155550101");
+  notices.recipient("Bo", "+14155550102");
+  notices.recipient("Cy", "+14155550103", { verified: false });
   await open("/team");
   await click("link", /^On-call rotation/);
   await press("Set up rotation");
