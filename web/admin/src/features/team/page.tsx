@@ -49,10 +49,14 @@ export function TeamPage() {
           <Section title="Phones and on-call schedule">
             <ul className="lines">
               <li>
-                <Link to="/notifications">Phone numbers that get texts</Link>
+                <Link className={styles.link} to="/notifications">
+                  Phone numbers that get texts
+                </Link>
               </li>
               <li>
-                <Link to="/notifications/routing">On-call rotation and time off</Link>
+                <Link className={styles.link} to="/notifications/routing">
+                  On-call rotation and time off
+                </Link>
               </li>
             </ul>
           </Section>
