@@ -16,8 +16,8 @@ test("the API reference is searchable and loads nothing from other hosts", { tag
   await page.getByPlaceholder("Filter").fill("recipient");
   await page.keyboard.press("Enter");
   await expect(sidebar.getByText("List chats", { exact: true })).toBeHidden();
-  await sidebar.getByText("Add a recipient", { exact: true }).click();
-  await expect(page.getByText("email_when").first()).toBeVisible();
+  await sidebar.locator(".nav-bar-path", { hasText: "Add a recipient" }).click();
+  await expect(page.getByText("email_when").filter({ visible: true }).first()).toBeVisible();
 
   expect([...origins]).toEqual([new URL(stage.scene.admin).origin]);
   expect(errors).toEqual([]);
