@@ -124,9 +124,9 @@ test("an answer by the link arrives once, whether or not the phone had a connect
   const [plainContext, plain] = await person(browser, { ...PHONE, storageState, javaScriptEnabled: false });
   await plain.goto(phone.url());
   await plain.getByRole("button", { name: "On my way" }).click();
-  await expect(plain.getByRole("textbox")).toHaveValue("We are on our way to you.");
+  await expect(plain.getByRole("textbox")).toHaveValue("We're on our way.");
   await plain.getByRole("button", { name: "Send", exact: true }).click();
-  await expect(plain.getByText("We are on our way to you.")).toBeInViewport();
+  await expect(plain.getByText("We're on our way.")).toBeInViewport();
   await expect(visitor.page.locator(".bubble")).toHaveCount(3);
   for (const context of [visitorsContext, phonesContext, plainContext]) await context.close();
 });
