@@ -2,6 +2,7 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
 import { createContext, use } from "react";
+import { InsideMain } from "../../app/failures.tsx";
 import { useMe } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { type Tab, Tabs } from "../../ui/tabs.tsx";
@@ -53,7 +54,9 @@ export function NotificationsPage() {
       <TestSection test={test} />
       <Tabs tabs={TABS} />
       <TestContext value={test}>
-        <Outlet />
+        <InsideMain value>
+          <Outlet />
+        </InsideMain>
       </TestContext>
     </main>
   );

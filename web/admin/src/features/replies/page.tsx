@@ -1,6 +1,7 @@
 /** Replies: quick replies, auto-replies, offline replies, and blocked numbers. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
+import { InsideMain } from "../../app/failures.tsx";
 import { useMe } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { type Tab, Tabs } from "../../ui/tabs.tsx";
@@ -21,7 +22,9 @@ export function RepliesPage() {
     <main className="page narrow">
       <PageHeader title="Replies" />
       <Tabs tabs={TABS} />
-      <Outlet />
+      <InsideMain value>
+        <Outlet />
+      </InsideMain>
     </main>
   );
 }

@@ -3,6 +3,7 @@ import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
 import { type FormEvent, useEffect, useRef } from "react";
 import { Problem } from "../../api/problem.ts";
+import { InsideMain } from "../../app/failures.tsx";
 import { useMe } from "../../app/session.ts";
 import { showFault } from "../../ui/faults.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
@@ -39,7 +40,9 @@ export function WidgetPage() {
         actions={!isAdmin && <small>Only administrators can edit these settings.</small>}
       />
       {isAdmin && <Tabs tabs={TABS} />}
-      <Outlet />
+      <InsideMain value>
+        <Outlet />
+      </InsideMain>
     </main>
   );
 }
