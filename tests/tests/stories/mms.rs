@@ -69,14 +69,15 @@ async fn the_owner_hears_once_of_pictures_that_cannot_be_read(deskbell: &mut Dep
         NewInbound { media: vec![broken(), picture(10), broken()], ..sms(OWNER, "Ada: Like these?") },
     )
     .await;
-    assert!(
-        deskbell.texts(OWNER, 2).await[1].body.contains("photo not delivered to Ada. Send it in the chat: ")
-    );
+    // The owner also learns that Ada has left the website, in either order.
+    let receipt = "photo not delivered to Ada. Send it in the chat: ";
+    let receipts = || deskbell.phone(OWNER).iter().filter(|text| text.body.contains(receipt)).count();
+    wait_until("the owner is notified", SOON, async || receipts() > 0).await;
     assert_eq!(answer(&ada, 2).await.expect("the words are there")["files"][1]["width"], 10);
     let is_settled = async || deskbell.database().count("files WHERE sms_sid IS NOT NULL").await == 0;
     wait_until("nothing is left to tell", SOON, is_settled).await;
     deskbell.settled().await;
-    assert_eq!(deskbell.phone(OWNER).len(), 2);
+    assert_eq!(receipts(), 1);
 }
 
 async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deployment) {
