@@ -47,7 +47,7 @@ pub(crate) fn link_requested(
     in_outbox(id, event, clock, Some(trace))
 }
 
-/// The event reuses the id of the delivery that `rang` the phone, so that the recipient is told only once.
+/// Reuses the original notification's delivery ID as the event ID, so the recipient is notified only once.
 pub(crate) fn chat_taken(
     clock: &dyn Clock,
     rang: DeliveryId,
@@ -82,7 +82,7 @@ pub(crate) fn answer_receipt(
     in_outbox(id, event, clock, None)
 }
 
-/// Tells a group of a chat as if it began now.
+/// Notifies the group as if the chat were new.
 pub(crate) fn passed_on(
     clock: &dyn Clock,
     conversation: &Conversation,

@@ -1,4 +1,4 @@
-//! Taking everything out, and bringing it back. docs/export-and-import.md has the formats.
+//! Data export and import. The formats are described in docs/export-and-import.md.
 
 pub(crate) mod coverage;
 pub(crate) mod download;

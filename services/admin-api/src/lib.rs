@@ -1,7 +1,8 @@
-//! The panel's API (settings, recipients, chats and logs), and the pages that links in texts open.
+//! The admin API (settings, recipients, chats, and logs) and the pages opened by texted links.
 //!
-//! All routes are in one table with their access level, which is enforced before the handler runs. Changes are
-//! committed together with their audit entry. This service sends no texts: even a test is published as an event.
+//! All routes are in one table with their access level, which is enforced before the handler runs. Changes
+//! are committed together with their audit entry. This service sends no texts: even a test is published as an
+//! event.
 
 mod access;
 mod application;

@@ -1,7 +1,7 @@
-//! Server-rendered pages for the chats that links in texts open, and their error pages.
+//! Server-rendered chat and error pages, opened by the links in notification texts.
 //!
-//! They work without JavaScript, on a narrow screen and with a screen reader; the scripts in `web/link-pages` add live
-//! updates. All customer input is escaped by the templates, and each page's CSP forbids any other script.
+//! They work without JavaScript, on narrow screens, and with screen readers. The scripts in `web/link-pages`
+//! add live updates. Templates escape all customer input, and each page's CSP blocks any other script.
 
 use actix_web::HttpRequest;
 use deskbell_domain::ConversationId;
@@ -43,7 +43,6 @@ fn is_unwatched(request: &HttpRequest) -> bool {
     request.query_string() == "unwatched=true"
 }
 
-/// Lists the chats that a browser has opened.
 const LIST: &str = "/r/chat";
 
 fn address(id: ConversationId) -> String {

@@ -31,7 +31,7 @@ pub(crate) use session::{Visit, visit};
 
 /// Per process.
 const PANELS_MAX: usize = 2_000;
-/// Most panels from one network, such as an office behind one address.
+/// Allows for a whole office behind one IP address.
 const PANELS_OF_ONE_NETWORK_MAX: usize = 200;
 /// Average interval for polling followed conversations, in case hints were lost.
 const LOOK_INTERVAL: Duration = Duration::from_secs(10);

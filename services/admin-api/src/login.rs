@@ -1,4 +1,4 @@
-//! How a user proves who they are: passwords, passkeys, codes, sessions and cookies.
+//! Authentication: passwords, passkeys, two-factor codes, sessions, and cookies.
 
 pub(crate) mod cookies;
 pub(crate) mod credentials;

@@ -1,4 +1,4 @@
-//! One attempt to send a webhook or a transcript. `background/outgoing.rs` says when.
+//! Makes one attempt to send a webhook or transcript. A background task schedules the attempts.
 
 mod transcript;
 mod webhook;
@@ -22,7 +22,7 @@ const TIMEOUT: Duration = Duration::from_secs(15);
 
 pub(crate) struct Courier {
     pub(crate) guard: Guard,
-    /// Made at its first use, since it reads all certificates.
+    /// Built lazily, because it loads all root certificates.
     http: OnceLock<reqwest::Result<reqwest::Client>>,
     mailer: Option<Result<Mailer, SendError>>,
 }

@@ -1,4 +1,4 @@
-//! Parameters that lists share. Cursors are opaque to clients.
+//! Query parameters shared by list endpoints. Cursors are opaque to clients.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -15,12 +15,12 @@ pub(crate) const DEFAULT_LIMIT: u16 = 50;
 
 const PLACE_BYTES: usize = 24;
 
-/// One more than the page holds, to see whether there is another.
+/// The extra row reveals whether there's a next page.
 pub(crate) fn limit_plus_one(limit: u16) -> u16 {
     limit + 1
 }
 
-/// Drops the extra row; the cursor points to what follows the last row shown.
+/// Drops the extra row and returns the cursor for the next page, if any.
 pub(crate) fn split_page<T>(
     mut rows: Vec<T>,
     limit: u16,
@@ -64,7 +64,7 @@ fn bad_cursor() -> Problem {
         .with_field("cursor", "use next_cursor from the previous page")
 }
 
-/// The parameter `q`, trimmed; `None` if nothing is left.
+/// Trims the `q` parameter. Returns `None` if it's blank.
 pub(crate) fn search_text(q: Option<&str>) -> Result<Option<String>, Problem> {
     match q.map(str::trim) {
         Some(text) if text.contains('\0') => {
@@ -75,7 +75,7 @@ pub(crate) fn search_text(q: Option<&str>) -> Result<Option<String>, Problem> {
     }
 }
 
-/// The parameters `from` and `to`; `None` without them.
+/// Builds a filter from the `from` and `to` parameters. Returns `None` if both are omitted.
 pub(crate) async fn counted_between(
     state: &AppState,
     from: Option<Date>,

@@ -26,7 +26,8 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
                       form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; \
                       trusted-types deskbell";
 const WORKER: &str = "/sw.js";
-/// A service worker, including its `fetch` and the icons of its alerts, follows the policy served with its script.
+/// A service worker, including its `fetch` calls and notification icons, follows the policy served with its
+/// script.
 const WORKER_POLICY: &str = "default-src 'none'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'";
 /// `no-referrer` would hide the `Origin` that the CSRF check needs.
 const REFERRER_POLICY: &str = "same-origin";

@@ -146,7 +146,7 @@ api! {
     User:          auto_answers::show,
     Admin:         auto_answers::save,
     UserInPerson:  follow,
-    // Numbers and connections.
+    // Reports and integrations.
     User:          numbers,
     Admin:         export::chats,
     Admin:         export::messages,
@@ -167,7 +167,7 @@ api! {
     AdminInPerson: tokens::list,
     AdminInPerson: tokens::add,
     AdminInPerson: tokens::remove,
-    // Website settings and operations.
+    // Widget settings and operations.
     User:          site::show_site,
     Admin:         site::save_site,
     User:          site::list_installations,
@@ -213,7 +213,7 @@ fn line(method: Method, path: &str, access: Access, handler: fn() -> Route) -> E
     Endpoint { method, path: path.to_owned(), access, handler }
 }
 
-/// Registers one resource per path, with every route behind the gate.
+/// Registers one resource per path, with an access check on every route.
 pub(crate) fn configure(config: &mut ServiceConfig) {
     let endpoints = endpoints();
     for of_path in endpoints.chunk_by(|one, next| one.path == next.path) {

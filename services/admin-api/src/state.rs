@@ -20,7 +20,7 @@ use crate::login::known_browser::Nonce;
 use crate::outgoing::Courier;
 use crate::problems::store_problem;
 
-/// Shared by all browsers that the account does not know; limits an attacker with many addresses.
+/// Shared by all unrecognized browsers, to limit an attacker with many IP addresses.
 const LOGINS_PER_ACCOUNT_PER_HOUR: u32 = 60;
 /// Per network or per known browser; enough for a forgetful owner.
 const LOGINS_PER_ACCOUNT_AND_CLIENT_PER_HOUR: u32 = 20;
@@ -28,7 +28,7 @@ const CONFIRMATIONS_PER_HOUR: u32 = 60;
 /// Pending challenges are stored and capped, so one network must not be able to fill the cap.
 const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 
-/// They cost nothing, and finding the right switch on a phone takes several.
+/// Push notifications are free, and getting a phone's settings right can take several tries.
 const TEST_ALERTS_PER_HOUR: u32 = 30;
 const PASSES_PER_HOUR: u32 = 60;
 const TRANSCRIPTS_PER_HOUR: u32 = 60;
@@ -40,7 +40,7 @@ const DOCTORS_PER_MINUTE: u32 = 10;
 pub(crate) struct AppState {
     pub(crate) store: Store,
     pub(crate) files: Files,
-    /// What was wrong with the file store when it was last tried.
+    /// The problem found by the last file store check, if any.
     pub(crate) file_trouble: watch::Sender<Option<Check>>,
     pub(crate) bus: Bus,
     pub(crate) clock: Arc<dyn Clock>,
@@ -86,13 +86,13 @@ pub(crate) struct Limits {
     pub(crate) challenges_by_network: NetworkLimiter,
     pub(crate) tests: RateLimiter<()>,
     pub(crate) test_alerts: RateLimiter<UserId>,
-    /// Chats passed on to another group, each of which is texted.
+    /// Limited because each transfer texts the receiving group.
     pub(crate) passes: RateLimiter<UserId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
     pub(crate) transcripts: RateLimiter<UserId>,
     pub(crate) hook_tests: RateLimiter<()>,
-    /// Held while numbers are counted, which takes two of the database's connections.
+    /// Held while computing a report, which uses two database connections.
     pub(crate) counting: Mutex<()>,
     /// Held while an export runs.
     pub(crate) exporting: Arc<Mutex<()>>,
@@ -120,7 +120,7 @@ impl Limits {
         }
     }
 
-    /// Counts a login attempt from a browser that the account does not know.
+    /// Rate limits a login attempt from an unrecognized browser.
     pub(crate) fn count_stranger(&self, network: NetworkKey, email: &str) -> Result<(), Problem> {
         let account = email.to_owned();
         self.logins_by_network.check(network)?;
@@ -130,23 +130,22 @@ impl Limits {
 }
 
 pub(crate) struct Site {
-    /// Scheme, host and port of the panel, as browsers write them.
+    /// The admin panel's origin, as browsers serialize it.
     pub(crate) origin: String,
     pub(crate) secure: bool,
     pub(crate) session_ttl: Duration,
     pub(crate) session_lifetime: Duration,
     pub(crate) publish_lease: Duration,
     pub(crate) default_country: Country,
-    /// The oldest due notice raises an alarm above this age.
+    /// Health reports an alarm when a notice is overdue by more than this.
     pub(crate) due_alarm: Duration,
     /// The panel's URL, without a trailing slash.
     pub(crate) url: String,
     /// The chat's public URL.
     pub(crate) chat_url: Url,
-    /// For how many days backups keep what was deleted; 0 where Deskbell makes none.
+    /// Days that deleted data stays in backups, or 0 if Deskbell doesn't create backups.
     pub(crate) backup_days: u16,
     pub(crate) doctor: Doctor,
-    /// Why no alerts are sent, if none are.
     pub(crate) alerts_off: Option<&'static str>,
     pub(crate) push_services: Services,
     pub(crate) call_number: Option<String>,
@@ -178,7 +177,7 @@ impl Site {
         }
     }
 
-    /// What a page's security policy needs to show photos and play recordings: the chat's, and those not sent yet.
+    /// CSP directives that allow photos and recordings, both uploaded and not yet sent.
     pub(crate) fn policy_for_files(&self) -> String {
         let chat = self.chat_url.origin().ascii_serialization();
         format!("img-src 'self' data: blob: {chat}; media-src blob: {chat}")

@@ -1,4 +1,4 @@
-//! The current user's alerts in the app: their devices, and how long texts wait.
+//! The current user's push notification devices and text delay.
 
 pub(crate) mod edit;
 pub(crate) mod note_shown;

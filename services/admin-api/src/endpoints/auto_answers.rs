@@ -1,4 +1,4 @@
-//! What a machine tells customers who wait.
+//! Auto-reply settings.
 
 mod answers_body;
 

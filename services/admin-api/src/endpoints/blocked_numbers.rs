@@ -1,4 +1,4 @@
-//! Numbers whose texts notify nobody.
+//! Blocked phone numbers. Their texts don't trigger notifications.
 
 pub(crate) mod block;
 pub(crate) mod list;
@@ -9,7 +9,7 @@ use deskbell_http::Problem;
 
 use crate::state::AppState;
 
-/// The longest E.164 number plus an international dialling prefix.
+/// The longest E.164 number plus an international dialing prefix.
 const DIGITS_MAX: usize = 15 + 3;
 
 /// Accepts any kind of number: spam also comes from numbers that cannot be texted.

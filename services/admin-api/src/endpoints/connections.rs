@@ -1,4 +1,4 @@
-//! What happens after a chat, and the secret with which a website vouches for its customers.
+//! Post-chat settings and the identity verification secret.
 
 pub(crate) mod end_identity;
 pub(crate) mod renew_identity;

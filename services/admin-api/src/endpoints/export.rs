@@ -1,4 +1,4 @@
-//! Downloads. One runs at a time; another one meanwhile gets 409, `export_running`.
+//! Data exports. Only one runs at a time; concurrent requests get 409 `export_running`.
 
 pub(crate) mod chats;
 pub(crate) mod everything;

@@ -1,8 +1,8 @@
-//! "Remind me". Each user has their own, and colleagues do not see them.
+//! Follow-up reminders ("Remind me"), private to each user.
 
 pub(crate) mod list;
 pub(crate) mod remove;
 pub(crate) mod set;
 
-/// For each user.
+/// Per user.
 const FOLLOW_UPS_MAX: u16 = 200;

@@ -1,4 +1,4 @@
-//! Webhooks, and the log of all that was sent to other programs.
+//! Webhooks and the outbound job log.
 
 pub(crate) mod add;
 pub(crate) mod edit;

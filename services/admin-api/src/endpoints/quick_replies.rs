@@ -1,4 +1,4 @@
-//! Canned answers that agents send with one tap.
+//! Saved replies that agents send with one tap.
 
 mod replies_body;
 

@@ -1,4 +1,4 @@
-//! Who is told of a chat: groups, turns, absences, calls, and the rehearsal of it all.
+//! Notification routing: groups, rotations, time off, calls, and the routing preview.
 
 pub(crate) mod add_absence;
 pub(crate) mod pass_on;

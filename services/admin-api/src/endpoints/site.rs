@@ -1,4 +1,4 @@
-//! Settings of the chat widget on the company's websites.
+//! Chat widget settings and installation.
 
 mod site_body;
 

@@ -1,4 +1,4 @@
-//! Tokens with which the company's own programs call this API.
+//! API tokens for the business's own integrations.
 
 pub(crate) mod add;
 pub(crate) mod list;

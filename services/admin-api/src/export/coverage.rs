@@ -1,6 +1,6 @@
 //! The data that an export leaves out. A test fails for a table that is neither exported nor listed here.
 
-/// What `deskbell import` prints, and the tables that it refers to.
+/// Pairs of a description printed by `deskbell import` and the tables it covers.
 pub const LEFT_OUT: [(&str, &str); 8] = [
     (
         "Webhooks, API tokens, and the identity verification secret. Recreate them in the admin panel.",

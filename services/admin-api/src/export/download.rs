@@ -1,4 +1,5 @@
-//! Streams an export, a page of chats at a time. One that fails is cut off, so that no client takes it for whole.
+//! Streams an export one page of chats at a time. A failure aborts the response, so clients can't mistake it
+//! for a complete file.
 
 use std::io;
 use std::time::Duration;
@@ -19,12 +20,11 @@ use crate::audit;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// How long one waits for the export before it.
+/// How long to wait for a running export to finish.
 const TURN_WITHIN: Duration = Duration::from_secs(5);
-/// A client that reads nothing for so long must not keep others out.
+/// Drops a client that stops reading, so it can't block other exports.
 const STALLED_AFTER: Duration = Duration::from_secs(60);
 
-/// A longer chat is read in several pages.
 pub(super) const MESSAGES_AT_ONCE: u16 = 200;
 const BUFFER_BYTES: usize = 64 * 1_024;
 
@@ -33,12 +33,12 @@ pub(crate) struct Download {
     counted: Option<Counted>,
     last: Option<ConversationId>,
     buffer: String,
-    /// `None` says that all was sent.
+    /// `None` marks the end of a complete export.
     pieces: mpsc::Sender<Option<Bytes>>,
 }
 
 impl Download {
-    /// `None` after the last ones.
+    /// Returns `None` after the last page.
     pub(super) async fn next_chats(&mut self, messages_max: i64) -> anyhow::Result<Option<Vec<WholeChat>>> {
         let which = WhichChats::After(self.last, self.counted.as_ref());
         let chats = self.state.store.whole_chats(which, messages_max).await?;
@@ -46,7 +46,7 @@ impl Download {
         Ok(Some(chats).filter(|chats| !chats.is_empty()))
     }
 
-    /// The page after this one in a chat of `last_seq` messages. Empty at the end.
+    /// Returns the next page of a chat with `last_seq` messages, or an empty page at the end.
     pub(super) async fn messages_after(
         &self,
         page: &[Message],

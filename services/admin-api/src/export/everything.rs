@@ -1,4 +1,4 @@
-//! Writes "Everything": no password, key or link is in it.
+//! Writes the full export, which contains no passwords, keys, or links.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::Delivery;
@@ -140,7 +140,7 @@ fn message(message: &Message) -> ChatMessage {
     }
 }
 
-/// Without its messages.
+/// Leaves `messages` empty for `write_chat` to stream.
 fn chat(whole: WholeChat) -> Line {
     let WholeChat { conversation: chat, extras, notes, follow_ups, contact, chat_numbers, .. } = whole;
     let notes = notes.into_iter().map(|note| ChatNote {

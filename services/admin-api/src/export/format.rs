@@ -1,4 +1,5 @@
-//! The lines of "Everything". Other programs write them too, so whatever can be left out has a default.
+//! The JSON Lines format of the full export. Third-party tools also write it, so optional fields have
+//! defaults.
 
 use std::collections::BTreeSet;
 
@@ -18,14 +19,14 @@ use serde_json::Value;
 
 pub(super) const FORMAT: u32 = 1;
 pub(super) const OPTED_IN: &str = "opted_in";
-/// The others hold a secret, or belong to one database.
+/// The exported settings sections. The rest contain secrets or are specific to one database.
 pub(super) const SECTIONS: [&str; 5] =
     ["notifications", "site", "quick_replies", "auto_answers", "after_chat"];
 
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub(super) enum Line {
-    /// The first one.
+    /// The header line.
     Deskbell {
         format: u32,
         exported_at: Option<Timestamp>,
@@ -50,9 +51,9 @@ pub(super) enum Line {
         at: Timestamp,
     },
     Chat(Box<Chat>),
-    /// Of the delivery log, which is not read back.
+    /// A delivery log entry. Ignored on import.
     Delivery(Value),
-    /// The last one. It counts itself.
+    /// The last line. The count includes this line.
     End {
         lines: u64,
     },
@@ -126,13 +127,13 @@ pub(super) struct ChatMessage {
     pub(super) user_id: Option<UserId>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) recipient_id: Option<RecipientId>,
-    /// The kind of an automatic answer.
+    /// The auto-reply kind.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) automatic: Option<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) by_text: bool,
     pub(super) text: String,
-    /// Without their bytes.
+    /// Metadata only.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) files: Vec<Attachment>,
 }

@@ -1,4 +1,5 @@
-//! Reads "Everything" back. The whole file is checked before anything is written, and what is there already is passed over.
+//! Imports a full export. Validates the whole file before writing anything, and skips records that already
+//! exist.
 
 mod chat;
 mod company;
@@ -26,7 +27,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 #[derive(Clone, Copy, Debug)]
 pub struct ImportOptions {
     pub is_dry_run: bool,
-    /// Also replaces the settings, adds who is texted, and lets the users log in once they have a password.
+    /// Also replaces the settings, adds recipients, and lets users log in once they set a password.
     pub with_settings: bool,
 }
 
@@ -39,7 +40,7 @@ pub struct Imported {
     pub sections: usize,
     /// Opt-outs and blocked numbers in the file, new or not.
     pub opt_outs: usize,
-    /// The last message of the chat that has been silent for longest.
+    /// The time of the last message in the least recently active chat.
     pub oldest: Option<Timestamp>,
 }
 

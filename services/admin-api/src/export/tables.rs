@@ -1,4 +1,4 @@
-//! Chats and messages, one line each.
+//! CSV and JSON exports with one row per chat or message.
 
 use deskbell_domain::connections::csv::Table;
 use deskbell_store::model::conversation::{Conversation, Message};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::download::{Download, MESSAGES_AT_ONCE};
 use crate::view::chat_line::{MESSAGES_MAX, Wording};
 
-/// The fields of `ChatLine`; what a person looks for first comes first.
+/// The fields of `ConversationSummary`, most useful first.
 #[rustfmt::skip]
 const CHAT_COLUMNS: &[&str] = &[
     "started_local", "customer_name", "customer_phone", "customer_email", "first_message", "status", "is_urgent",

@@ -25,7 +25,7 @@ pub(crate) async fn list_script() -> HttpResponse {
     asset("text/javascript; charset=utf-8", LIST_SCRIPT)
 }
 
-/// Their paths are those under `web/`, so that they can import each other.
+/// Serves JavaScript modules at the same paths as under `web/`, so their relative imports resolve.
 pub(crate) async fn module(path: Path<(String, String)>) -> HttpResponse {
     let source = match (path.0.as_str(), path.1.as_str()) {
         ("link-pages", "files.js") => include_str!("../../../../web/link-pages/files.js"),

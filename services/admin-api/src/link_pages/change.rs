@@ -19,7 +19,7 @@ pub(crate) async fn take(state: Data<AppState>, holder: LinkHolder) -> HttpRespo
     change(&state, holder, ConversationChange::ClaimByLink(holder.recipient_id)).await
 }
 
-/// The last message that the page showed, so that the action does not apply to unread ones.
+/// The last message the page displayed, so the action doesn't apply to unread messages.
 #[derive(Deserialize)]
 struct Shown {
     seen: i64,

@@ -37,14 +37,14 @@ const SHOWN_MAX: u16 = 200;
 /// Messages by one author within this time are grouped.
 const SAME_TIME: Duration = Duration::from_secs(5 * 60);
 
-/// An unsent answer and its error, shown again so that the text is not lost.
+/// An unsent reply and its error, redisplayed so the text isn't lost.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Draft<'a> {
     pub(super) text: &'a str,
     pub(super) wrong: Option<&'a str>,
 }
 
-/// Also marks the chat as seen if `is_watched`.
+/// Renders the chat page, and marks the chat as seen if `is_visible`.
 pub(super) async fn show(
     state: &AppState,
     holder: LinkHolder,
@@ -116,7 +116,7 @@ impl Others {
 
 struct Chat<'a> {
     files: &'a Files,
-    /// Until somebody has answered.
+    /// The "Texted you and Mia" line, shown until the first reply.
     texted: Option<String>,
     holder: LinkHolder,
     others: Others,
@@ -273,7 +273,7 @@ impl Chat<'_> {
                 input type="hidden" name="client_message_id" value=(self.form_id);
                 p.wrong[draft.wrong.is_some()] id="notice" role="status" { (draft.wrong.unwrap_or_default()) }
                 @if !self.quick_replies.is_empty() {
-                    // Live, since the customer may give their name later.
+                    // Updated live, since the customer may give their name later.
                     div.quick id="quick" data-live role="group" aria-label="Quick replies" {
                         @for reply in &self.quick_replies {
                             button name="quick_reply" value=(with_name(&reply.body, name)) formnovalidate {

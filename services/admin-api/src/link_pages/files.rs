@@ -7,7 +7,7 @@ use super::icons::{CAMERA, MICROPHONE, icon};
 
 const ACCEPT: &str = "image/jpeg,image/png,application/pdf";
 
-/// `from` is such as "from Maria, 14:02".
+/// `from` completes the accessible label, as in "from Maria, 14:02".
 pub(super) fn file(file: &FileView, from: &str, is_awaited: bool) -> Markup {
     let (thing, title) = match file.kind {
         FileKind::Photo => ("photo", "Photo"),
@@ -29,7 +29,7 @@ pub(super) fn file(file: &FileView, from: &str, is_awaited: bool) -> Markup {
                 a href=(url) { bdi { (file.name.as_deref().unwrap_or("PDF")) } }
                 " (" (size(file.bytes.unwrap_or_default())) ")"
             },
-            // Players show no length until they have loaded the beginning.
+            // Audio players show no duration until the metadata has loaded.
             (Some(url), FileKind::Voice) => audio id=(file.id) controls preload="metadata" src=(url) aria-label=(label) {},
         }
     }
@@ -43,7 +43,7 @@ fn size(bytes: i64) -> String {
     }
 }
 
-/// What the script shows once it has loaded.
+/// Hidden until the script loads.
 pub(super) fn camera() -> Markup {
     html! {
         input id="chooser" type="file" accept=(ACCEPT) multiple hidden data-reads-heic[deskbell_files::READS_HEIC];
@@ -55,7 +55,7 @@ pub(super) fn microphone() -> Markup {
     html! { button.sign id="microphone" type="button" aria-label="Record a voice message" hidden { (icon(MICROPHONE)) } }
 }
 
-/// For a page without script.
+/// The file input for browsers without JavaScript.
 pub(super) fn field() -> Markup {
     html! {
         details id="upload" {

@@ -67,7 +67,7 @@ impl OpenPage {
         loop {
             match connection.next().await {
                 Event::Mail(mail) => {
-                    // The link may have been withdrawn since.
+                    // The link may have been revoked since the page connected.
                     match self.is_still_open().await {
                         Ok(true) => mail.into_iter().for_each(|mail| connection.send(mail.frame)),
                         Ok(false) => return End::Close(CloseCode::UNAUTHORIZED),

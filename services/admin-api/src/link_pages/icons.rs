@@ -1,4 +1,4 @@
-//! The signs on the pages, drawn in the colour of the text around them.
+//! SVG icons that inherit the surrounding text color.
 
 use maud::{Markup, html};
 

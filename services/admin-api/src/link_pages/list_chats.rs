@@ -67,7 +67,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     Ok(list_page(&title, &content))
 }
 
-/// Sort key: waiting chats first, longest wait first; then the others by latest message.
+/// Waiting chats first, by longest wait, then the rest by latest message.
 fn place(chat: &Conversation) -> (bool, i64) {
     match chat.waiting_since.filter(|_| is_waiting(chat)) {
         Some(since) => (false, since.as_micros()),

@@ -1,7 +1,7 @@
-//! `POST /r/{token}`: spends the link and adds its chats to those open in this browser.
+//! `POST /r/{token}`: redeems the link and gives this browser access to its chats.
 //!
-//! A browser without a cookie is identified by the session token in the form. A double tap, or a retry after a
-//! lost response, therefore succeeds, while the link is spent for everyone else.
+//! A browser without a cookie is identified by the session token in the form. That lets a double tap, or a
+//! retry after a lost response, succeed while the link stops working for everyone else.
 
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -67,7 +67,7 @@ async fn answer(
     })
 }
 
-/// A spent link still admits a browser that has one of its chats open.
+/// A used link still works in a browser that has one of its chats open.
 async fn enter_again(
     state: &AppState,
     token: &LinkToken,

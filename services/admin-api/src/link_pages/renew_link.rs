@@ -1,5 +1,5 @@
-//! `POST /r/{token}/renew`: replaces a spent or expired link. The new one goes only to the original recipient,
-//! so finding an old link gives no access.
+//! `POST /r/{token}/renew`: replaces a used or expired link. The new link goes only to the original
+//! recipient, so finding an old link grants no access.
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;

@@ -1,4 +1,4 @@
-//! `POST /r/chat/{id}/reply`: an answer through the link. Idempotent on `client_message_id`.
+//! `POST /r/chat/{id}/reply`: sends a reply from a link page. Idempotent on `client_message_id`.
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
@@ -23,7 +23,7 @@ use crate::state::AppState;
 pub(super) struct Answer {
     pub(super) client_message_id: ClientMessageId,
     pub(super) body: String,
-    /// The files that the script announces, as JSON.
+    /// JSON metadata for the files the script will upload.
     pub(super) files: Option<String>,
     /// Set when a quick reply is tapped without JavaScript. It is appended to the draft, not sent.
     pub(super) quick_reply: Option<String>,
@@ -34,7 +34,7 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, body: Boun
     sent.await.unwrap_or_else(|problem| refusal(&problem))
 }
 
-/// Redirects if the answer is stored, and otherwise shows the chat with it.
+/// Redirects if the reply was saved. Otherwise, renders the chat with the reply as a draft.
 pub(super) async fn submit(
     state: &AppState,
     holder: LinkHolder,

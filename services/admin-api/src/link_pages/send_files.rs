@@ -1,5 +1,5 @@
-//! `POST /r/chat/{id}/files`: the answer's form with its photos and PDFs, from a page without script. Idempotent on
-//! `client_message_id`.
+//! `POST /r/chat/{id}/files`: sends a reply with photos and PDFs from a page without JavaScript. Idempotent
+//! on `client_message_id`.
 
 use std::time::Duration;
 
@@ -32,7 +32,7 @@ struct Form {
     client_message_id: Option<String>,
     body: Option<String>,
     quick_reply: Option<String>,
-    /// Each with its name.
+    /// Pairs of file name and upload.
     files: Vec<(String, Received)>,
 }
 
@@ -55,7 +55,7 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
     page.await.unwrap_or_else(|problem| refusal(&problem))
 }
 
-/// Says which of the chosen files is meant.
+/// Prefixes the error with the file name.
 fn about(name: &str, error: FileError) -> Problem {
     let problem = Problem::from(error);
     let detail = format!("{}: {}", preview(name, NAME_SHOWN_MAX), problem.detail());
@@ -75,7 +75,8 @@ impl Form {
                 }
                 _ => {
                     let name = field.content_disposition().and_then(|about| about.get_filename());
-                    // A field in which nothing was chosen comes without a name. Words must not depend on the file store.
+                    // An empty file input has no file name. Skip it, so text-only replies don't depend on the
+                    // file store.
                     if let Some(name) = name.filter(|name| !name.is_empty()).map(str::to_owned) {
                         let received =
                             state.files.receive(&mut field).await.map_err(|error| about(&name, error))?;
@@ -95,7 +96,8 @@ impl Form {
         let id: Uuid =
             self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(form::foreign)?;
         let (chat, mut announced) = (holder.conversation_id, Vec::new());
-        // All are tried before the customer is told of any. Keeping the results would keep everybody else's files waiting.
+        // Validate every file before the customer sees the reply. Discard the results, because holding them
+        // would block other uploads.
         for (place, (name, received)) in (0..).zip(&self.files) {
             state.files.check_room(Some(chat)).await?;
             let kind = state.files.remake(received, None).await.map_err(|error| about(name, error))?.kind;

@@ -1,5 +1,5 @@
-//! `GET /r/{token}`: a link's landing page. It has no side effects, because messengers and mail scanners fetch
-//! links for previews. Only its button spends the link.
+//! `GET /r/{token}`: a link's landing page. It has no side effects, because messaging apps and email scanners
+//! prefetch links. Only its button redeems the link.
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -50,7 +50,8 @@ async fn answer(state: &AppState, request: &HttpRequest, token: &str) -> Result<
     Ok(invitation(&settings.business_name, since(state, &chats).await?, open, chats.len() - open))
 }
 
-/// "Urgent, since 14:02": no word of the chat, since whoever has the link sees this. `None` if nobody waits.
+/// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
+/// no one is waiting.
 async fn since(state: &AppState, chats: &[ConversationId]) -> Result<Option<Markup>, Problem> {
     let mut waiting = state.store.conversations_of(chats).await.map_err(store_problem)?;
     waiting.retain(is_waiting);
@@ -92,7 +93,7 @@ pub(super) fn destination(chats: &[ConversationId]) -> String {
     if let [chat] = chats { address(*chat) } else { LIST.to_owned() }
 }
 
-/// `open` says how many of the link's chats are open here already, `closed` how many it would open.
+/// `open` counts the link's chats that this browser already has open, and `unopened` the rest.
 fn invitation(business_name: &str, since: Option<Markup>, open: usize, closed: usize) -> HttpResponse {
     let (what, button) = if closed == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
     let title = match (open, closed) {

@@ -49,7 +49,7 @@ pub(super) fn status_line(
     }
 }
 
-/// "Texted you and Mia": whether a colleague knows of the chat, too. `None` before a text has left.
+/// For example, "Texted you and Mia", which shows who else knows about the chat. `None` until a text is sent.
 pub(super) fn who_was_texted(deliveries: &[Delivery], reader: RecipientId) -> Option<String> {
     let has_left =
         |text: &&Delivery| matches!(step(text.state), Step::Sending | Step::Sent | Step::Delivered);

@@ -1,4 +1,4 @@
-//! Phone numbers, mail addresses and streets in a message become links; everything else stays the text it is.
+//! Turns phone numbers, email addresses, and street addresses in a message into links.
 
 use std::ops::RangeInclusive;
 
@@ -7,9 +7,9 @@ use deskbell_domain::phone::{Country, tel_uri};
 use maud::{Markup, html};
 use url::Url;
 
-/// Reading a number takes time, and anybody may write hundreds.
+/// Parsing phone numbers is slow, and a message could contain hundreds.
 const LINKS_MAX: usize = 5;
-/// A date has eight digits.
+/// Starts at nine to exclude dates, which have eight digits.
 const NUMBER_DIGITS: RangeInclusive<usize> = 9..=15;
 const NUMBER_MAX_CHARS: usize = 30;
 const MAIL_MAX_CHARS: usize = 254;
@@ -41,7 +41,7 @@ pub(super) fn tappable(text: &str, country: Country) -> Markup {
     }
 }
 
-/// "Order 2024-123456" has the digits of a phone number.
+/// Keeps "Order 2024-123456" from being linked as a phone number.
 fn announces_a_code(before: &str) -> bool {
     let mut words =
         before.split_whitespace().rev().take(2).map(|word| word.trim_end_matches([':', '.']).to_lowercase());
@@ -49,7 +49,8 @@ fn announces_a_code(before: &str) -> bool {
     word.is_some_and(|word| ["order", "invoice", "ref", "serial", "model", "part"].contains(&word.as_str()))
 }
 
-/// "12 Mill Road, Bristol" or "Hauptstraße 12, 10115 Berlin", with which the text begins, and its place on a map.
+/// Matches a leading address such as "12 Mill Road, Bristol" or "Hauptstraße 12, 10115 Berlin". Returns it
+/// with a map URL.
 fn street(text: &str) -> Option<(&str, String)> {
     let line = leading(text, STREET_MAX_CHARS, |sign| sign.is_alphanumeric() || " ,.'’-".contains(sign));
     let words: Vec<&str> = line.split(' ').collect();
@@ -79,7 +80,7 @@ fn street(text: &str) -> Option<(&str, String)> {
     ))
 }
 
-/// The address with which the text begins, and its link.
+/// Returns the leading email address and its `mailto:` URI.
 fn mail(text: &str) -> Option<(&str, String)> {
     let written = leading(text, MAIL_MAX_CHARS, |sign| sign.is_alphanumeric() || "@._+-'".contains(sign));
     let written = written.trim_end_matches(|sign: char| !sign.is_alphanumeric());
@@ -87,13 +88,13 @@ fn mail(text: &str) -> Option<(&str, String)> {
     Some((written, mailto_uri(written)?))
 }
 
-/// The number with which the text begins, and its link.
+/// Returns the leading phone number and its `tel:` URI.
 fn number(text: &str, country: Country) -> Option<(&str, String)> {
     let written = leading(text, NUMBER_MAX_CHARS, |sign| sign.is_ascii_digit() || "+() .-/".contains(sign));
     let written = written.split(". ").next()?.trim_end_matches(|sign: char| !sign.is_ascii_digit());
     let digits = written.chars().filter(char::is_ascii_digit).count();
     let begins = written.starts_with(|sign: char| sign.is_ascii_digit() || "+(".contains(sign));
-    // As a time or the code of a part does.
+    // Trailing letters or digits indicate a time or a part number.
     let goes_on = text[written.len()..].trim_start_matches(':').starts_with(char::is_alphanumeric);
     if !begins || goes_on || !NUMBER_DIGITS.contains(&digits) {
         return None;

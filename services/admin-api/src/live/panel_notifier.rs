@@ -1,5 +1,5 @@
-//! Receives hints and tells every open panel what changed: conversations, notices, and who is online. Also
-//! checks that the panels' sessions are still valid.
+//! Turns hints into conversation, notice, and presence updates for every open panel. Also checks that the
+//! panels' sessions are still valid.
 
 use std::collections::HashSet;
 use std::hash::Hash;
@@ -27,11 +27,11 @@ use crate::view::conversation::ConversationView;
 const REFRESH_EVERY: Duration = Duration::from_secs(10);
 /// Minimum time between two batches.
 const BATCH_GAP: Duration = Duration::from_millis(100);
-/// Replaces `BATCH_GAP` after a database error.
+/// Replaces `BATCH_INTERVAL` after a database error.
 const RETRY_GAP: Duration = Duration::from_secs(1);
-/// Most updates of each kind per batch, so that a batch cannot overflow the mailbox of a panel that keeps up.
+/// Maximum updates of each kind per batch, so a batch can't overflow a responsive panel's mailbox.
 const BATCH_MAX: usize = 100;
-/// Most queued updates of each kind. The rest are dropped; panels catch up when they reload their lists.
+/// Maximum queued updates of each kind. The rest are dropped; panels catch up when they reload their lists.
 const WAITING_MAX: usize = 2_000;
 
 pub(super) struct PanelNotifier {
@@ -43,7 +43,7 @@ pub(super) struct PanelNotifier {
     default_country: Country,
     hints: broadcast::Receiver<Hint>,
     presence: Presence,
-    /// Whether the other processes know that nobody is here.
+    /// Whether the last presence hint said that this process has no users.
     is_absence_published: bool,
     /// The presence list last sent to the panels.
     shown: Vec<PresentAgent>,
@@ -166,7 +166,7 @@ impl PanelNotifier {
         Ok(())
     }
 
-    /// Sends presence to the panels if it changed, and to the other processes if `tell_others`.
+    /// Sends presence to the panels if it changed, and to the other processes if `publish_hint`.
     fn show_presence(&mut self, tell_others: bool) {
         let ours = self.panels.present();
         // A process without panels publishes its empty list only once.

@@ -85,7 +85,8 @@ impl Panels {
         self.lock().open.is_empty()
     }
 
-    /// One entry per user, with the conversation shown in their newest panel that shows one.
+    /// Returns one entry per user. If several of their panels are viewing a conversation, the newest panel
+    /// wins.
     pub(super) fn present(&self) -> Vec<Present> {
         let inner = self.lock();
         let mut present: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();

@@ -8,12 +8,11 @@ use deskbell_domain::{ConversationId, UserId};
 use deskbell_live::hint::{PRESENT_MAX, PresenceHint, Present};
 use tokio::time::Instant;
 
-/// How long a report is valid.
 const BELIEVED_FOR: Duration = Duration::from_secs(45);
 const OTHERS_MAX: usize = 64;
 
 pub(super) struct Presence {
-    /// This process.
+    /// Identifies this process.
     instance: u64,
     others: HashMap<u64, (Instant, Vec<Present>)>,
 }
@@ -40,7 +39,7 @@ impl Presence {
         }
     }
 
-    /// One entry per user across all processes; `ours` are the users of this one.
+    /// Returns one entry per user across all processes. `local` lists this process's users.
     pub(super) fn everybody(&mut self, ours: Vec<Present>, now: Instant) -> Vec<Present> {
         self.others.retain(|_, (heard_at, _)| now.duration_since(*heard_at) < BELIEVED_FOR);
         let mut everybody: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();

@@ -20,7 +20,7 @@ use crate::state::AppState;
 use crate::view::user::Person;
 use following::Followed;
 
-/// Data of the handshake.
+/// Captured during the WebSocket handshake.
 pub(crate) struct Visit {
     pub(crate) state: Data<AppState>,
     pub(crate) user: CurrentUser,
@@ -73,7 +73,7 @@ impl Session {
         let live = &visit.state.live;
         let me = Person { id: visit.user.id, name: visit.user.name.clone() };
         if !live.people.names().knows(me.id) {
-            // A new user: reload the names so that colleagues see theirs.
+            // New user: reload the name cache so teammates see their name.
             if let Err(error) = live.people.refresh().await {
                 tracing::warn!(name: "retry", error = %error, "failed to load names; retrying");
             }

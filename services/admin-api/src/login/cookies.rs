@@ -51,7 +51,7 @@ impl SessionCookie {
 }
 
 pub(crate) fn name_of_known_browser(site: &Site, user: UserId) -> String {
-    // The end of the id, which is random.
+    // Uses the random tail of the user ID.
     name_of(site, &format!("deskbell-known-{}", &user.as_uuid().simple().to_string()[20..]))
 }
 

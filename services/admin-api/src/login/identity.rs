@@ -1,10 +1,10 @@
-//! Parsed mail addresses and names.
+//! Validated email addresses and names.
 
 use std::fmt;
 
 use serde::Deserialize;
 
-/// Longest mail address (RFC 5321 §4.5.3.1.3, without the brackets).
+/// Maximum email address length (RFC 5321 §4.5.3.1.3, without the brackets).
 const ADDRESS_MAX_BYTES: usize = 254;
 const NAME_MAX_CHARS: usize = 100;
 
@@ -19,7 +19,7 @@ impl fmt::Display for IdentityError {
 
 impl std::error::Error for IdentityError {}
 
-/// A loosely validated mail address, normalized by [`readable`]. `admin@localhost` is valid.
+/// A loosely validated email address, normalized by [`normalize_email`]. `admin@localhost` is valid.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
 pub(crate) struct MailAddress(String);

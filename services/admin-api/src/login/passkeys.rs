@@ -31,7 +31,7 @@ pub(crate) struct Passkeys(Option<Arc<Webauthn>>);
 
 /// The server's first step of a registration or authentication.
 pub(crate) struct PasskeyCeremony {
-    /// What `navigator.credentials` is called with, as JSON.
+    /// The JSON options for `navigator.credentials`.
     pub(crate) options: Value,
     /// Needed to verify the response; never leaves the server.
     pub(crate) state: Value,
@@ -63,7 +63,7 @@ impl Passkeys {
         })
     }
 
-    /// Excludes devices that already hold one of the `known` passkeys.
+    /// Excludes devices that already hold one of the `existing` passkeys.
     pub(crate) fn start_registration(
         &self,
         user: UserId,

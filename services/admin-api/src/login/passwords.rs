@@ -1,7 +1,8 @@
 //! Password hashing: argon2id (RFC 9106) in PHC format, on blocking threads.
 //!
-//! A check takes 19 MiB and tens of milliseconds by design, so only a few run at once. The rest queue with a
-//! timeout, strangers in their own queue. Unknown users are checked against a dummy hash to take the same time.
+//! A check takes 19 MiB and tens of milliseconds by design, so concurrency is limited. The rest queue with a
+//! timeout, and anonymous callers have their own queue. Unknown users are checked against a dummy hash to
+//! keep the timing the same.
 
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -17,7 +18,7 @@ use serde::Deserialize;
 use tokio::sync::Semaphore;
 use zxcvbn::{Score, zxcvbn};
 
-/// The settings require the same of ADMIN_PASSWORD.
+/// Matches the minimum for ADMIN_PASSWORD.
 const NEW_PASSWORD_MIN_CHARS: usize = 8;
 /// A zxcvbn estimate of a million guesses or more.
 const NEW_PASSWORD_MIN_SCORE: Score = Score::Two;
@@ -26,7 +27,7 @@ const ESTIMATED_CHARS: usize = 20;
 /// Bounds the hashing work that an attacker can cause.
 const PASSWORD_MAX_BYTES: usize = 256;
 
-/// Concurrent checks for strangers. Each uses 19 MiB.
+/// Each concurrent check uses 19 MiB.
 const STRANGERS_AT_ONCE: usize = 2;
 const KNOWN_AT_ONCE: usize = 1;
 const WAIT_MAX: Duration = Duration::from_secs(5);
@@ -86,7 +87,7 @@ impl TryFrom<SecretString> for NewPassword {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Asker {
     Stranger,
-    /// Logged in, holding a link, or using a browser that the account knows.
+    /// Logged in, holding a link, or using a known browser.
     Known,
 }
 
@@ -208,7 +209,10 @@ mod tests {
         let hash = passwords.hash(new, "/password").await.unwrap();
         let cost = "$argon2id$v=19$m=19456,t=2,p=1$";
         assert!(hash.starts_with(cost), "{hash}");
-        assert!(DUMMY_HASH.starts_with(cost) && DUMMY_HASH.len() == hash.len(), "a stranger takes as long");
+        assert!(
+            DUMMY_HASH.starts_with(cost) && DUMMY_HASH.len() == hash.len(),
+            "the dummy hash must cost the same as a real one"
+        );
         assert!(passwords.fits(password("correct horse"), Some(&hash), Asker::Stranger).await.unwrap());
         assert!(!passwords.fits(password("correct house"), Some(&hash), Asker::Known).await.unwrap());
         assert!(!passwords.fits(password("correct horse"), None, Asker::Stranger).await.unwrap());

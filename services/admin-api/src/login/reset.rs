@@ -46,7 +46,7 @@ pub(crate) async fn begin(
     Ok((token, reset.expires_at))
 }
 
-/// A link for whoever is locked out and can run commands on the server.
+/// Creates a reset link from the command line, for a locked-out user with server access.
 pub async fn reset_link(
     settings: &Settings,
     store: &Store,

@@ -36,7 +36,7 @@ pub(crate) fn secret_and_url(secret: [u8; SECRET_BYTES], business: &str, email: 
     let [business, email] = [business, email].map(|part| part.replace(':', " "));
     let totp = settings().with_secret(secret).with_issuer(Some(business)).with_account_name(email).build();
     let totp = totp.expect("six digits, 160 bits, no colon");
-    (Secret::from(secret).to_base32(), totp.to_url().expect("the name of an account is never empty"))
+    (Secret::from(secret).to_base32(), totp.to_url().expect("the account name is never empty"))
 }
 
 /// The code's time step, if the code is valid now.
@@ -124,7 +124,7 @@ mod tests {
         for (off, taken) in [(-60, false), (-30, true), (0, true), (30, true), (59, true), (60, false)] {
             let step = step_of(SECRET, code, at(seconds + off));
             assert_eq!(step.is_some(), taken, "{off}");
-            assert!(step.is_none_or(|step| step == seconds / 30), "always the step of the code");
+            assert!(step.is_none_or(|step| step == seconds / 30), "should return the code's own time step");
         }
     }
 

@@ -16,7 +16,7 @@ use crate::login::known_browser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// The login method, for the audit log.
+/// Recorded in the audit log.
 #[derive(Clone, Copy)]
 pub(crate) enum Proof {
     Password,

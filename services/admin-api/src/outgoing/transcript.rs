@@ -24,7 +24,8 @@ pub(super) async fn send(state: &AppState, row: &Outgoing) -> StoreResult<Tried>
     let text = match (&row.body, chat(state, row.conversation_id, MESSAGES_MAX).await?) {
         (Some(kept), _) => Some(kept.clone()),
         (None, Some(mut chat)) => {
-            // Whoever has texted may not be who is in the chat window, and the mail may go to the latter.
+            // Redact private texts: the email may go to the widget's user, who may not be the person who
+            // texted.
             if row.event != AskedBy::Setting.as_str() {
                 for withheld in
                     chat.messages.iter_mut().filter(|message| message.by_text == Some(TextPrivacy::Withheld))
@@ -56,7 +57,7 @@ pub(super) async fn send(state: &AppState, row: &Outgoing) -> StoreResult<Tried>
     })
 }
 
-/// Ends at the last staff reply, so that a visitor can't email a stranger words that nobody has read.
+/// Ends at the last staff reply, so a visitor can't email unreviewed text to a stranger.
 fn for_customer(wording: &Wording, chat: &WholeChat) -> (String, String) {
     let locale = chat.conversation.locale.as_deref().unwrap_or_default();
     let last_reply =

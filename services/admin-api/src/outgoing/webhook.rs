@@ -100,7 +100,7 @@ fn length(time: Duration) -> String {
     }
 }
 
-/// Nothing of the answer but its status is read, so a webhook cannot be used to look at another server.
+/// Only the response status is read, so a webhook can't be used to read data from another server.
 async fn post(state: &AppState, hook: &Hook, row: &Outgoing, body: String) -> Result<Response, String> {
     let (courier, now) = (&state.courier, state.now());
     let url = courier.guard.admit(&hook.url).map_err(|refusal| refusal.to_string())?;

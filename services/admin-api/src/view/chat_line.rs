@@ -1,4 +1,4 @@
-//! A chat on one line: the row of the CSV, the object of the JSON export, and the `data` of every webhook.
+//! A flat summary of a chat, used for CSV rows, the JSON export, and the `data` of every webhook.
 
 use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::connections::transcript::{Said, Transcript};
@@ -17,9 +17,9 @@ use uuid::Uuid;
 use super::user::Names;
 use crate::state::AppState;
 
-/// How many of a chat's messages a line needs.
+/// The number of messages to load for a summary.
 pub(crate) const MESSAGES_MAX: i64 = 500;
-/// A cell of a spreadsheet holds 32,767.
+/// A spreadsheet cell holds at most 32,767 characters.
 const TRANSCRIPT_MAX: usize = 30_000;
 
 /// A flat summary of a chat. Every field is always present, and unknown values are null.
@@ -61,7 +61,7 @@ pub(crate) struct ChatLine {
     transcript: String,
 }
 
-/// What lines and transcripts are written with.
+/// Builds conversation summaries and transcripts.
 pub(crate) struct Wording {
     pub(crate) names: Names,
     pub(crate) clock: CompanyClock,
@@ -142,7 +142,7 @@ impl Wording {
         }
     }
 
-    /// For a test. Nothing is null, so that the other program learns all fields.
+    /// Sample data for a test webhook. No field is null, so the receiving app can discover them all.
     pub(crate) fn sample(&self, now: Timestamp) -> ChatLine {
         let text = |text: &str| Some(text.to_owned());
         ChatLine {

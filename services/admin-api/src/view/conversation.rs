@@ -213,7 +213,7 @@ impl ConversationView {
     ) -> Self {
         let waiting_since = conversation.needs_answer_since();
         let hand_over = conversation.hand_over_id.zip(conversation.handed_over_by);
-        // A chat taken by phone is shown as assigned to the linked user.
+        // A chat claimed by phone is shown as assigned to the linked user.
         let (assignee, taker) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.user_of(id) {
                 Some(user) => (Some(names.person(user)), None),

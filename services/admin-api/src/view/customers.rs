@@ -1,4 +1,4 @@
-//! What the logs call the customers of the conversations that they mention.
+//! Customer display names for the delivery and audit logs.
 
 use std::collections::HashMap;
 
@@ -8,7 +8,8 @@ use deskbell_store::Store;
 
 use crate::problems::store_problem;
 
-/// The name, else the mail address or number. Empty if they gave none; deleted conversations are left out.
+/// Falls back from the name to the email address, the phone number, then an empty string. Omits deleted
+/// conversations.
 pub(crate) async fn customers_of(
     store: &Store,
     ids: impl Iterator<Item = ConversationId>,

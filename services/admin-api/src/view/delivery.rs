@@ -170,7 +170,7 @@ impl DeliveryView {
             state: delivery.state,
             step: match (delivery.state, delivery.shown_at, delivery.seen_at) {
                 (_, Some(_), _) => Step::Delivered,
-                // It is dropped when it is due.
+                // The chat was already viewed, so the text will be canceled when it comes due.
                 (DeliveryState::Ready, _, Some(_)) if delivery.text_after_s > 0 => Step::NotSent,
                 (state, ..) => step(state),
             },
@@ -200,7 +200,7 @@ impl DeliveryView {
         self.created_at
     }
 
-    /// Sort key: by time, then the owner first, then by name.
+    /// Orders by time, then owner first, then name.
     pub(crate) fn place(&self) -> (Timestamp, bool, &str) {
         let recipient = self.recipient.as_ref();
         let is_owner = recipient.is_some_and(|recipient| recipient.role == AddresseeRole::Owner);
@@ -213,7 +213,8 @@ impl DeliveryView {
     }
 }
 
-/// The provider's code gives the more precise title; only the reason knows what is done automatically.
+/// The provider's code has the more precise title, but only the reason's remedy describes what happens
+/// automatically.
 fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
     let (title, remedy) = match code.and_then(|code| u32::try_from(code).ok()).map(known) {
         None => (reason.title(), reason.remedy()),
@@ -238,7 +239,7 @@ fn while_away(notice: &Delivery) -> Option<Explanation> {
         .then(|| Explanation::new(title, DeliveryReason::TakenUp.remedy()))
 }
 
-/// For a text that waits behind an alert, or was taken back there.
+/// Explains a text that is delayed after a push notification, or was canceled during that delay.
 fn behind_alert(text: &Delivery) -> Option<Explanation> {
     let is_waiting = text.state == DeliveryState::Ready && text.reason.is_none();
     if text.text_after_s == 0 || !(is_waiting || text.reason == Some(DeliveryReason::TakenUp)) {
@@ -310,7 +311,7 @@ mod tests {
         let (busy, refused) = (DeliveryReason::CarrierBusy, DeliveryReason::CarrierRefused);
         let unreachable = known(30_003).unwrap();
         assert_eq!(told(busy, Some(30_003)), (unreachable.title, busy.remedy()));
-        assert_eq!(told(refused, Some(30_003)), (unreachable.title, refused.remedy()), "not tried again");
+        assert_eq!(told(refused, Some(30_003)), (unreachable.title, refused.remedy()), "not retried");
         let unregistered = known(30_034).unwrap();
         assert_eq!(told(refused, Some(30_034)), (unregistered.title, unregistered.remedy));
         assert_eq!(told(refused, Some(39_999)), (refused.title(), LOOK_UP_CODE));

@@ -34,7 +34,7 @@ pub(crate) struct ShiftView {
 }
 
 impl ShiftView {
-    /// Group by group, each in the order of time.
+    /// Ordered by group, then by time.
     pub(crate) fn all(
         settings: &NotificationSettings,
         recipients: &[Recipient],
@@ -73,7 +73,6 @@ impl AbsenceView {
         Self { id: absence.id, recipient: whose.into(), instead, from: absence.from, until: absence.until }
     }
 
-    /// What the audit log keeps of it.
     pub(crate) fn about(&self) -> serde_json::Value {
         let instead = self.instead.as_ref().map(|person| &person.name);
         serde_json::json!({ "name": self.recipient.name, "instead": instead, "from": self.from, "until": self.until })

@@ -58,16 +58,16 @@ enum HealthStatus {
 pub(crate) struct HealthFacts<'a> {
     pub(crate) notices: &'a NoticeHealth,
     pub(crate) broker: &'a Health,
-    /// The age of the oldest due notice, if that is an alarm.
+    /// The age of the oldest due notice, if it's past the alarm threshold.
     pub(crate) late: Option<Duration>,
-    /// The age of the oldest event that sms-notifier has not taken up, if that is an alarm.
+    /// The age of the oldest event that sms-notifier hasn't consumed, if it's past the alarm threshold.
     pub(crate) unrecorded: Option<Duration>,
-    /// What is wrong with the settings, if anything is.
+    /// The configuration problem, if any.
     pub(crate) settings: Option<&'a Check>,
-    /// Whether the company has switched off all texts about chats.
+    /// Whether the business has turned off all chat notifications.
     pub(crate) is_switched_off: bool,
     pub(crate) takes_writes: bool,
-    /// Which services are not running, if any are.
+    /// Set if any services aren't running.
     pub(crate) missing: Option<&'a Check>,
 }
 
@@ -87,7 +87,7 @@ impl HealthFacts<'_> {
         ]
     }
 
-    /// Reachability is not checked: the facts were just read from the database.
+    /// Skips the connectivity check, because this snapshot was just read from the database.
     fn of_database(self) -> HealthItem {
         if self.takes_writes {
             return ok(Part::Database, "Messages are being saved.");

@@ -1,4 +1,4 @@
-//! The delivery status of answers that the customer has not seen in the chat.
+//! The delivery status of replies that the customer hasn't seen in the chat.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::Via;

@@ -19,7 +19,7 @@ pub(crate) struct RoutingBody {
 }
 
 impl RoutingBody {
-    /// `pointer` is where it stands in the request.
+    /// `pointer` is the JSON pointer to this object in the request body.
     pub(crate) async fn checked(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
         let recipients = state.store.recipients().await.map_err(crate::problems::store_problem)?;
         let Self { groups, urgent, share } = self;

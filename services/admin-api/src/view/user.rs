@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use crate::problems::store_problem;
 use crate::state::Site;
 
-/// Most users that are listed; a company with more needs another inbox.
+/// The maximum number of users listed. Deskbell isn't designed for larger teams.
 pub(crate) const USERS_MAX: i64 = 1_000;
 
 /// A member of the team.

@@ -90,7 +90,7 @@ async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: Te
     );
 }
 
-/// API routes refuse with JSON problems, pages with HTML.
+/// API routes return errors as problem JSON, and pages as HTML.
 fn assert_form(answer: &Answer, path: &str, what: &str) {
     let form =
         if path.starts_with("/api/") { "application/problem+json" } else { "text/html; charset=utf-8" };

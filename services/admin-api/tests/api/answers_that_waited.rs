@@ -18,12 +18,16 @@ async fn an_answer_that_has_waited_is_held_if_somebody_else_has_written(app: Tes
     let first = after(2);
     ana.post(&path, first.clone()).await.ok(201);
     assert_eq!(keeper().await, "Ana");
-    assert_eq!(ana.post(&path, after(2)).await.ok(201)["seq"], 4, "her own words do not hold it");
+    assert_eq!(
+        ana.post(&path, after(2)).await.ok(201)["seq"],
+        4,
+        "the author's own messages don't make a reply stale"
+    );
 
     answered(&ben, &chat, "At three").await;
     ana.post(&path, after(4)).await.assert_problem(409, "answered_meanwhile");
-    assert_eq!(ana.post(&path, first).await.ok(200)["seq"], 3, "what is stored is known again");
-    assert_eq!(ben.post(&path, after(5)).await.ok(201)["seq"], 6, "the held one has left no gap");
+    assert_eq!(ana.post(&path, first).await.ok(200)["seq"], 3, "retrying a saved reply is idempotent");
+    assert_eq!(ben.post(&path, after(5)).await.ok(201)["seq"], 6, "the rejected reply leaves no gap in seq");
     assert_eq!(keeper().await, "Ana");
 
     ben.post(&chat.path("/close"), json!({})).await.ok(200);

@@ -70,7 +70,7 @@ impl TestApp {
     pub(crate) async fn with(database: Arc<Database>, settings: &[(&str, &str)]) -> Self {
         let settings = [&DEFAULTS, settings].concat();
         let service = TestService::start(SERVICE, database, memory_bus(), &settings).await;
-        // They would race with tests that count messages.
+        // Auto-replies would race with tests that count messages.
         service.store.seed_auto_answers(&AutoAnswers::all(false), service.clock.now()).await.unwrap();
         let redirect = reqwest::redirect::Policy::none();
         let http =
@@ -91,13 +91,13 @@ impl TestApp {
         Client::new(self, &self.http)
     }
 
-    /// The admin of the first start, logged in.
+    /// Returns a client logged in as the initial admin.
     pub(crate) async fn admin(&self) -> Client<'_> {
         let admin = self.store.user_by_email(ADMIN_EMAIL).await.unwrap().unwrap();
         self.logged_in(admin.id).await
     }
 
-    /// An agent of this name, logged in. The password is the admin's.
+    /// Returns a client logged in as an agent with this name and the admin's password.
     pub(crate) async fn agent(&self, name: &str) -> Client<'_> {
         let admin = self.store.user_by_email(ADMIN_EMAIL).await.unwrap().unwrap();
         let user = User {
@@ -166,13 +166,13 @@ impl TestApp {
         Chat { id, token }
     }
 
-    /// The admin answers.
+    /// Replies as the admin.
     pub(crate) async fn answer(&self, chat: &Chat, text: &str) {
         let answer = serde_json::json!({ "client_message_id": uuid::Uuid::new_v4(), "body": text });
         self.admin().await.post(&chat.path("/messages"), answer).await.ok(201);
     }
 
-    /// The admin posts an action such as `/close`.
+    /// Posts an action such as `/close` as the admin.
     pub(crate) async fn act(&self, chat: &Chat, action: &str) {
         self.admin().await.post(&chat.path(action), serde_json::json!({})).await.ok(200);
     }

@@ -35,7 +35,7 @@ impl Authenticator {
         }
     }
 
-    /// Answers `navigator.credentials.create()`.
+    /// Simulates `navigator.credentials.create()`.
     pub(crate) fn create(&mut self, options: &Value) -> Value {
         self.user_handle = options["user"]["id"].as_str().unwrap().to_owned();
         let data = self.client_data("webauthn.create", options);
@@ -59,7 +59,7 @@ impl Authenticator {
         })
     }
 
-    /// Answers `navigator.credentials.get()`.
+    /// Simulates `navigator.credentials.get()`.
     pub(crate) fn get(&mut self, options: &Value) -> Value {
         self.counter += 1;
         let data = self.client_data("webauthn.get", options);

@@ -34,7 +34,7 @@ async fn switch_on(app: &TestApp) {
     .await;
 }
 
-/// The tests' clock begins on a Thursday evening.
+/// The test clock starts on a Thursday evening.
 async fn close_for_the_night(app: &TestApp) {
     switch_on(app).await;
     let weekly = json!({ "friday": [{ "from": "08:00", "to": "18:00" }] });
@@ -44,7 +44,7 @@ async fn close_for_the_night(app: &TestApp) {
 
 async fn pass(app: &TestApp, seconds: u64) {
     app.clock.advance(Duration::from_secs(seconds));
-    wait_until("every chat that is due was looked at", PATIENCE, async || {
+    wait_until("all due auto-replies are processed", PATIENCE, async || {
         app.store.auto_answers_due(app.clock.now(), 1).await.unwrap().is_empty()
     })
     .await;
@@ -97,7 +97,7 @@ async fn it_is_no_answer(app: TestApp) {
         (None, None)
     };
     app.store.look_at_waits(later, later, 10, &remind).await.unwrap();
-    assert_eq!(answers.into_inner().unwrap(), [false], "the reminder knows of no answer");
+    assert_eq!(answers.into_inner().unwrap(), [false], "reminders must ignore auto-replies");
 }
 
 async fn it_is_nothing_unread(app: TestApp) {

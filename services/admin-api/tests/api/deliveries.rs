@@ -20,7 +20,7 @@ async fn an_admin_sees_texts_and_numbers_and_an_agent_does_not(app: TestApp) {
     let delivery = &whole.ok(200)["deliveries"][0];
     assert_eq!(delivery["recipient"]["phone"], "+14155552671");
     assert!(delivery["attempts"][0]["text"].as_str().unwrap().starts_with("Acme: New chat http"));
-    assert!(!whole.text.contains(&texted.link.reveal()), "who reads the log cannot open the link");
+    assert!(!whole.text.contains(&texted.link.reveal()), "the log must not expose the link token");
 
     let masked = app.agent("Ada").await.get(PATH).await;
     assert_eq!(masked.ok(200)["deliveries"][0]["recipient"]["phone"], "+1••••••••71");

@@ -1,4 +1,4 @@
-//! The response that the endpoints share which change a conversation.
+//! Shared by the endpoints that update a conversation: applies the change and builds the response.
 
 use actix_web::web::Json;
 use deskbell_domain::ConversationId;

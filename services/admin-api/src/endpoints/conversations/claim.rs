@@ -1,4 +1,4 @@
-//! Of several concurrent claims one wins; the others are told who has the conversation.
+//! Only one concurrent claim succeeds. The others get a conflict that names the assignee.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

@@ -1,4 +1,4 @@
-//! Marks the customer's last message as needing no answer, which stops the reminders.
+//! Marks the customer's last message as needing no reply, which stops reminders.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

@@ -1,4 +1,4 @@
-//! A customer's earlier chats, which are also what deleting the customer would remove.
+//! Lists a customer's other chats. Deleting the customer removes these too.
 
 use std::collections::HashMap;
 

@@ -26,7 +26,7 @@ pub(crate) async fn handle(
     path: Path<(ConversationId, FileId)>,
 ) -> Result<HttpResponse, Problem> {
     let (id, file) = path.into_inner();
-    // A customer may have announced an id of the company's once more.
+    // A customer may have reused the ID of an agent's file, so there can be two matches.
     let mut places = Vec::new();
     for by in [None, Some(Author::Visitor)] {
         places.extend(state.store.announced_file(id, file, by).await.map_err(store_problem)?);

@@ -94,7 +94,8 @@ pub(crate) async fn handle(
     }
 }
 
-/// An answer from the app on a phone counts as one from that phone, so that the customer's reply rings it alone.
+/// Attributes a reply from the mobile app to that phone, so the customer's next message notifies only that
+/// recipient.
 async fn phone_in_use(state: &AppState, user: &CurrentUser) -> StoreResult<Option<RecipientId>> {
     let devices = state.store.devices_of(user.id).await?;
     if !devices.iter().any(|device| user.is_at(device) && device.is_phone()) {

@@ -1,4 +1,4 @@
-//! Texts unseen answers to the customer immediately, even at night.
+//! Texts unread replies to the customer immediately, even at night.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;

@@ -19,7 +19,6 @@ use crate::view::hook::OutgoingView;
 use crate::view::note::NoteView;
 use crate::view::user::Names;
 
-/// Per kind of entry.
 const SHOWN_MAX: u16 = 500;
 
 /// A chat's activity history.

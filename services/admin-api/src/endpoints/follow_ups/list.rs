@@ -33,7 +33,7 @@ struct FollowUpView {
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<FollowUps>, Problem> {
     let store = &state.store;
     let own = store.follow_ups(user.id, FOLLOW_UPS_MAX.into()).await.map_err(store_problem)?;
-    // Panels ask whenever a conversation changes.
+    // Fast path: the admin panel refetches this list whenever a conversation changes.
     if own.is_empty() {
         return Ok(Json(FollowUps { follow_ups: Vec::new() }));
     }

@@ -75,7 +75,7 @@ pub(super) async fn usable_invitation(
     Ok((token, invitation))
 }
 
-/// Also returned for a withdrawn invitation.
+/// Also returned for a revoked invitation.
 pub(super) fn invitation_not_found() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "invitation_not_found", "Invitation not found")
         .with_detail("this invitation may have been revoked or replaced by a newer one")

@@ -47,7 +47,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     Ok(Json(Sessions { sessions: open.into_iter().map(view).collect() }))
 }
 
-/// A prefix of the token's hash, from which the token cannot be recovered.
+/// Derives the session's ID from a prefix of its token hash, so the ID doesn't reveal the token.
 pub(super) fn id_of(session: &OpenSession) -> Uuid {
     let mut id = [0; 16];
     id.copy_from_slice(&session.token.as_bytes()[..16]);

@@ -1,5 +1,5 @@
-//! A number is verified only when the admin says so with `"verified": true`. Until then it gets only test texts,
-//! which is how the admin can check it.
+//! A number is unverified until an admin sends `"verified": true`. Unverified numbers get only test texts, so
+//! the admin can check them.
 
 use std::collections::BTreeSet;
 
@@ -110,7 +110,7 @@ pub(super) async fn known_user(state: &AppState, id: Option<UserId>) -> Result<O
     user.map(|user| Some(user.id)).ok_or_else(no_such_user)
 }
 
-/// A number without + is read in the company's country.
+/// Numbers without a leading `+` use the business's country.
 pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumber, Problem> {
     let chosen = state.store.settings().await.map_err(store_problem)?.settings.country;
     let country = chosen.unwrap_or(state.site.default_country);
@@ -118,7 +118,7 @@ pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumb
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/phone", error.to_string()))
 }
 
-/// A blank address is allowed only with `MailWhen::Never`.
+/// A blank address is allowed only if email notifications are set to `Never`.
 pub(super) fn parse_email(raw: Option<&str>, when: MailWhen) -> Result<Option<String>, Problem> {
     let raw = raw.unwrap_or_default().trim();
     if raw.is_empty() && when == MailWhen::Never {

@@ -168,7 +168,7 @@ pub(crate) fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     Option::<T>::deserialize(deserializer).map(Some)
 }
 
-/// Called only with a reason, never with null.
+/// The validator skips null, so any value that gets here is invalid.
 fn only_cleared(_reason: &str) -> Result<(), ValidationError> {
     Err(ValidationError::new("disabled_reason").with_message("can only be set to null".into()))
 }

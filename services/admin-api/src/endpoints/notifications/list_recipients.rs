@@ -65,7 +65,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
 async fn can_text(state: &AppState) -> StoreResult<bool> {
     Ok(match state.store.sender_kind().await? {
         Some(kind) => kind != SenderKind::Simulated,
-        // No sender for customers; recipients may still be texted.
+        // There's no sender for customer texts, but recipients may still be texted.
         None => {
             !state.site.doctor.only_shows_texts() && !state.store.notice_health(state.now()).await?.is_dry_run
         }

@@ -34,7 +34,7 @@ pub(crate) async fn handle(
     Ok(Json(SettingsBody::new(settings, version, state.site.default_country)))
 }
 
-/// Replaces `before`, if that is still of the client's version. Returns the new version.
+/// Saves the settings if the client's `version` matches `before`. Returns the new version.
 pub(crate) async fn change_settings(
     state: &AppState,
     (admin, trace): (&CurrentUser, RequestTrace),

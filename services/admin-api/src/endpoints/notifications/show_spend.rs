@@ -1,4 +1,5 @@
-//! Days are in the company's time zone. Texts that may have been sent are counted, as they are for the cap.
+//! Days are in the business's time zone. Texts with an unknown status count as sent, as they do for the daily
+//! limit.
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;

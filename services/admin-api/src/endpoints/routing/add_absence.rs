@@ -91,7 +91,7 @@ pub(crate) async fn handle(
 }
 
 impl NewAbsence {
-    /// Returns who is away.
+    /// Validates the request and returns the recipient who is taking time off.
     fn check<'a>(
         &self,
         recipients: &'a [Recipient],

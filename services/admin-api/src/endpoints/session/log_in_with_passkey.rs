@@ -1,4 +1,4 @@
-//! A passkey replaces the address, the password and the second factor.
+//! A passkey replaces the email, password, and second factor.
 
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};

@@ -48,7 +48,7 @@ pub(crate) async fn handle(
     Ok(Json(VersionedSite { version, ..wanted }.into()))
 }
 
-/// Rejects impossible numbers: an emergency is no time to discover a typo.
+/// Rejects invalid numbers, so a typo isn't first discovered during an emergency.
 async fn check_phone(state: &AppState, typed: Option<&str>) -> Result<(), Problem> {
     let Some(typed) = typed else { return Ok(()) };
     if names_a_number(typed, state.country().await?) {

@@ -1,4 +1,4 @@
-//! Makes rows of a chat's line. Whatever follows from its messages is worked out here.
+//! Converts an exported chat to database rows, recomputing the fields that derive from its messages.
 
 use anyhow::{Context as _, ensure};
 use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName, Locale, PageUrl};
@@ -83,7 +83,7 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
     })
 }
 
-/// Rejects what the database would, before anything is written.
+/// Catches values the database would reject, before anything is written.
 fn check(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
     let written = chat.messages.iter().map(|message| message.at).chain(chat.notes.iter().map(|note| note.at));
     ensure!(
@@ -164,7 +164,7 @@ fn note(chat: ConversationId, noted: &ChatNote, people: &People<'_>) -> Note {
     }
 }
 
-/// PostgreSQL refuses it.
+/// PostgreSQL rejects NUL in text.
 fn without_nul(text: &str) -> String {
     text.replace('\0', "")
 }

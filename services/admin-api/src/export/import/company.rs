@@ -1,4 +1,5 @@
-//! Imports users, recipients and settings. Somebody who is here already, by mail address or number, keeps their id.
+//! Imports users, recipients, and settings. Existing people, matched by email or phone number, keep their
+//! IDs.
 
 use std::collections::{HashMap, HashSet};
 
@@ -32,7 +33,7 @@ pub(super) struct People<'a> {
     store: &'a Store,
     clock: &'a dyn Clock,
     options: ImportOptions,
-    /// From the file's ids to those here.
+    /// Maps IDs in the file to IDs in this database.
     users: HashMap<UserId, UserId>,
     recipients: HashMap<RecipientId, RecipientId>,
     active: HashSet<UserId>,
@@ -67,7 +68,7 @@ impl<'a> People<'a> {
         self.active.contains(&id)
     }
 
-    /// Returns whether they are new. They get a password that nobody knows.
+    /// Returns whether the user is new. New users get a random password.
     pub(super) async fn add_user(&mut self, line: UserLine) -> anyhow::Result<bool> {
         let email = MailAddress::parse(&line.email).context("email")?.into_string();
         if let Some(known) = self.store.user(line.id).await?.or(self.store.user_by_email(&email).await?) {
@@ -172,7 +173,7 @@ impl<'a> People<'a> {
         Ok(())
     }
 
-    /// Returns whether that changes it.
+    /// Returns whether the section differs from the stored one.
     pub(super) async fn replace_section(&self, name: &str, value: &Value) -> anyhow::Result<bool> {
         if !self.options.with_settings {
             return Ok(false);

@@ -14,7 +14,7 @@ const OTHER_FILE: &str = "this file isn't a full Deskbell export in UTF-8; downl
                           Settings > Integrations > Export data";
 const BROKEN_OFF: &str = "the file is incomplete; download it again";
 
-/// Checks the first line and the last, and passes over empty ones.
+/// Reads an export, validating the first and last lines and skipping blank ones.
 pub(super) struct Lines {
     file: BufReader<File>,
     number: u64,
@@ -22,7 +22,7 @@ pub(super) struct Lines {
     has_ended: bool,
     size: u64,
     position: u64,
-    /// The unknown fields reported so far; `None` reports none.
+    /// The unknown fields reported so far. `None` disables the warnings.
     unknown: Option<BTreeSet<String>>,
 }
 
@@ -121,7 +121,7 @@ fn header_problem(bytes: &[u8], error: &serde_json::Error) -> String {
     }
 }
 
-/// The names of the fields that have content in `given` and were lost in parsing.
+/// Returns the names of non-empty fields in `input` that parsing discarded.
 fn dropped_fields<'a>(given: &'a Value, parsed: &Value) -> Vec<&'a str> {
     let in_field = |(name, value): (&'a String, &'a Value)| match parsed.get(name) {
         Some(parsed) => dropped_fields(value, parsed),

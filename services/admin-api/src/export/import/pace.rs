@@ -1,4 +1,5 @@
-//! Writes in short transactions with pauses in between. SQLite has one writer, and a running server needs its turn.
+//! Writes in short transactions with pauses in between, so a running server can still get SQLite's single
+//! write lock.
 
 use std::time::{Duration, Instant};
 

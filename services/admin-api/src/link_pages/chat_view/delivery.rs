@@ -1,5 +1,3 @@
-//! Whether replies reach the customer.
-
 use deskbell_domain::conversations::Via;
 use deskbell_domain::conversations::body::mailto_uri;
 use maud::{Markup, html};
@@ -8,7 +6,7 @@ use super::Chat;
 use crate::view::reach::{ReachState, ReachView};
 
 impl Chat<'_> {
-    /// Shows whether answers reach the customer, so that an unseen one does not look delivered.
+    /// Renders the latest reply's delivery status, so an unread reply doesn't look delivered.
     pub(super) fn away(&self) -> Markup {
         let ReachView { state, at, why, next, shortened, .. } = self.reach;
         let morning = at.map(|at| self.clock.since(at)).unwrap_or_default();
