@@ -1,4 +1,4 @@
-//! Embeds the panel in the binary.
+//! Embeds the admin panel in the binary.
 
 fn main() {
     deskbell_embed::embed("admin", &["index.html"]);

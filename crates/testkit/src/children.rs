@@ -14,8 +14,8 @@ use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 
 use crate::wait::holds_within;
 
-/// `$1` is an optional folder to remove at the end. The clean-up runs outside the group, or it would kill
-/// itself. The watchdog ignores signals sent to the whole group before then.
+/// `$1` is an optional directory to remove on exit. Cleanup runs outside the group so it doesn't kill itself.
+/// Until then, the watchdog ignores signals sent to the group.
 const WATCHDOG: &str = r#"trap '' HUP INT TERM
 cat >/dev/null
 exec setsid /bin/sh -c 'kill -KILL "-$1"
@@ -51,12 +51,12 @@ impl Group {
 
     pub(crate) fn status(&mut self) -> Option<ExitStatus> {
         if self.status.is_none() {
-            self.status = self.child.try_wait().expect("the child can be waited for");
+            self.status = self.child.try_wait().expect("failed to poll the child");
         }
         self.status
     }
 
-    /// Kills the whole group at once and waits until the child is gone.
+    /// Sends `SIGKILL` to the whole group and waits for the child to exit.
     pub(crate) fn kill9(&mut self) {
         if self.watchdog.try_wait().is_ok_and(|status| status.is_none()) {
             // PostgreSQL's backends leave the process group and might keep serving their connections.
@@ -93,7 +93,7 @@ impl Group {
         }
         processes.push(Pid::from_child(&self.child));
         let stopped = || processes.iter().all(|process| matches!(state_of(*process), None | Some('T' | 'Z')));
-        assert!(holds_within(KILLED_WITHIN, stopped), "a stopped process does not stop");
+        assert!(holds_within(KILLED_WITHIN, stopped), "process still running after SIGSTOP");
     }
 
     pub(crate) fn thaw(&self) {

@@ -1,4 +1,4 @@
-//! Another program's end of a webhook.
+//! A mock webhook endpoint that records requests.
 
 use std::collections::VecDeque;
 use std::io;
@@ -10,10 +10,10 @@ use tokio::net::{TcpListener, TcpStream};
 
 #[derive(Clone, Debug)]
 pub struct HookCall {
-    /// With names in lower case.
+    /// Header names are lowercase.
     pub headers: Vec<(String, String)>,
     pub body: String,
-    /// `None` if it got no answer.
+    /// `None` if the request was left hanging.
     pub answered: Option<u16>,
 }
 
@@ -23,7 +23,7 @@ impl HookCall {
     }
 
     pub fn json(&self) -> Value {
-        serde_json::from_str(&self.body).expect("a webhook is JSON")
+        serde_json::from_str(&self.body).expect("webhook body should be JSON")
     }
 }
 
@@ -33,7 +33,7 @@ struct State {
     answers: VecDeque<Option<u16>>,
 }
 
-/// Runs as long as the test's runtime does.
+/// Serves until the test's runtime shuts down.
 #[derive(Clone, Debug)]
 pub struct HookReceiver {
     pub url: String,
@@ -42,8 +42,8 @@ pub struct HookReceiver {
 
 impl HookReceiver {
     pub async fn start() -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let url = format!("http://{}/hook", listener.local_addr().expect("it listens"));
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a port");
+        let url = format!("http://{}/hook", listener.local_addr().expect("listener should have an address"));
         let receiver = Self { url, state: Arc::default() };
         let serving = receiver.clone();
         tokio::spawn(async move {
@@ -54,7 +54,7 @@ impl HookReceiver {
         receiver
     }
 
-    /// The statuses for the next calls; `None` keeps one waiting. After them it is 200.
+    /// Queues response statuses; `None` leaves a request hanging. Responds 200 once the queue is empty.
     pub fn script(&self, answers: impl IntoIterator<Item = Option<u16>>) {
         self.state().answers.extend(answers);
     }
@@ -65,7 +65,7 @@ impl HookReceiver {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().expect("nothing panics under the lock")
+        self.state.lock().expect("lock poisoned")
     }
 
     async fn serve(self, socket: TcpStream) -> io::Result<()> {

@@ -1,5 +1,5 @@
-//! Where the servers' programs are: in `target/servers`, if `make setup` has put the versions of docker-compose.yml there,
-//! or else in Debian's packages.
+//! Locates server binaries. Prefers `target/servers`, where `make setup` installs the versions from
+//! docker-compose.yml, and falls back to Debian's packages.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,12 +9,12 @@ use anyhow::{Context, Result, ensure};
 
 const CURRENT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/servers");
 
-/// Without the link, which an unprivileged server may not be able to follow.
+/// Resolves the symlink, which an unprivileged server may not be able to follow.
 fn current() -> Option<PathBuf> {
     Path::new(CURRENT).canonicalize().ok()
 }
 
-/// One of PostgreSQL's programs, such as `psql`.
+/// Builds a command for a PostgreSQL binary, such as `psql`.
 pub fn postgres_program(name: &str) -> Result<Command> {
     let newest_of_debian = || {
         let versions = fs::read_dir("/usr/lib/postgresql").ok()?.filter_map(|entry| Some(entry.ok()?.path()));
@@ -26,7 +26,8 @@ pub fn postgres_program(name: &str) -> Result<Command> {
     Ok(Command::new(folder.join("bin").join(name)))
 }
 
-/// One of RabbitMQ's or Erlang's programs. Not Debian's wrappers in `/usr/sbin`, which would switch users.
+/// Builds a command for a RabbitMQ or Erlang binary. Avoids Debian's `/usr/sbin` wrappers, which switch
+/// users.
 pub(crate) fn rabbit_program(name: &str) -> Result<Command> {
     let (scripts, erlang) = current().map_or_else(
         || ("/usr/lib/rabbitmq/bin".into(), "/usr/bin".into()),

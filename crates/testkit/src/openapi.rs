@@ -10,12 +10,12 @@ use serde_json::Value;
 pub fn check_openapi(file: &Path, document: &str) {
     let parsed: Value = serde_json::from_str(document).expect("the document is JSON");
     let dangling = dangling_references(&parsed);
-    assert!(dangling.is_empty(), "nothing stands at {dangling:?}");
+    assert!(dangling.is_empty(), "dangling references: {dangling:?}");
     let twice = operation_ids_given_twice(&parsed);
-    assert!(twice.is_empty(), "the same operationId twice: {twice:?}");
+    assert!(twice.is_empty(), "duplicate operation IDs: {twice:?}");
 
     if std::env::var_os("UPDATE_OPENAPI").is_some() {
-        std::fs::write(file, document).expect("the file can be written");
+        std::fs::write(file, document).expect("failed to write the OpenAPI file");
     }
     let written = std::fs::read_to_string(file).unwrap_or_default();
     assert!(
@@ -38,7 +38,7 @@ fn operation_ids_given_twice(document: &Value) -> BTreeSet<&str> {
     ids.filter_map(|(_, id)| id.as_str()).filter(|id| !seen.insert(*id)).collect()
 }
 
-/// Every member of every object in it, at any depth.
+/// Iterates recursively over all object members in `value`.
 fn members(value: &Value) -> Box<dyn Iterator<Item = (&str, &Value)> + '_> {
     match value {
         Value::Object(object) => Box::new(

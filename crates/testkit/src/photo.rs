@@ -1,13 +1,13 @@
-//! A photo as a phone takes it.
+//! Generates test photos with phone-style EXIF metadata.
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{ExtendedColorType, ImageEncoder as _};
 use rand::RngExt as _;
 
-/// In its metadata. It must never be stored.
+/// The location embedded in the photo's metadata, which must never be stored.
 pub const PLACE: &str = "GPS 37.7749 N 122.4194 W";
 
-/// A grainy JPEG of about a quarter of a byte a pixel, which says that it is to be turned right.
+/// Returns a noisy JPEG (about 0.25 bytes per pixel) with an EXIF orientation of 90° clockwise.
 pub fn photo(width: u32, height: u32) -> Vec<u8> {
     let mut rng = rand::rng();
     let pixel = |at: u32| {
@@ -18,7 +18,9 @@ pub fn photo(width: u32, height: u32) -> Vec<u8> {
     let turned_right = b"MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
     let mut bytes = Vec::new();
     let mut encoder = JpegEncoder::new_with_quality(&mut bytes, 85);
-    encoder.set_exif_metadata([turned_right, PLACE.as_bytes()].concat()).expect("JPEG has metadata");
-    encoder.write_image(&pixels, width, height, ExtendedColorType::Rgb8).expect("the pixels fit the size");
+    encoder.set_exif_metadata([turned_right, PLACE.as_bytes()].concat()).expect("JPEG supports EXIF");
+    encoder
+        .write_image(&pixels, width, height, ExtendedColorType::Rgb8)
+        .expect("the buffer matches the dimensions");
     bytes
 }

@@ -34,7 +34,7 @@ pub struct PostgresServer {
 
 impl Drop for PostgresServer {
     fn drop(&mut self) {
-        // Kill it before the folder is removed, or it would write there again.
+        // Kill the server before its directory is removed, or it could recreate files there.
         self.kill9();
     }
 }
@@ -62,7 +62,7 @@ impl PostgresServer {
         Ok(server)
     }
 
-    /// Kills the server with all its connections, as a crash would; returns when it is gone.
+    /// Simulates a crash: kills the server and its connections, then waits for it to exit.
     pub fn kill9(&mut self) {
         self.group = None;
     }
@@ -111,7 +111,7 @@ impl PostgresServer {
         Postgres::at(format!("postgres://postgres@127.0.0.1:{}/postgres", self.port))
     }
 
-    /// The URL of its maintenance database.
+    /// The URL of the maintenance database.
     pub fn url(&self) -> String {
         self.server().url().to_owned()
     }
@@ -120,7 +120,6 @@ impl PostgresServer {
         self.server().create_database(name)
     }
 
-    /// Enables TLS.
     pub fn encrypt(&self, certificate_pem: &str, key_pem: &str) -> Result<()> {
         for (name, content) in [("server.crt", certificate_pem), ("server.key", key_pem)] {
             let path = self.data().join(name);

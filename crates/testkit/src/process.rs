@@ -22,7 +22,7 @@ pub struct Process {
 
 impl Process {
     pub fn spawn(name: &str, command: &mut Command) -> Self {
-        let folder = tempfile::tempdir().expect("a temporary folder can be made");
+        let folder = tempfile::tempdir().expect("failed to create a temp directory");
         let log = folder.path().join("log");
         let group = log_to(&log, command)
             .and_then(|command| Group::spawn(command, Some(folder.path())))
@@ -47,7 +47,7 @@ impl Process {
             found = self.log().lines().find(|line| line.contains(text)).map(str::to_owned);
             found.is_some() || ended
         });
-        found.unwrap_or_else(|| panic!("{} has not written {text:?}:\n{}", self.name, self.log()))
+        found.unwrap_or_else(|| panic!("{} did not log {text:?}:\n{}", self.name, self.log()))
     }
 
     pub fn status(&mut self) -> Option<ExitStatus> {
@@ -57,10 +57,10 @@ impl Process {
     #[track_caller]
     pub fn wait(&mut self, within: Duration) -> ExitStatus {
         holds_within(within, || self.status().is_some());
-        self.status().unwrap_or_else(|| panic!("{} has not ended:\n{}", self.name, self.log()))
+        self.status().unwrap_or_else(|| panic!("{} did not exit:\n{}", self.name, self.log()))
     }
 
-    /// Kills it and its descendants; returns when it is gone.
+    /// Kills the process and its descendants, then waits for it to exit.
     pub fn kill9(&mut self) {
         self.group.kill9();
     }
@@ -70,10 +70,10 @@ impl Process {
     pub fn terminate(&mut self, within: Duration) -> ExitStatus {
         self.group
             .end_by(Signal::TERM, within)
-            .unwrap_or_else(|| panic!("{} has not ended on SIGTERM:\n{}", self.name, self.log()))
+            .unwrap_or_else(|| panic!("{} did not exit on SIGTERM:\n{}", self.name, self.log()))
     }
 
-    /// Suspends it with `SIGSTOP`.
+    /// Suspends the process with `SIGSTOP`.
     pub fn freeze(&self) {
         self.group.freeze();
     }
@@ -88,9 +88,9 @@ pub(crate) fn log_to<'a>(path: &Path, command: &'a mut Command) -> io::Result<&'
     Ok(command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log))
 }
 
-/// A workspace binary of the running test's profile. Panics if it has not been built.
+/// Finds a workspace binary built with the running test's profile. Panics if it's missing.
 pub fn workspace_binary(name: &str) -> PathBuf {
-    let test = std::env::current_exe().expect("a process knows its program");
+    let test = std::env::current_exe().expect("failed to locate the test executable");
     // Tests are in `target/<profile>/deps`, binaries one level up.
     let path = test.ancestors().skip(1).map(|folder| folder.join(name)).find(|path| path.is_file());
     path.unwrap_or_else(|| panic!("{name} has not been built; run the tests with scripts/test.sh"))
@@ -104,7 +104,7 @@ pub fn free_port() -> u16 {
     (0..1000)
         .map(|_| rand::random_range(10_000..32_000))
         .find(|port| reserve(*port))
-        .expect("one in a thousand ports is free")
+        .expect("no free port after 1,000 attempts")
 }
 
 fn reserve(port: u16) -> bool {
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn a_port_is_given_out_once() {
-        // Of 500 numbers drawn from 22,000, five or six are drawn twice.
+        // Without reservations, 500 draws from 22,000 ports would collide five or six times.
         let ports: HashSet<u16> = (0..500).map(|_| free_port()).collect();
         assert_eq!(ports.len(), 500);
     }

@@ -40,7 +40,7 @@ struct Ports {
 
 impl Drop for RabbitServer {
     fn drop(&mut self) {
-        // Kill it before the folder is removed, or it would write there again.
+        // Kill the broker before its directory is removed, or it could recreate files there.
         self.kill9();
     }
 }
@@ -65,11 +65,11 @@ impl RabbitServer {
         Ok(server)
     }
 
-    /// Kills the broker, as a crash would; returns when it is gone.
+    /// Simulates a crash: kills the broker and waits for it to exit.
     pub fn kill9(&mut self) {
         self.group = None;
         self.port_mapper = None;
-        // Only the start script was waited for; the broker, its child, may still be exiting.
+        // We only waited for the start script. Its child, the broker, may still be exiting.
         let ports = [self.ports.amqp, self.ports.distribution, self.ports.management];
         holds_within(STOPPED_WITHIN, || {
             ports.iter().all(|port| TcpStream::connect(("127.0.0.1", *port)).is_err())
@@ -87,7 +87,7 @@ impl RabbitServer {
 
     /// Starts the broker after [`kill9`](Self::kill9) or [`stop`](Self::stop), on the same ports and data.
     pub fn start_again(&mut self) -> Result<()> {
-        // The ready line of an earlier start must not count.
+        // Remove the old log so that its ready line doesn't match.
         let _ = fs::remove_file(self.log_path());
         self.port_mapper = Some(self.spawn_port_mapper()?);
         self.group = Some(self.spawn()?);
@@ -123,7 +123,7 @@ impl RabbitServer {
         Broker::at(self.ports.amqp, self.ports.management)
     }
 
-    /// The URL of its default virtual host.
+    /// The URL of the default virtual host.
     pub fn url(&self) -> String {
         self.broker().url("/")
     }
@@ -155,7 +155,7 @@ impl RabbitServer {
         Ok(Group::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
     }
 
-    /// Runs the port mapper in the foreground: one that the broker started itself would outlive it.
+    /// Runs the port mapper in the foreground. If the broker started it, it would outlive the broker.
     fn spawn_port_mapper(&self) -> Result<Group> {
         let port = self.ports.port_mapper.to_string();
         let mut command = self.command("epmd")?;

@@ -20,7 +20,7 @@ pub fn apply_roles(url: &str) {
         let output = psql.arg(url).output().expect("psql is installed");
         let complaint = String::from_utf8_lossy(&output.stderr).into_owned();
         if output.status.success() {
-            assert_eq!(complaint, "", "nothing to complain about");
+            assert_eq!(complaint, "", "psql printed warnings");
             return;
         }
         assert!(complaint.contains("concurrently"), "{complaint}");
@@ -30,6 +30,6 @@ pub fn apply_roles(url: &str) {
 }
 
 pub fn url_as(role: &str, url: &str) -> String {
-    let (_, server) = url.split_once('@').expect("a user stands before the server");
+    let (_, server) = url.split_once('@').expect("the URL should include a user");
     format!("postgres://{role}@{server}")
 }

@@ -1,4 +1,4 @@
-//! SeaweedFS, as a server that speaks S3.
+//! An S3-compatible test server backed by SeaweedFS.
 
 use std::fs;
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::{Process, free_port};
 
 const INSTALLED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/seaweedfs/bin/weed");
 
-/// It makes a bucket when the first file is written there.
+/// Buckets are created on first write.
 #[derive(Debug)]
 pub struct S3Server {
     pub url: String,
@@ -24,14 +24,14 @@ impl S3Server {
     pub const ACCESS_KEY: &str = "deskbell";
     pub const SECRET_KEY: &str = "for/tests+only";
 
-    /// `None` unless `make setup` has installed `weed`, or it is on the path.
+    /// Returns `None` if `weed` is neither installed by `make setup` nor on `PATH`.
     pub fn start() -> Option<Self> {
         let weed = if Path::new(INSTALLED).exists() { INSTALLED } else { "weed" };
         Command::new(weed).arg("version").output().ok()?;
-        let folder = tempfile::tempdir().expect("a temporary folder can be made");
+        let folder = tempfile::tempdir().expect("failed to create a temp directory");
         let key = json!({ "accessKey": Self::ACCESS_KEY, "secretKey": Self::SECRET_KEY });
         let users = json!({ "identities": [{ "name": "tests", "credentials": [key], "actions": ["Admin", "Read", "Write"] }] });
-        fs::write(folder.path().join("users.json"), users.to_string()).expect("it can be written");
+        fs::write(folder.path().join("users.json"), users.to_string()).expect("failed to write users.json");
         let (mut command, port) = (Command::new(weed), free_port());
         command.current_dir(folder.path()).args([
             "server",

@@ -1,6 +1,7 @@
 //! Runs a service inside the test process, with its own port and database and a manual clock.
 //!
-//! It has its own thread and runtime. On drop it shuts down as in production, and the outbox must then be empty.
+//! The service gets its own thread and runtime. On drop, it shuts down as in production and asserts that the
+//! outbox is empty.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -36,7 +37,7 @@ pub struct TestService {
     database: Arc<Database>,
     shutdown: CancellationToken,
     thread: Option<thread::JoinHandle<()>>,
-    /// Another service on the same database checks the outbox on drop.
+    /// Secondary services skip the outbox check on drop, since the primary runs it.
     is_second: bool,
 }
 
@@ -64,12 +65,13 @@ pub type Run = fn(Parts, oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()>;
 #[derive(Clone, Copy)]
 pub struct Service {
     pub run: Run,
-    /// Whom it connects as on the shared PostgreSQL. The test's own pool is the owner's.
+    /// The role the service uses on the shared PostgreSQL server. The test's pool connects as the owner.
     pub role: &'static str,
 }
 
 impl TestService {
-    /// Migrates the database and starts a service. Of duplicate settings the last wins; empty ones are omitted.
+    /// Migrates the database and starts a service. Later settings override earlier ones; empty values are
+    /// omitted.
     pub async fn start(
         service: Service,
         database: Arc<Database>,
@@ -77,9 +79,9 @@ impl TestService {
         settings: &[(&str, &str)],
     ) -> Self {
         deskbell_runtime::tls::install_provider();
-        let store = Store::open(&StoreOptions::new(database.url())).expect("the URL is a database's");
+        let store = Store::open(&StoreOptions::new(database.url())).expect("invalid database URL");
         if !matches!(*database, Database::Postgres(_)) {
-            store.migrate().await.expect("the database can be migrated");
+            store.migrate().await.expect("migration failed");
         }
         let clock = Arc::new(startup_clock());
         let service = Self::run(service, database, store, bus, clock, settings, false).await;
@@ -111,15 +113,18 @@ impl TestService {
         let (sender, port) = oneshot::channel();
         let (its_bus, its_clock, stop) = (bus.clone(), Arc::clone(&clock), shutdown.clone());
         let thread = thread::spawn(move || {
-            let runtime =
-                Builder::new_multi_thread().worker_threads(2).enable_all().build().expect("a runtime starts");
+            let runtime = Builder::new_multi_thread()
+                .worker_threads(2)
+                .enable_all()
+                .build()
+                .expect("failed to build the runtime");
             runtime.block_on(async {
-                let store = Store::open(&StoreOptions::new(url)).expect("it could be opened before");
+                let store = Store::open(&StoreOptions::new(url)).expect("failed to reopen the database");
                 let parts = Parts { settings, store, bus: its_bus, clock: its_clock, shutdown: stop };
                 run(parts, sender).await;
             });
         });
-        let base_url = format!("http://127.0.0.1:{}", port.await.expect("the service starts"));
+        let base_url = format!("http://127.0.0.1:{}", port.await.expect("service failed to start"));
         Self { store, bus, clock, base_url, database, shutdown, thread: Some(thread), is_second }
     }
 
@@ -135,20 +140,17 @@ impl TestService {
         unpublished(&self.store, self.clock.now()).await
     }
 
-    /// Stops the service and returns every event that it published. Panics if the service did.
+    /// Stops the service and returns every event it published. Panics if the service panicked.
     pub async fn published_in_the_end(&mut self) -> Vec<Envelope> {
         let mut events = self.bus.events();
         self.shutdown.cancel();
-        let thread = self.thread.take().expect("it is stopped once");
-        spawn_blocking(move || thread.join())
-            .await
-            .expect("it is waited for")
-            .expect("the service ends well");
+        let thread = self.thread.take().expect("service already stopped");
+        spawn_blocking(move || thread.join()).await.expect("join task failed").expect("service panicked");
         let mut envelopes = Vec::new();
-        // Published events are available at once, so polling without waiting finds them all.
+        // Published events are available immediately, so a non-blocking poll finds them all.
         while let Some(delivery) = unconstrained(events.next()).now_or_never().flatten() {
-            envelopes.push(Envelope::decode(&delivery.body).expect("a service publishes envelopes"));
-            delivery.ack().await.expect("this bus is always there");
+            envelopes.push(Envelope::decode(&delivery.body).expect("invalid envelope"));
+            delivery.ack().await.expect("ack failed");
         }
         envelopes
     }
@@ -167,32 +169,36 @@ impl Drop for TestService {
         }
         let (url, now) = (self.database.url(), self.clock.now());
         let look = move || {
-            let runtime = Builder::new_current_thread().enable_all().build().expect("a runtime starts");
+            let runtime =
+                Builder::new_current_thread().enable_all().build().expect("failed to build the runtime");
             runtime.block_on(async {
-                unpublished(&Store::open(&StoreOptions::new(url)).expect("it could be opened before"), now)
-                    .await
+                unpublished(
+                    &Store::open(&StoreOptions::new(url)).expect("failed to reopen the database"),
+                    now,
+                )
+                .await
             })
         };
-        let left = thread::spawn(look).join().expect("the outbox can be read");
+        let left = thread::spawn(look).join().expect("failed to read the outbox");
         assert_eq!(left, Vec::<String>::new(), "events were left in the outbox");
     }
 }
 
 impl Database {
     pub fn sqlite() -> Arc<Self> {
-        Arc::new(Self::Sqlite(tempfile::tempdir().expect("there can be a folder")))
+        Arc::new(Self::Sqlite(tempfile::tempdir().expect("failed to create a temp directory")))
     }
 
     pub async fn postgres() -> Arc<Self> {
         Self::seeded_postgres("with_roles", async |_, _| ()).await
     }
 
-    /// Copies the template of this name, which `seed` fills on first use.
+    /// Copies the named template, calling `seed` to populate it on first use.
     pub async fn seeded_postgres(template: &str, seed: impl AsyncFnOnce(&Store, &ManualClock)) -> Arc<Self> {
         let prepare = async |url: &str| {
             deskbell_runtime::tls::install_provider();
-            let store = Store::open(&StoreOptions::new(url)).expect("the URL is valid");
-            store.migrate().await.expect("the database can be migrated");
+            let store = Store::open(&StoreOptions::new(url)).expect("invalid database URL");
+            store.migrate().await.expect("migration failed");
             apply_roles(url);
             seed(&store, &startup_clock()).await;
         };
@@ -212,19 +218,19 @@ impl Database {
     }
 }
 
-/// A second early, so that startup rows sort before the test's: IDs sort by millisecond.
+/// Starts one second early so startup rows sort before the test's rows (IDs sort by millisecond).
 fn startup_clock() -> ManualClock {
     ManualClock::new(START.minus(Duration::from_secs(1)))
 }
 
 pub fn memory_bus() -> Bus {
-    Bus::open(&BusSettings::new("memory:", "test")).expect("this bus needs nothing")
+    Bus::open(&BusSettings::new("memory:", "test")).expect("failed to open the in-memory bus")
 }
 
 async fn unpublished(store: &Store, now: Timestamp) -> Vec<String> {
     // An already expired lease leaves the events available to the sweeper.
     let left =
-        store.take_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("the database answers");
+        store.take_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("outbox query failed");
     left.into_iter().map(|event| event.name).collect()
 }
 
@@ -234,5 +240,5 @@ fn settings_for(url: &str, settings: &[(&str, &str)]) -> Settings {
     let all = common.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
     let by_name: BTreeMap<String, String> = all.collect();
     Settings::from_sources(None, by_name.into_iter().filter(|(_, value)| !value.is_empty()))
-        .expect("these settings are valid")
+        .expect("invalid test settings")
 }

@@ -1,7 +1,7 @@
-//! Servers that all tests of a run share.
+//! Servers shared by all tests in a run.
 //!
-//! `with-servers` starts them once and passes their URLs through the environment. Without it, each test process
-//! starts its own on first use, which is slower.
+//! `with-servers` starts them once and passes their URLs through the environment. Without it, each test
+//! process starts its own on first use, which is slower.
 
 use std::sync::LazyLock;
 
@@ -9,9 +9,9 @@ use url::Url;
 
 use crate::{Broker, Postgres, PostgresServer, RabbitServer, TestDatabase, TestVhost};
 
-/// Holds the URL of the maintenance database of the run's PostgreSQL.
+/// Holds the shared PostgreSQL server's maintenance database URL.
 pub const POSTGRES_VARIABLE: &str = "DESKBELL_TEST_POSTGRES_URL";
-/// Holds the URL of the default virtual host of the run's RabbitMQ.
+/// Holds the shared RabbitMQ server's default virtual host URL.
 pub const AMQP_VARIABLE: &str = "DESKBELL_TEST_AMQP_URL";
 pub const MANAGEMENT_VARIABLE: &str = "DESKBELL_TEST_AMQP_MANAGEMENT_URL";
 
@@ -31,28 +31,25 @@ pub fn rabbit() -> Broker {
 
 /// A new, empty database.
 pub fn database() -> TestDatabase {
-    postgres().create_test_database().expect("the run's PostgreSQL makes a database")
+    postgres().create_test_database().expect("failed to create a test database")
 }
 
-/// A new copy of the run's template of this name, which `prepare` fills on first use.
+/// Copies the named template, calling `prepare` to populate it on first use.
 pub async fn database_from(template: &str, prepare: impl AsyncFnOnce(&str)) -> TestDatabase {
-    postgres().create_from_template(template, prepare).await.expect("PostgreSQL copies the template")
+    postgres().create_from_template(template, prepare).await.expect("failed to copy the template database")
 }
 
 /// A new, empty virtual host.
 pub fn vhost() -> TestVhost {
-    rabbit().create_test_vhost().expect("the run's RabbitMQ makes a virtual host")
+    rabbit().create_test_vhost().expect("failed to create a test virtual host")
 }
 
 fn port_of(url: &str) -> u16 {
     let port = Url::parse(url).ok().and_then(|url| url.port());
-    port.unwrap_or_else(|| panic!("{url} is no URL with a port"))
+    port.unwrap_or_else(|| panic!("expected a URL with a port: {url}"))
 }
 
-#[expect(
-    clippy::disallowed_methods,
-    reason = "the environment is how a run hands its servers to its processes"
-)]
+#[expect(clippy::disallowed_methods, reason = "with-servers passes server URLs through the environment")]
 fn variable(name: &str) -> Option<String> {
     std::env::var(name).ok()
 }

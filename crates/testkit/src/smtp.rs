@@ -1,4 +1,5 @@
-//! An SMTP server that records mails. It requires a login, supports TLS and STARTTLS, and can inject faults.
+//! A mock SMTP server that records emails. It requires a login, supports TLS and STARTTLS, and can inject
+//! faults.
 
 use std::collections::VecDeque;
 use std::io;
@@ -27,17 +28,17 @@ pub enum SmtpSecurity {
 pub enum SmtpFault {
     /// The reply to `RCPT`; 4xx simulates greylisting.
     Recipient(&'static str),
-    /// The reply to the content, which is discarded.
+    /// The reply to the message content, which is discarded.
     Content(&'static str),
-    /// The mail is kept, and the connection closes without a reply.
+    /// Records the email, then closes the connection without replying.
     HangUp,
-    /// The mail is kept, and no reply is sent.
+    /// Records the email and never replies.
     Silence,
 }
 
 #[derive(Clone, Debug)]
 pub struct ReceivedMail {
-    /// From the envelope.
+    /// The envelope recipient.
     pub to: String,
     /// The name in `From`.
     pub sender_name: String,
@@ -55,7 +56,7 @@ impl ReceivedMail {
         Some(Self { to, sender_name, subject, body, raw })
     }
 
-    /// Not decoded.
+    /// Returns the raw, undecoded header value.
     pub fn header(&self, name: &'static str) -> Option<String> {
         Some(MessageParser::default().parse(&self.raw)?.header_raw(name)?.trim().to_owned())
     }
@@ -67,7 +68,7 @@ struct State {
     faults: VecDeque<SmtpFault>,
 }
 
-/// Runs as long as the test's runtime does.
+/// Serves until the test's runtime shuts down.
 #[derive(Clone, Debug)]
 pub struct SmtpServer {
     security: SmtpSecurity,
@@ -82,17 +83,17 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Stream for S {}
 
 impl SmtpServer {
     pub async fn start(security: SmtpSecurity) -> Self {
-        let made =
-            rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate can be made");
-        let certificate = NamedTempFile::new().expect("a temporary file can be made");
-        std::fs::write(&certificate, made.cert.pem()).expect("it can be written");
-        let key = made.signing_key.serialize_der().try_into().expect("it is PKCS #8");
+        let made = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])
+            .expect("failed to generate a certificate");
+        let certificate = NamedTempFile::new().expect("failed to create a temp file");
+        std::fs::write(&certificate, made.cert.pem()).expect("failed to write the certificate");
+        let key = made.signing_key.serialize_der().try_into().expect("key should be PKCS #8");
         let config = ServerConfig::builder()
             .with_no_client_auth()
             .with_single_cert(vec![made.cert.der().clone()], key);
-        let tls = TlsAcceptor::from(Arc::new(config.expect("the key is the certificate's")));
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let port = listener.local_addr().expect("it listens").port();
+        let tls = TlsAcceptor::from(Arc::new(config.expect("key should match the certificate")));
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a port");
+        let port = listener.local_addr().expect("listener should have an address").port();
         let server = Self { security, port, certificate: Arc::new(certificate), state: Arc::default() };
         let serving = server.clone();
         tokio::spawn(async move {
@@ -103,7 +104,7 @@ impl SmtpServer {
         server
     }
 
-    /// Its `MAIL_URL`.
+    /// The `MAIL_URL` for this server.
     pub fn url(&self) -> String {
         let (place, ca) =
             (format!("{USER}:{PASSWORD}@127.0.0.1:{}", self.port), self.certificate.path().display());
@@ -114,7 +115,7 @@ impl SmtpServer {
         }
     }
 
-    /// Queues faults, one for each following mail.
+    /// Queues faults, one per subsequent email.
     pub fn script(&self, faults: impl IntoIterator<Item = SmtpFault>) {
         self.state().faults.extend(faults);
     }
@@ -125,7 +126,7 @@ impl SmtpServer {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().expect("nothing panics under the lock")
+        self.state.lock().expect("lock poisoned")
     }
 
     async fn serve(self, socket: TcpStream, tls: TlsAcceptor) -> io::Result<()> {

@@ -1,4 +1,4 @@
-//! A TCP proxy that can hang, be slow, and break a connection in the middle.
+//! A TCP proxy that can pause, throttle, or drop connections midstream.
 
 use std::io;
 use std::time::Duration;
@@ -18,19 +18,20 @@ pub struct TcpProxy {
 #[derive(Clone, Copy, Debug, Default)]
 struct Line {
     is_paused: bool,
-    /// From the client to the server, for each connection.
+    /// Client-to-server rate limit, per connection.
     kbit_per_s: Option<u32>,
     breaks_after: Option<usize>,
-    /// Bytes that all clients have sent.
+    /// Total across all clients.
     sent: usize,
 }
 
 impl TcpProxy {
     pub async fn to(url: &str) -> Self {
-        let mut url = Url::parse(url).expect("it is an address");
-        let server = url.socket_addrs(|| None).expect("it has a host and a port")[0];
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("there is a free port");
-        url.set_port(listener.local_addr().ok().map(|address| address.port())).expect("it has a host");
+        let mut url = Url::parse(url).expect("invalid URL");
+        let server = url.socket_addrs(|| None).expect("URL should have a host and port")[0];
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a port");
+        url.set_port(listener.local_addr().ok().map(|address| address.port()))
+            .expect("URL should have a host");
         let line = watch::Sender::default();
         let shared = line.clone();
         tokio::spawn(async move {
@@ -47,7 +48,7 @@ impl TcpProxy {
         self.url.clone()
     }
 
-    /// Nothing arrives, and nothing is refused.
+    /// Stops forwarding data, but keeps accepting connections.
     pub fn pause(&self) {
         self.line.send_modify(|line| line.is_paused = true);
     }
@@ -57,17 +58,17 @@ impl TcpProxy {
         self.line.send_modify(|line| line.is_paused = false);
     }
 
-    /// Slows what clients send.
+    /// Limits client-to-server bandwidth.
     pub fn slow_to(&self, kbit_per_s: u32) {
         self.line.send_modify(|line| line.kbit_per_s = Some(kbit_per_s));
     }
 
-    /// Breaks the next connection on which a client has sent so much.
+    /// Drops the next connection whose client sends more than `bytes`.
     pub fn break_after(&self, bytes: usize) {
         self.line.send_modify(|line| line.breaks_after = Some(bytes));
     }
 
-    /// How many bytes clients have sent.
+    /// Total bytes forwarded from clients.
     pub fn sent(&self) -> usize {
         self.line.borrow().sent
     }

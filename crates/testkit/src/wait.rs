@@ -2,7 +2,7 @@ use std::time::{Duration, Instant};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// Polls `condition` until it holds. Panics on timeout, naming `what`.
+/// Polls until `condition` is true. On timeout, panics with the description `what`.
 #[track_caller]
 pub fn wait_until<C, F>(what: &str, within: Duration, mut condition: C) -> impl Future<Output = ()>
 where
@@ -15,23 +15,20 @@ where
         while !condition().await {
             assert!(
                 tokio::time::Instant::now() < deadline,
-                "waited {within:?} in vain: {what} (at {caller})"
+                "timed out after {within:?} waiting for: {what} (at {caller})"
             );
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 }
 
-/// Blocks the thread until `condition` holds. Panics on timeout, naming `what`.
+/// Blocking version of [`wait_until`].
 #[track_caller]
 pub fn wait_until_blocking(what: &str, within: Duration, condition: impl FnMut() -> bool) {
-    assert!(holds_within(within, condition), "waited {within:?} in vain: {what}");
+    assert!(holds_within(within, condition), "timed out after {within:?} waiting for: {what}");
 }
 
-#[expect(
-    clippy::disallowed_methods,
-    reason = "the pause between two looks at the condition that is waited on"
-)]
+#[expect(clippy::disallowed_methods, reason = "sleeps between polls of the condition")]
 pub(crate) fn holds_within(within: Duration, mut condition: impl FnMut() -> bool) -> bool {
     let deadline = Instant::now() + within;
     loop {

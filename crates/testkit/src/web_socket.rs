@@ -19,11 +19,10 @@ pub struct WebSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
 #[derive(Debug, Clone, PartialEq)]
 pub enum Received {
     Json(Value),
-    /// The close code; `None` if the connection was cut.
+    /// The close code; `None` if the connection dropped without one.
     Closed(Option<u16>),
 }
 
-/// A handshake that was refused.
 #[derive(Debug)]
 pub struct Refused {
     pub status: u16,
@@ -34,10 +33,10 @@ pub struct Refused {
 impl WebSocket {
     /// Connects to a `ws://` URL. Panics if there is no server.
     pub async fn connect(url: &str, headers: &[(&str, &str)]) -> Result<Self, Refused> {
-        let mut request = url.into_client_request().expect("the URL is one");
+        let mut request = url.into_client_request().expect("invalid URL");
         for (name, value) in headers {
-            let name = HeaderName::from_bytes(name.as_bytes()).expect("the name is one");
-            let value = HeaderValue::from_str(value).expect("the value is one");
+            let name = HeaderName::from_bytes(name.as_bytes()).expect("invalid header name");
+            let value = HeaderValue::from_str(value).expect("invalid header value");
             request.headers_mut().insert(name, value);
         }
         match connect_async(request).await {
@@ -57,7 +56,7 @@ impl WebSocket {
         }
     }
 
-    /// Returns `false` if the connection is gone, as do the other sending methods.
+    /// Like all send methods, returns `false` if the connection is closed.
     pub async fn say(&mut self, frame: &Value) -> bool {
         self.send(Message::text(frame.to_string())).await
     }
@@ -87,24 +86,24 @@ impl WebSocket {
         self.0.flush().await.is_ok()
     }
 
-    /// Answers and skips pings. Panics on timeout or on a frame that is not JSON.
+    /// Returns the next frame, handling pings automatically. Panics on timeout or on a non-JSON frame.
     pub async fn receive(&mut self) -> Received {
         let heard = async {
             loop {
                 match self.0.next().await {
                     Some(Ok(Message::Text(text))) => {
-                        return Received::Json(serde_json::from_str(&text).expect("what comes is JSON"));
+                        return Received::Json(serde_json::from_str(&text).expect("frame should be JSON"));
                     }
                     Some(Ok(Message::Close(frame))) => {
                         return Received::Closed(frame.map(|frame| frame.code.into()));
                     }
                     Some(Ok(Message::Ping(_) | Message::Pong(_))) => {}
-                    Some(Ok(other)) => panic!("the server says {other:?}"),
+                    Some(Ok(other)) => panic!("unexpected frame: {other:?}"),
                     Some(Err(_)) | None => return Received::Closed(None),
                 }
             }
         };
-        tokio::time::timeout(DEADLINE, heard).await.expect("something comes in time")
+        tokio::time::timeout(DEADLINE, heard).await.expect("timed out waiting for a frame")
     }
 
     /// Panics if the connection closes instead.

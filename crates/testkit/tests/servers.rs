@@ -1,4 +1,4 @@
-//! What a test has started dies with the test.
+//! Processes spawned by a test don't outlive it.
 
 use std::net::{TcpListener, TcpStream};
 use std::process::Command;
@@ -8,7 +8,7 @@ use deskbell_testkit::{Process, free_port, wait_until_blocking};
 
 const SOON: Duration = Duration::from_secs(20);
 
-/// The child of this test is a second instance of this test program, which starts a third to listen and is then killed.
+/// Spawns a copy of this test binary, which spawns a listener and is then killed.
 #[test]
 fn what_was_started_dies_with_the_process_that_started_it() {
     let port = free_port();
@@ -28,7 +28,7 @@ const PORT_VARIABLE: &str = "DESKBELL_TEST_LISTENER_PORT";
 const IS_LISTENER: &str = "DESKBELL_TEST_IS_LISTENER";
 
 #[test]
-#[expect(clippy::disallowed_methods, reason = "the other test speaks to this one through the environment")]
+#[expect(clippy::disallowed_methods, reason = "the parent test passes arguments through the environment")]
 fn starts_a_listener_and_waits_to_be_killed() {
     let Ok(port) = std::env::var(PORT_VARIABLE) else { return };
     if std::env::var(IS_LISTENER).is_ok() {

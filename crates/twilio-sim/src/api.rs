@@ -27,7 +27,7 @@ pub(crate) const ROOT: &str = "/2010-04-01/Accounts/";
 /// The secret of every API key.
 const API_KEY_SECRET: &str = "sim-api-key-secret";
 
-/// Twilio's magic number for "not one of this account's". The account owns every other number.
+/// Twilio's magic test number that the account doesn't own. It owns every other number.
 const FOREIGN_NUMBER: &str = "+15005550007";
 
 pub(crate) struct ApiError {
@@ -61,9 +61,9 @@ impl ApiError {
 
 struct Call<'a> {
     account: &'a str,
-    /// The path after the account's id.
+    /// The path after the account SID.
     resource: &'a str,
-    /// From the form of a POST, otherwise from the query. Empty ones are left out.
+    /// Form fields for a POST, otherwise query parameters. Empty values are dropped.
     params: HashMap<String, String>,
 }
 
@@ -170,7 +170,7 @@ fn is_sid(text: &str, prefix: &str) -> bool {
         .is_some_and(|hex| hex.len() == 32 && hex.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
-/// Checks the form of E.164 only.
+/// Checks E.164 syntax only.
 pub(crate) fn is_phone_number(text: &str) -> bool {
     text.strip_prefix('+').is_some_and(|digits| {
         (7..=15).contains(&digits.len())

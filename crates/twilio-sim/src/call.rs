@@ -1,4 +1,4 @@
-//! A phone call, and what happens when somebody picks it up or nobody does.
+//! Simulated phone calls: ringing, keypresses, and hangups.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use crate::sim::{CallbackRecord, Sim};
 use crate::twiml::Script;
 use crate::webhooks::Form;
 
-/// Said before hanging up, if the action fails or answers with no TwiML.
+/// Spoken before hanging up if the action URL fails or returns invalid TwiML.
 const APPLICATION_ERROR: &str = "An application error has occurred.";
 
 #[derive(Clone)]
@@ -26,7 +26,7 @@ pub(crate) struct PhoneCall {
     pub status: CallStatus,
     pub said: String,
     pub replies: Vec<String>,
-    /// Where the next key is posted.
+    /// The URL that receives the next keypress.
     pub action: Option<Url>,
     pub status_callback: Option<String>,
     pub created_at: Timestamp,
@@ -47,16 +47,16 @@ impl PhoneCall {
     }
 }
 
-/// A call as tests and `/control/calls` see it.
+/// A call snapshot for tests and `/control/calls`.
 #[derive(Clone, Debug, Serialize)]
 pub struct SimCall {
     pub sid: String,
     pub to: String,
     pub from: String,
     pub status: String,
-    /// The words of one round, joined by spaces.
+    /// One repetition of the spoken text, joined by spaces.
     pub said: String,
-    /// What was said after each key.
+    /// The text spoken after each keypress.
     pub replies: Vec<String>,
     pub status_callback: Option<String>,
 }
@@ -75,7 +75,7 @@ impl From<&PhoneCall> for SimCall {
     }
 }
 
-/// In a call that is already in progress, all but a key hang up.
+/// Once a call is in progress, every action except `Press` hangs up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PickUp {
@@ -85,7 +85,7 @@ pub enum PickUp {
     Busy,
 }
 
-/// Ends the call if it still rings after `timeout`, or still lasts `time_limit` later.
+/// Ends the call if it's still ringing after `timeout`, or still in progress `time_limit` after that.
 pub(crate) fn watch(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit: Duration) {
     let shared = Arc::clone(sim);
     sim.spawn(async move {

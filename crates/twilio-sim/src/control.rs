@@ -1,4 +1,4 @@
-//! `/control/…`: the part of the handle that the page, the demo and browser tests need over HTTP.
+//! `/control/…`: exposes part of `SimHandle` over HTTP for the web page, the demo, and browser tests.
 
 use base64::Engine as _;
 use bytes::Bytes;
@@ -60,7 +60,7 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
     Ok(json_reply(StatusCode::OK, &content))
 }
 
-/// Insists on the content type: other websites cannot send it from a browser without a CORS preflight.
+/// Requires a JSON content type, which forces a CORS preflight for cross-site requests.
 fn parse<T: DeserializeOwned>(request: &Request<Bytes>) -> Result<T, Refusal> {
     if !has_content_type(request, "application/json") {
         return Err((StatusCode::UNSUPPORTED_MEDIA_TYPE, "send Content-Type: application/json".to_owned()));

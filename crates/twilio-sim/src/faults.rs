@@ -1,4 +1,4 @@
-//! Scripted faults: which requests they strike, and what they put on the wire.
+//! Fault injection: matches requests against scripted faults and produces the failing responses.
 
 use std::io;
 use std::time::Duration;
@@ -19,15 +19,15 @@ const TOO_MANY_REQUESTS: ApiError = ApiError::new(StatusCode::TOO_MANY_REQUESTS,
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
-    /// Accepts the message and closes the connection without an answer.
+    /// Accepts the message and closes the connection without responding.
     AcceptThenDrop,
     AcceptThen500,
     Error500,
-    /// Stays silent for `delay_ms`, or for ever, and then closes the connection.
+    /// Hangs for `delay_ms` (forever if unset), then closes the connection.
     Hang,
-    /// Accepts the message and spreads the answer over `delay_ms`.
+    /// Accepts the message and streams the response over `delay_ms`.
     SlowBody,
-    /// Accepts the message and breaks off in the middle of the answer.
+    /// Accepts the message and cuts the response off halfway.
     TruncatedJson,
     /// A proxy's error page.
     Html502,
@@ -39,7 +39,7 @@ pub enum FaultKind {
     ApiError,
 }
 
-/// On messages and calls alike.
+/// Applies to both messages and calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
     Create,
@@ -52,9 +52,9 @@ pub struct FaultSpec {
     pub on: Operation,
     /// Matches only requests with this `To`.
     pub to: Option<String>,
-    /// Strikes only every n-th matching request.
+    /// Triggers only on every nth matching request.
     pub every: Option<u64>,
-    /// Strikes at most this often.
+    /// The maximum number of times to trigger.
     pub times: Option<u64>,
     pub delay_ms: Option<u64>,
     /// Makes `Hang` and `Html502` accept the message first.
@@ -65,7 +65,7 @@ pub struct FaultSpec {
 }
 
 impl FaultSpec {
-    /// Strikes every request to create a message or a call.
+    /// Triggers on every request to create a message or call.
     pub fn new(kind: FaultKind) -> Self {
         Self {
             kind,
@@ -114,7 +114,7 @@ impl FaultSpec {
             FaultKind::Unauthorized => self.refuse(ApiError::UNAUTHORIZED),
             FaultKind::ResetBeforeReading => Err(io::ErrorKind::ConnectionReset.into()),
             FaultKind::ApiError => {
-                let status = StatusCode::from_u16(self.status.unwrap_or(400)).expect("it is an HTTP status");
+                let status = StatusCode::from_u16(self.status.unwrap_or(400)).expect("invalid HTTP status");
                 self.refuse(ApiError::new(
                     status,
                     self.code.unwrap_or(20422),
@@ -127,7 +127,7 @@ impl FaultSpec {
     fn refuse(&self, error: ApiError) -> Answer {
         let mut reply = error.into_reply();
         if let Some(value) = &self.retry_after {
-            reply.headers_mut().insert(RETRY_AFTER, value.parse().expect("it is a header value"));
+            reply.headers_mut().insert(RETRY_AFTER, value.parse().expect("invalid header value"));
         }
         whole(reply)
     }
@@ -153,7 +153,7 @@ fn truncated(reply: Reply) -> Answer {
     streamed(reply, stream::iter([Ok(half), Err(io::ErrorKind::ConnectionAborted.into())]).then(flushed))
 }
 
-/// Announces the length of the reply's body, but sends `pieces`.
+/// Sets `Content-Length` from the original body, but sends `chunks`.
 fn streamed(mut reply: Reply, pieces: impl Stream<Item = io::Result<Bytes>> + Send + 'static) -> Answer {
     let length = reply.body().len();
     reply.headers_mut().insert(CONTENT_LENGTH, length.into());
@@ -163,7 +163,7 @@ fn streamed(mut reply: Reply, pieces: impl Stream<Item = io::Result<Bytes>> + Se
 #[derive(Default)]
 pub(crate) struct Faults {
     scripted: Vec<Scripted>,
-    /// Includes those of faults that were cleared since.
+    /// Not reset when faults are cleared.
     pub strikes: usize,
 }
 
@@ -182,7 +182,7 @@ impl Faults {
         self.scripted.clear();
     }
 
-    /// Every matching fault counts the request; the first one that is due strikes.
+    /// Counts the request against every matching fault and returns the first one that's due.
     pub fn strike(&mut self, operation: Operation, to: Option<&str>) -> Option<FaultSpec> {
         let mut chosen = None;
         for Scripted { spec, matched, struck } in &mut self.scripted {

@@ -1,4 +1,4 @@
-//! What happens when somebody texts one of the account's numbers.
+//! Simulates inbound texts to the account's numbers.
 
 use std::time::Duration;
 
@@ -24,17 +24,17 @@ pub struct NewInbound {
     pub to: Option<String>,
     pub body: String,
     pub media: Vec<NewMedia>,
-    /// How often the webhook is called; Twilio may repeat it. Defaults to once.
+    /// How many times to call the webhook, since Twilio may send duplicates. Defaults to 1.
     pub times: Option<u32>,
-    /// Only posts to the webhook, with a wrong signature. Twilio itself never sees such a message.
+    /// Posts to the webhook with an invalid signature, without recording the message.
     pub forged: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct InboundReceipt {
-    /// The HTTP status of each call of the webhook, if it answered.
+    /// The HTTP status of each webhook request, or `None` if there was no response.
     pub answers: Vec<Option<u16>>,
-    /// The texts that the webhook asked to send back.
+    /// Texts from the webhook's TwiML responses.
     pub replies: Vec<String>,
 }
 
@@ -88,7 +88,7 @@ fn message_of(sms: &NewInbound, account: Option<&str>, state: &mut State) -> Res
     })
 }
 
-/// Twilio keeps a stop list of its own, for the number and for the Messaging Service.
+/// Twilio keeps its own opt-out list, per number and per Messaging Service.
 fn apply_opt_out(state: &mut State, message: &Message) {
     for sender in std::iter::once(&message.to).chain(&message.service_sid) {
         let pair = (message.from.clone(), sender.clone());
@@ -122,7 +122,7 @@ fn form_of(message: &Message, advanced_opt_out: bool) -> Form {
     form
 }
 
-/// Understands only the TwiML that the notifier writes: at most one plain `<Message>`.
+/// Supports only the TwiML that the notifier emits: at most one plain `<Message>`.
 fn reply_in(twiml: &str) -> Option<String> {
     let (text, _) = twiml.split_once("<Message>")?.1.split_once("</Message>")?;
     Some(text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"))

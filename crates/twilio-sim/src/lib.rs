@@ -1,8 +1,8 @@
-//! A stand-in for Twilio, for tests and for trying Deskbell without an account.
+//! A Twilio simulator, for tests and for trying Deskbell without an account.
 //!
-//! It serves the part of Twilio's API that `deskbell-twilio` uses, posts signed webhooks, fails in scripted ways
-//! and shows the phones on a web page. It texts and calls nobody, and stays on loopback unless told otherwise.
-//! Everything is kept in memory until it stops. It also stands in for the push service of a browser.
+//! It implements the subset of Twilio's API that `deskbell-twilio` uses, posts signed webhooks, injects
+//! faults, and shows simulated phones on a web page. It never sends real texts or calls, and uses only
+//! loopback by default. All state is in memory. It also simulates a Web Push service.
 
 mod api;
 mod call;

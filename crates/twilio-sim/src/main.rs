@@ -1,4 +1,4 @@
-//! The stand-in as a program, configured by `TWILIO_SIM_…` variables.
+//! The simulator binary, configured by `TWILIO_SIM_…` variables.
 
 use std::io::Write as _;
 

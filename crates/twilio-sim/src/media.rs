@@ -1,4 +1,4 @@
-//! The attachments of inbound messages. As at Twilio, the API leads on to another address, which refuses credentials.
+//! Inbound MMS attachments. Like Twilio, the API redirects to a CDN URL that rejects credentials.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -21,7 +21,7 @@ pub struct NewMedia {
     /// Base64 in JSON.
     #[serde(deserialize_with = "from_base64")]
     pub bytes: Vec<u8>,
-    /// For how many requests it is not there yet, as happens at Twilio.
+    /// How many requests return 404 first, simulating Twilio's delay in making media available.
     #[serde(default)]
     pub late_for: u32,
 }
@@ -34,7 +34,7 @@ fn from_base64<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D:
 pub(crate) struct Media {
     pub sid: String,
     pub content_type: String,
-    /// `None` once it is deleted.
+    /// `None` after deletion.
     pub bytes: Option<Bytes>,
     late_for: u32,
 }
@@ -50,7 +50,7 @@ impl Media {
     }
 }
 
-/// `resource` is such as `/Messages/SM…/Media/ME….json`.
+/// `resource` looks like `/Messages/SM…/Media/ME….json`.
 pub(crate) fn api(state: &mut State, method: &str, resource: &str) -> Option<Reply> {
     let (sid, rest) = resource.strip_prefix("/Messages/")?.split_once("/Media")?;
     let message = state.messages.iter_mut().rfind(|message| message.sid == sid)?;

@@ -1,5 +1,5 @@
-//! A message and its statuses. They are planned when it is created and the current one follows from its age, so
-//! nothing has to run for a message to advance.
+//! Simulated messages. Status changes are scheduled at creation, and the current status is derived from the
+//! message's age, so no background task is needed.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::settings::Outcome;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Direction {
     Outbound,
-    /// Sent because the webhook's answer to an inbound message asked for it.
+    /// Sent because of the webhook's TwiML response to an inbound message.
     Reply,
     Inbound,
 }
@@ -31,13 +31,13 @@ impl Direction {
 
 #[derive(Clone)]
 pub(crate) struct Step {
-    /// Counted from the message's creation.
+    /// Time since the message was created.
     pub after: Duration,
     pub status: MessageStatus,
     pub error_code: Option<u32>,
 }
 
-/// The statuses of `start` and then those of `outcome`, `interval` apart.
+/// Schedules the statuses in `start`, then those in `outcome`, `interval` apart.
 pub(crate) fn plan(start: &[MessageStatus], outcome: &Outcome, interval: Duration) -> Vec<Step> {
     let statuses = start.iter().cloned().chain(outcome.statuses.iter().map(|word| word.as_str().into()));
     let step = |(index, status): (u32, MessageStatus)| Step {
@@ -107,11 +107,11 @@ impl Message {
 
 /// Formats in UTC.
 pub(crate) fn strftime(at: Timestamp, format: &str) -> String {
-    let at = jiff::Timestamp::from_microsecond(at.as_micros()).expect("the clock shows a four-digit year");
+    let at = jiff::Timestamp::from_microsecond(at.as_micros()).expect("timestamp should be in range");
     at.strftime(format).to_string()
 }
 
-/// A message as tests and `/control/messages` see it.
+/// A message snapshot for tests and `/control/messages`.
 #[derive(Clone, Debug, Serialize)]
 pub struct AcceptedMessage {
     pub sid: String,

@@ -1,4 +1,4 @@
-//! The page that shows the phones. It is rendered here; a small script refreshes it and sends answers.
+//! The server-rendered page of simulated phones. A small script refreshes it and sends replies.
 
 mod calls;
 
@@ -43,14 +43,14 @@ pub(crate) fn answer(sim: &Sim, path: &str) -> Reply {
     reply
 }
 
-/// A phone's thread with one of the company's numbers, newest message first.
+/// A phone's thread with one of the business's numbers, newest message first.
 struct Phone<'a> {
     number: &'a str,
     company: &'a str,
     messages: Vec<&'a Message>,
 }
 
-/// The part that the script refreshes.
+/// Renders the fragment that the script refreshes.
 fn fragment(sim: &Sim) -> String {
     let state = sim.state();
     let phones = phones(&state);
@@ -68,7 +68,7 @@ fn fragment(sim: &Sim) -> String {
     html
 }
 
-/// The phones with the newest messages, newest first.
+/// The most recently active phones, newest first.
 fn phones(state: &State) -> Vec<Phone<'_>> {
     let mut phones: Vec<Phone<'_>> = Vec::new();
     for message in state.messages.iter().rev() {
@@ -86,7 +86,7 @@ fn phones(state: &State) -> Vec<Phone<'_>> {
     phones
 }
 
-/// The phone's number, and the company's number or sender name.
+/// Returns the phone's number and the business's number or sender name.
 fn ends(message: &Message) -> (&str, &str) {
     match message.direction {
         Direction::Inbound => (&message.from, &message.to),
@@ -132,7 +132,7 @@ fn push_message(html: &mut String, message: &Message) {
     );
 }
 
-/// Escapes a text and makes its http and https links tappable.
+/// Escapes `text` and turns HTTP(S) URLs into links.
 fn with_links(text: &str) -> String {
     let mut html = String::with_capacity(text.len() + 64);
     let mut rest = text;

@@ -1,4 +1,5 @@
-//! A push service that also plays the devices: it checks each request, and decrypts it with the device's private key.
+//! Simulates a Web Push service and its devices: validates each request and decrypts it with the device's
+//! private key.
 
 use aes_gcm::aead::Aead as _;
 use aes_gcm::{Aes128Gcm, KeyInit as _};
@@ -30,18 +31,18 @@ pub(crate) struct Device {
     pub pushes: Vec<Push>,
 }
 
-/// A push that has reached its device.
+/// A push notification delivered to a device.
 #[derive(Clone, Debug, Serialize)]
 pub struct Push {
     pub ttl: u64,
-    /// Its length on the wire.
+    /// The encrypted body length.
     pub bytes: usize,
     pub content: Value,
 }
 
 pub(crate) fn subscribe(sim: &Sim, server_key: &[u8]) -> (usize, Value) {
     let (secret, auth): ([u8; 31], [u8; 16]) = rand::random();
-    let key = SecretKey::from_slice(&secret).expect("a small number is a valid key");
+    let key = SecretKey::from_slice(&secret).expect("a 31-byte scalar is a valid key");
     let keys = json!({ "p256dh": BASE64.encode(key.public_key().to_sec1_point(false)), "auth": BASE64.encode(auth) });
     let devices = &mut sim.state().devices;
     devices.push(Device {
@@ -55,7 +56,7 @@ pub(crate) fn subscribe(sim: &Sim, server_key: &[u8]) -> (usize, Value) {
     (number, json!({ "endpoint": format!("{}{ROOT}{number}", sim.url), "keys": keys }))
 }
 
-/// `path` begins with the device's number.
+/// `path` starts with the device index.
 pub(crate) fn find<'a>(state: &'a mut State, path: &str) -> Option<&'a mut Device> {
     state.devices.get_mut(path.split('/').next()?.parse::<usize>().ok()?)
 }
@@ -115,7 +116,7 @@ impl Device {
     }
 }
 
-/// The key and the claims of a token whose signature is right.
+/// Returns the token's public key and claims if its signature is valid.
 fn verified(authorization: &str) -> Option<(Vec<u8>, Value)> {
     let (token, key) = authorization.strip_prefix("vapid t=")?.split_once(", k=")?;
     let (signed, signature) = token.rsplit_once('.')?;

@@ -19,13 +19,13 @@ use tokio::net::{TcpListener, TcpStream};
 use crate::sim::Sim;
 use crate::{api, control, media, page, push};
 
-/// An MMS of 5 MB, in Base64.
+/// Fits a Base64-encoded 5 MB MMS.
 const BODY_BYTES_MAX: usize = 7_000_000;
 
 /// A complete response, which a fault may still tamper with.
 pub(crate) type Reply = Response<Bytes>;
 
-/// What goes on the wire. An error closes the connection instead; `ConnectionReset` resets it.
+/// The response as sent. An error closes the connection instead, and `ConnectionReset` resets it.
 pub(crate) type Answer = io::Result<Response<UnsyncBoxBody<Bytes, io::Error>>>;
 
 pub(crate) async fn accept(listener: TcpListener, sim: Arc<Sim>) {
@@ -42,7 +42,7 @@ pub(crate) async fn accept(listener: TcpListener, sim: Arc<Sim>) {
 }
 
 async fn serve(mut stream: TcpStream, sim: Arc<Sim>) {
-    // Otherwise small answers wait for the peer's delayed ACK.
+    // Otherwise small responses wait for the peer's delayed ACK.
     let _ = stream.set_nodelay(true);
     let service = service_fn(move |request| route(Arc::clone(&sim), request));
     let served = http1::Builder::new().serve_connection(TokioIo::new(&mut stream), service).await;

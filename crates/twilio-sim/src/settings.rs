@@ -1,4 +1,4 @@
-//! What is fixed at the start, and what a test may change while the stand-in runs.
+//! Startup settings, and behavior that tests can change at runtime.
 
 use std::net::{Ipv4Addr, SocketAddr};
 
@@ -10,9 +10,9 @@ use url::Url;
 #[derive(Clone, Debug)]
 pub struct SimSettings {
     pub bind: SocketAddr,
-    /// Allows listening on other addresses, and posting webhooks to them.
+    /// Allows listening on, and posting webhooks to, non-loopback addresses.
     pub allow_non_loopback: bool,
-    /// Without it, any well-formed account id is accepted.
+    /// If unset, any well-formed account SID is accepted.
     pub account_sid: Option<String>,
     pub auth_token: SecretString,
     /// Webhooks go to this scheme, host and port but are signed for their original URL, as behind a reverse proxy.
@@ -61,9 +61,9 @@ impl SimSettings {
 
 #[derive(Clone, Debug)]
 pub struct Behaviour {
-    /// Delays the API's answers. A message is accepted before the delay.
+    /// Delays API responses. A message is accepted before the delay.
     pub latency_ms: u64,
-    /// Time between two statuses of a message.
+    /// Time between a message's status changes.
     pub step_ms: u64,
     pub callbacks: CallbackMode,
     /// The delay of [`CallbackMode::Late`].
@@ -72,7 +72,7 @@ pub struct Behaviour {
     pub list_visibility_delay_ms: u64,
     /// The webhook for inbound messages.
     pub inbound_url: Option<String>,
-    /// Twilio's feature of that name: inbound keywords such as STOP come with `OptOutType`.
+    /// Simulates Twilio's Advanced Opt-Out: keywords such as STOP arrive with `OptOutType`.
     pub advanced_opt_out: bool,
 }
 
@@ -90,19 +90,19 @@ impl Default for Behaviour {
     }
 }
 
-/// What happens to status callbacks on their way. That of a call can only be lost or duplicated.
+/// How status callbacks are delivered. Only `Lost` and `Duplicated` affect calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CallbackMode {
     Normal,
-    /// The first arrives before the answer to the request that created the message.
+    /// The first callback arrives before the response to the create request.
     Early,
     Late,
     Lost,
     Duplicated,
-    /// They arrive in reverse order.
+    /// Callbacks arrive in reverse order.
     Reordered,
-    /// Each is preceded by one with a wrong signature, which claims that the message failed.
+    /// Each callback is preceded by a `failed` callback with an invalid signature.
     Forged,
 }
 

@@ -1,4 +1,4 @@
-//! The state that all parts share, and the handle through which tests steer and inspect it.
+//! Shared simulator state, and the handle that tests use to control and inspect it.
 
 use std::collections::{HashMap, HashSet};
 use std::fmt;
@@ -45,7 +45,7 @@ pub(crate) struct State {
     pub behaviour: Behaviour,
     pub faults: Faults,
     pub rules: HashMap<String, RecipientRule>,
-    /// Pairs of a phone and the number or Messaging Service to which it has sent STOP.
+    /// (phone, sender) pairs that have opted out. The sender is a number or a Messaging Service.
     pub opt_outs: HashSet<(String, String)>,
     pub messages: Vec<Message>,
     pub calls: Vec<PhoneCall>,
@@ -67,7 +67,7 @@ impl State {
             requests: Vec::new(),
             callbacks: Vec::new(),
             devices: Vec::new(),
-            // Ids have no order, like Twilio's, but are the same in every run.
+            // SIDs are unordered, like Twilio's, but deterministic.
             sids: StdRng::seed_from_u64(1),
         }
     }
@@ -79,18 +79,18 @@ impl State {
 
 #[derive(Clone, Debug)]
 pub struct RequestRecord {
-    /// Counted from 1.
+    /// Starts at 1.
     pub number: usize,
     pub at: Timestamp,
     pub method: String,
-    /// The HTTP status, `pending`, or `dropped` if the connection was ended instead.
+    /// The HTTP status, `pending`, or `dropped` if the connection closed without a response.
     pub answer: String,
 }
 
 #[derive(Clone, Debug)]
 pub struct CallbackRecord {
     pub forged: bool,
-    /// The receiver's HTTP status, if it answered.
+    /// `None` if the receiver didn't respond.
     pub answer: Option<u16>,
 }
 
@@ -99,9 +99,9 @@ pub struct Counts {
     pub requests: usize,
     /// Messages created through the API.
     pub accepted: usize,
-    /// Requests that a fault struck.
+    /// Requests that triggered a fault.
     pub faults: usize,
-    /// Status callbacks answered with 2xx.
+    /// Status callbacks that got a 2xx response.
     pub callbacks_delivered: usize,
     pub callbacks_failed: usize,
 }
@@ -131,7 +131,7 @@ impl TwilioSim {
     }
 }
 
-/// Dropping it stops the stand-in. Its lists begin with the oldest entry.
+/// Stops the simulator on drop. All lists are oldest first.
 pub struct SimHandle {
     /// The value for `TWILIO_API_BASE_URL`, and the address of the page.
     pub url: String,
@@ -148,9 +148,9 @@ impl SimHandle {
         self.sim.state().calls.iter().map(SimCall::from).collect()
     }
 
-    /// Returns once the webhooks have answered or failed. Panics if there is no such call, or if it is over.
+    /// Waits for the webhooks to respond or fail. Panics if the call doesn't exist or has ended.
     pub async fn pick_up(&self, sid: &str, how: PickUp) {
-        call::pick_up(&self.sim, sid, how).await.expect("the call can be picked up");
+        call::pick_up(&self.sim, sid, how).await.expect("the call should be active");
     }
 
     pub fn requests(&self) -> Vec<RequestRecord> {
@@ -193,7 +193,7 @@ impl SimHandle {
         self.sim.state().rules.insert(number.to_owned(), rule.unwrap_or_default());
     }
 
-    /// Adds a device for the server with this public key. Returns its number, and what its browser would hand in.
+    /// Subscribes a device with the server's public key. Returns the device index and its subscription JSON.
     pub fn subscribe(&self, server_key: &[u8]) -> (usize, serde_json::Value) {
         push::subscribe(&self.sim, server_key)
     }
@@ -202,12 +202,12 @@ impl SimHandle {
         self.sim.state().devices[device].pushes.clone()
     }
 
-    /// Sets the status with which pushes to a device are answered; `None` never answers. Only with 201 do they arrive.
+    /// Sets the response status for pushes to a device; `None` hangs. Pushes are delivered only with 201.
     pub fn answer_pushes(&self, device: usize, status: Option<u16>) {
         self.sim.state().devices[device].status = status;
     }
 
-    /// Returns once the webhook has answered or failed.
+    /// Waits for the webhook to respond or fail.
     pub async fn receive(&self, sms: NewInbound) -> Result<InboundReceipt, &'static str> {
         inbound::receive(&self.sim, sms).await
     }

@@ -1,4 +1,4 @@
-//! Reads the TwiML of a call. Verbs that the stand-in lacks are refused, so that they cannot seem to work.
+//! Parses a call's TwiML. Unsupported verbs are rejected rather than silently ignored.
 
 use url::Url;
 
@@ -7,14 +7,14 @@ const ENTITIES: [(&str, char); 5] =
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Script {
-    /// The words up to the first pause after them.
+    /// The spoken text, up to the first pause that follows speech.
     pub said: String,
-    /// Where a key is posted.
+    /// The URL that receives keypresses.
     pub action: Option<Url>,
 }
 
 impl Script {
-    /// `source` is the address that answered with the document. `None` if the document is not valid.
+    /// `source` is the URL that returned the document. Returns `None` if the TwiML is invalid.
     pub fn read(twiml: &str, source: Option<&Url>) -> Option<Self> {
         let mut rest = twiml.trim();
         if rest.starts_with("<?xml ") {

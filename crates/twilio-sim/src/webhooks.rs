@@ -1,4 +1,4 @@
-//! Signed posts to the application, status callbacks among them.
+//! Sends signed webhooks, including status callbacks, to the application.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::sim::{CallbackRecord, Sim};
 
 const IN_FLIGHT_MAX: usize = 256;
 
-/// What a forged callback claims: filtered by the carrier.
+/// Forged callbacks report the message as filtered by the carrier.
 const FORGED_STEP: Step = Step { after: Duration::ZERO, status: Failed, error_code: Some(30007) };
 
 pub(crate) struct Form(Vec<(String, String)>);
@@ -60,7 +60,7 @@ pub(crate) struct Webhooks {
 
 impl Webhooks {
     pub fn new(settings: &SimSettings) -> reqwest::Result<Self> {
-        // The timeouts are Twilio's.
+        // These match Twilio's timeouts.
         let http = reqwest::Client::builder()
             .connect_timeout(Duration::from_secs(5))
             .timeout(Duration::from_secs(15))
@@ -78,7 +78,7 @@ impl Webhooks {
         })
     }
 
-    /// Returns the status and body of the answer, if there is one.
+    /// Returns the response status and body, or `None` if there was no response.
     pub async fn post(&self, url: &str, form: &Form, forged: bool) -> Option<(u16, String)> {
         let Some(target) = self.destination(url) else {
             tracing::warn!(url, "skipping webhook: only loopback addresses are allowed");
@@ -90,7 +90,7 @@ impl Webhooks {
             || self.http.post(target.clone()).header(signature::HEADER, &signature).form(&form.0).send();
         let _slot = self.slots.acquire().await.ok()?;
         let sent = match send().await {
-            // Twilio tries once more when it cannot connect.
+            // Twilio retries once on a connection failure.
             Err(error) if error.is_connect() => send().await,
             sent => sent,
         };
@@ -112,7 +112,7 @@ impl Webhooks {
     }
 }
 
-/// Posts each change of status in the background. In the early mode it waits until the first has been answered.
+/// Posts each status change in the background. In `Early` mode, waits for the first callback to finish.
 pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: CallbackMode) {
     let Some(url) = message.status_callback.clone() else { return };
     let mut changes = message.steps[1..].to_vec();

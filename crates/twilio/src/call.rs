@@ -10,13 +10,13 @@ pub enum CallStatus {
     Queued,
     Ringing,
     InProgress,
-    /// Picked up, by a person or a voicemail, and ended.
+    /// Answered by a person or voicemail, then ended.
     Completed,
     Busy,
     NoAnswer,
     Failed,
     Canceled,
-    /// A status that this version does not know.
+    /// An unrecognized status.
     Other(String),
 }
 
@@ -58,7 +58,7 @@ impl From<&str> for CallStatus {
     }
 }
 
-/// Only the id is required, as for a [`Message`](crate::Message).
+/// Only the SID is required, as with [`Message`](crate::Message).
 #[derive(Clone, Debug, Deserialize)]
 pub struct Call {
     /// `CA…`.
@@ -66,7 +66,7 @@ pub struct Call {
     pub sid: String,
     #[serde(default, deserialize_with = "status")]
     pub status: CallStatus,
-    /// To the second.
+    /// One-second precision.
     #[serde(default, deserialize_with = "date")]
     pub date_created: Option<Timestamp>,
 }

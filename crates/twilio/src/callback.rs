@@ -67,12 +67,12 @@ impl fmt::Debug for StatusCallback {
     }
 }
 
-/// The end of a call, or a key that was pressed during it.
+/// Reports the end of a call or a keypress during it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CallCallback {
     pub call_sid: String,
     pub status: CallStatus,
-    /// Only in the request to the action of a `<Gather>`.
+    /// Set only in requests to a `<Gather>` action URL.
     pub digits: Option<String>,
 }
 
@@ -89,7 +89,7 @@ impl CallCallback {
     }
 }
 
-/// A keyword that Twilio's Advanced Opt-Out recognised and has already answered.
+/// A keyword that Twilio's Advanced Opt-Out recognized and has already replied to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OptOutType {
     Stop,
@@ -109,7 +109,8 @@ pub struct InboundMessage {
     pub to: String,
     /// The text, untrimmed; may be empty.
     pub body: String,
-    /// Set only when the account uses Advanced Opt-Out; [`InboundMessage::opt_out_word`] knows the standard words.
+    /// Set only with Advanced Opt-Out. [`InboundMessage::opt_out_keyword`] also matches the standard
+    /// keywords.
     pub opt_out_type: Option<OptOutType>,
     /// Attachments: URL and media type.
     pub media: Vec<(String, String)>,
@@ -167,7 +168,7 @@ fn opt_out_type(name: &str) -> Option<OptOutType> {
     }
 }
 
-/// Form parameters by name; the first of duplicates wins.
+/// Form parameters by name. For duplicates, the first value wins.
 struct Fields<'a>(HashMap<&'a str, &'a str>);
 
 impl<'a> Fields<'a> {

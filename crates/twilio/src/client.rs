@@ -23,7 +23,7 @@ use crate::number::IncomingNumber;
 
 #[derive(Clone, Debug)]
 pub struct ClientSettings {
-    /// `https://api.twilio.com`, or the stand-in; a path in it is kept as a prefix.
+    /// `https://api.twilio.com` or the simulator's URL. Any path is kept as a prefix.
     pub base_url: Url,
     pub credentials: Credentials,
 }
@@ -41,15 +41,15 @@ impl Client {
         Self { http, settings }
     }
 
-    /// The request is written at most once. [`SendError`] tells whether the message was certainly not sent,
+    /// Sends the request at most once. [`SendError`] says whether the message was definitely not sent,
     /// rejected, or possibly sent.
     pub async fn create_message(&self, message: &NewMessage) -> Result<Message, SendError> {
         let request = self.http.post(self.account_url("/Messages.json")).form(&message.to_form());
         outcome::parse_create_response(self.authorized(request).send().await).await
     }
 
-    /// Reads up to `page_limit` pages, and fails instead of returning a partial list if one cannot be read.
-    /// Twilio documents neither the order nor whether a new message is listed at once.
+    /// Reads up to `page_limit` pages, and fails rather than return a partial list if a page can't be read.
+    /// Twilio doesn't document the order, or whether new messages are listed immediately.
     pub async fn list_messages(
         &self,
         filter: &ListFilter,
@@ -69,13 +69,14 @@ impl Client {
         Ok(messages)
     }
 
-    /// An unknown id is [`ReadError::Api`] with status 404.
+    /// Returns [`ReadError::Api`] with status 404 for an unknown SID.
     pub async fn fetch_message(&self, sid: &str) -> Result<Message, ReadError> {
         let segment: String = form_urlencoded::byte_serialize(sid.as_bytes()).collect();
         self.read(self.account_url(&format!("/Messages/{segment}.json"))).await
     }
 
-    /// Checks the credentials without sending anything. Wrong ones give [`ReadError::Api`] with status 401.
+    /// Checks the credentials without sending a message. Returns [`ReadError::Api`] with status 401 if
+    /// they're invalid.
     pub async fn fetch_account(&self) -> Result<Account, ReadError> {
         self.read(self.account_url(".json")).await
     }

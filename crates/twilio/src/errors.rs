@@ -1,6 +1,6 @@
-//! What Twilio's error codes mean for the sender and for the operator.
+//! Maps Twilio error codes to retry behavior and operator-facing explanations.
 //!
-//! Only the codes are stable: Twilio changes its wording, so nothing here parses messages.
+//! Only the codes are stable. Twilio changes its wording, so nothing here parses messages.
 
 mod table;
 
@@ -79,7 +79,6 @@ pub struct Explanation {
     pub class: ErrorClass,
 }
 
-/// The remedy for an unknown code.
 pub const LOOK_UP_CODE: &str = "Look up the error code at www.twilio.com/docs/api/errors.";
 
 pub fn known(code: u32) -> Option<Explanation> {
@@ -88,8 +87,8 @@ pub fn known(code: u32) -> Option<Explanation> {
     Some(Explanation { title: row.title, remedy: row.remedy, class: row.class })
 }
 
-/// The minimum delay before resending a message that Twilio accepted and that just failed with this code;
-/// `None` if resending would not help.
+/// The minimum delay before resending an accepted message that failed with `code`, or `None` if resending
+/// wouldn't help.
 pub fn repeat_after(code: u32, now: Timestamp) -> Option<Duration> {
     match code {
         // The brand's daily cap resets at midnight Pacific time.

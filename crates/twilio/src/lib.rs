@@ -1,7 +1,7 @@
-//! A client for Twilio's messages and calls, built so that none goes out twice.
+//! A Twilio client for messages and calls, designed to prevent duplicate sends.
 //!
 //! It covers request outcomes ([`SendError`]), webhook signatures ([`signature`]), webhook parsing
-//! ([`callback`]), what a call says ([`twiml`]) and error codes ([`explain`]). Retries, backoff, scheduling and
+//! ([`callback`]), call scripts ([`twiml`]), and error codes ([`explain`]). Retries, backoff, scheduling, and
 //! storage belong to the delivery state machine.
 
 mod call;

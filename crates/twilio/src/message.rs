@@ -14,7 +14,7 @@ pub enum MessageStatus {
     Accepted,
     Scheduled,
     Canceled,
-    /// Waiting for its turn on the sending number.
+    /// Waiting in the sending number's queue.
     Queued,
     Sending,
     /// Handed to the carrier; final for numbers without delivery receipts.
@@ -27,9 +27,9 @@ pub enum MessageStatus {
     Received,
     /// Opened by the recipient (channels with read receipts).
     Read,
-    /// Some recipients of a group have it.
+    /// Delivered to only some recipients of a group message.
     PartiallyDelivered,
-    /// A status that this version does not know.
+    /// An unrecognized status.
     Other(String),
 }
 
@@ -110,7 +110,7 @@ pub struct Message {
     /// `outbound-api`, `inbound`, …
     #[serde(default, deserialize_with = "lenient")]
     pub direction: Option<String>,
-    /// 0 until a Messaging Service has decided.
+    /// 0 until a Messaging Service has queued the message.
     #[serde(default, deserialize_with = "count")]
     pub num_segments: Option<u32>,
     #[serde(default, deserialize_with = "count")]
@@ -121,15 +121,15 @@ pub struct Message {
     /// The currency of `price`, ISO 4217.
     #[serde(default, deserialize_with = "lenient")]
     pub price_unit: Option<String>,
-    /// Why it failed; see [`crate::explain`].
+    /// The failure reason; see [`crate::explain`].
     #[serde(default, deserialize_with = "lenient")]
     pub error_code: Option<u32>,
     #[serde(default, deserialize_with = "lenient")]
     pub error_message: Option<String>,
-    /// When it was created, to the second; for an inbound one, when Twilio received it.
+    /// One-second precision. For inbound messages, the time Twilio received them.
     #[serde(default, deserialize_with = "date")]
     pub date_created: Option<Timestamp>,
-    /// When it was sent or posted to the webhook, to the second; null until then.
+    /// When the message was sent or posted to the webhook (one-second precision); null until then.
     #[serde(default, deserialize_with = "date")]
     pub date_sent: Option<Timestamp>,
 }

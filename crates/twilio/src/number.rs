@@ -1,6 +1,6 @@
 use serde::Deserialize;
 
-/// A number that the account has rented.
+/// A phone number on the account.
 #[derive(Clone, Debug, Deserialize)]
 pub struct IncomingNumber {
     /// The webhook for inbound SMS; empty if there is none.

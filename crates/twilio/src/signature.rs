@@ -16,7 +16,7 @@ use subtle::ConstantTimeEq as _;
 
 pub const HEADER: &str = "X-Twilio-Signature";
 
-/// Query parameter that carries the SHA-256 of a body that is not a form.
+/// The query parameter that carries the SHA-256 of a non-form body.
 const BODY_HASH_PARAMETER: &str = "bodySHA256";
 
 /// Checks the signature of a form post, comparing in constant time.
@@ -65,8 +65,8 @@ fn body_hash_in(url: &str) -> Option<Cow<'_, str>> {
         .map(|(_, value)| value)
 }
 
-/// Splits a URL into scheme (with `://`), user and host, port (with `:`, or empty) and the rest, byte for byte.
-/// A URL library would normalise characters and so break the signature.
+/// Splits a URL into scheme (with `://`), user and host, port (with `:`, or empty), and the rest, byte for
+/// byte. A URL library would normalize characters and break the signature.
 fn split(url: &str) -> Option<[&str; 4]> {
     let scheme_end = url.find("://")? + 3;
     let (scheme, rest) = url.split_at(scheme_end);

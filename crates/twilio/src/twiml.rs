@@ -1,10 +1,11 @@
-//! What a call says, in Twilio's markup.
+//! Builds TwiML for voice calls.
 
 mod voices;
 
 use url::Url;
 
-/// Twilio's limit for the parameter `Twiml` is 4,000 characters. Counting bytes keeps below it however those are counted.
+/// Twilio limits the `Twiml` parameter to 4,000 characters. Counting bytes is safe however it counts
+/// characters.
 const BYTES_MAX: usize = 4_000;
 const PART_CHARS_MAX: usize = 1_000;
 const CUT_STEP_CHARS: usize = 20;
@@ -12,13 +13,14 @@ const CUT_STEP_CHARS: usize = 20;
 #[derive(Clone, Copy)]
 pub struct Speech<'a> {
     pub words: &'a str,
-    /// A BCP 47 tag. Without one, or without a voice for it, the words are read as English.
+    /// A BCP 47 tag. Falls back to English if unset or unsupported.
     pub locale: Option<&'a str>,
 }
 
-/// Says all parts twice, and hangs up. With an action, a key ends the speech at any time and is posted there.
+/// Speaks all parts twice, then hangs up. With `action`, a keypress interrupts the speech and is posted
+/// there.
 ///
-/// If the whole is too long for Twilio, the longest parts lose their ends.
+/// The longest parts are truncated as needed to fit Twilio's limit.
 pub fn announce(parts: &[Speech<'_>], action: Option<&Url>) -> String {
     let mut chars_max = PART_CHARS_MAX;
     loop {
@@ -30,7 +32,7 @@ pub fn announce(parts: &[Speech<'_>], action: Option<&Url>) -> String {
     }
 }
 
-/// Says the words once in English, and hangs up.
+/// Speaks `text` once in English, then hangs up.
 pub fn say(words: &str) -> String {
     response(&spoken(Speech { words, locale: None }, PART_CHARS_MAX))
 }

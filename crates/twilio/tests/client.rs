@@ -159,7 +159,7 @@ async fn every_unclear_answer_is_ambiguous_and_no_request_is_repeated() {
         ),
         ("no HTTP", Step::Answer("SSH-2.0-OpenSSH\r\n\r\n".into(), false)),
     ] {
-        // The second step would answer a retry.
+        // The second step would serve a retry, if the client made one.
         let (result, requests) = create(vec![step, answer("201 Created", "application/json", CREATED)]).await;
         let error = result.unwrap_err();
         assert!(matches!(error, SendError::Ambiguous { .. }), "{name}: {error:?}");
@@ -225,7 +225,7 @@ async fn a_refusal_tells_its_code_and_class_and_hides_numbers() {
 async fn a_connection_that_closes_between_two_requests_costs_neither_a_message_nor_a_double() {
     let script = Script::start(vec![
         answer("201 Created", "application/json", CREATED),
-        // The second request is read in full on the connection of the first, which then closes.
+        // The server reads the second request on the reused connection, then closes it.
         Step::Close,
         answer("201 Created", "application/json", CREATED),
     ])

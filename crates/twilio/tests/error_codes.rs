@@ -1,4 +1,4 @@
-//! Every code of the fixture is known with its class, and unknown ones have a sensible default.
+//! Every code in the fixture has the expected class, and unknown codes get a sensible default.
 
 #![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
@@ -43,11 +43,11 @@ fn explanations_are_sentences_in_plain_words() {
 fn what_an_allowance_has_no_room_for_is_repeated_when_it_may_have() {
     let hours =
         |code, now: &str| repeat_after(code, now.parse().unwrap()).map(|pause| pause.as_secs_f64() / 3_600.0);
-    // Midnight on the Pacific coast is 8:00 UTC in winter, and 7:00 in summer.
+    // Midnight Pacific Time is 8:00 UTC in winter and 7:00 UTC in summer.
     assert_eq!(hours(30_023, "2026-12-22T07:30:00Z"), Some(0.5));
     assert_eq!(hours(30_023, "2026-12-22T08:00:00Z"), Some(24.0));
     assert_eq!(hours(30_023, "2026-07-01T06:00:00Z"), Some(1.0));
-    assert_eq!(hours(63_038, "2026-12-22T07:30:00Z"), Some(1.0), "it counts the last 24 hours");
+    assert_eq!(hours(63_038, "2026-12-22T07:30:00Z"), Some(1.0), "the limit is a rolling 24 hours");
     assert_eq!(hours(30_003, "2026-12-22T07:30:00Z"), Some(0.0));
     assert_eq!(hours(21_211, "2026-12-22T07:30:00Z"), None);
 }

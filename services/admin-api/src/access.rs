@@ -1,5 +1,5 @@
-//! Access control. The gate runs before every route and denies by default: a handler can extract a user only
-//! if the gate has authenticated one.
+//! Access control. The middleware runs before every route and denies by default: handlers can only extract a
+//! user that it has authenticated.
 
 mod origin;
 mod principal;
@@ -33,18 +33,18 @@ const PROLONG_SHARE: u32 = 24;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
     Anyone,
-    /// Any logged-in agent or admin, and any token.
+    /// Any logged-in agent or admin, or any API token.
     User,
     Admin,
-    /// Like `User`, but no token: what belongs to one's own login.
+    /// Like `User`, but rejects API tokens. For managing the user's own login.
     UserInPerson,
-    /// Like `Admin`, but no token: what gives access that would outlive one.
+    /// Like `Admin`, but rejects API tokens. For granting access that could outlive a token.
     AdminInPerson,
-    /// A browser that has opened the path's chat through a link; any chat, if the path names none.
+    /// A browser that opened the chat in the path through a link (any chat, if the path has no ID).
     Link,
 }
 
-/// Refuses with a JSON problem under `/api/`, and with an HTML page elsewhere.
+/// Rejects with a JSON problem under `/api/`, and with an HTML page elsewhere.
 pub(crate) async fn gate(
     access: Access,
     request: ServiceRequest,
@@ -122,7 +122,7 @@ async fn prolong(state: &AppState, token: TokenHash, session: &Session) {
     }
 }
 
-/// Uses the chat in the path, or the browser's latest chat if the path names none.
+/// Uses the chat ID in the path, falling back to the browser's latest chat.
 async fn opened_by_link(state: &AppState, request: &ServiceRequest) -> Result<LinkHolder, Problem> {
     let not_open = || Problem::unauthorized("open the link in your text first");
     let browser = SessionCookie::Chats.token(&state.site, request.request()).ok_or_else(not_open)?.hash();

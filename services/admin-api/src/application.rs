@@ -25,7 +25,7 @@ use crate::readiness::probes;
 use crate::state::{AppState, Limits, Site};
 use crate::{bootstrap, panel, routes};
 
-/// How long in-flight events get after the last request. The rest stay in the outbox.
+/// How long to keep publishing events after the last request. Any left over stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The admin API, bound to its port but not yet serving.
@@ -112,8 +112,8 @@ impl Application {
         self.server.port()
     }
 
-    /// Serves until the token given to [`build`](Self::build) is cancelled, then finishes in-flight requests and
-    /// publishes their events, with a timeout. It also drains when the server or a background task fails.
+    /// Serves until the token passed to [`build`](Self::build) is canceled, then finishes in-flight requests
+    /// and publishes their events, with a timeout. Also drains if the server or a background task fails.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let served = self.server.run_until_stopped().await;
         self.shutdown.cancel();

@@ -1,4 +1,4 @@
-//! Work that no request starts. Each task is safe to run in several processes at once.
+//! Background tasks. Each is safe to run in multiple processes concurrently.
 
 pub(crate) mod auto_answers;
 pub(crate) mod duty;

@@ -1,5 +1,5 @@
-//! Seeds an empty database with settings, recipients, and the first user or a setup code. After that the
-//! database takes precedence ([`later_start`]). Safe when several processes start at once.
+//! Seeds an empty database with settings, recipients, and the first user or a setup code. After that, the
+//! database takes precedence ([`reseed`]). Safe when several processes start concurrently.
 
 mod later_start;
 
@@ -27,7 +27,7 @@ use crate::login::identity::MailAddress;
 use crate::login::passwords::{NewPassword, Passwords};
 
 const DEFAULT_EMAIL: &str = "admin@localhost";
-/// No look-alike characters. 20 of them give 115 bits.
+/// Excludes look-alike characters. A 20-character password has 115 bits of entropy.
 const PASSWORD_ALPHABET: &[u8] = b"abcdefghjkmnpqrstuvwxyzABCDEFGHJKMNPQRSTUVWXYZ23456789";
 const PASSWORD_GROUPS: usize = 4;
 const PASSWORD_GROUP_CHARS: usize = 5;
@@ -98,7 +98,7 @@ async fn first_user(
     Ok(())
 }
 
-/// Makes the first admin and the owner's phone one person.
+/// Links the owner's recipient record to the first admin.
 pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: UserId) -> StoreResult<()> {
     let is_unlinked_owner =
         |person: &Recipient| person.role == RecipientRole::Owner && person.user_id.is_none();

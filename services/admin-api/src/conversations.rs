@@ -1,4 +1,4 @@
-//! Actions on a conversation, shared by the panel, the link pages and answers by SMS.
+//! Conversation actions shared by the admin panel, link pages, and SMS replies.
 
 pub(crate) mod answer;
 pub(crate) mod change;

@@ -1,4 +1,4 @@
-//! Each inbound SMS counts once, in the order sent.
+//! Inbound texts are processed once each, in the order they were sent.
 
 use deskbell_domain::people::recipient::RecipientRole::Owner;
 use deskbell_domain::people::recipient::{DisabledReason, Recipient};
@@ -38,7 +38,11 @@ async fn a_stop_that_is_heard_of_late_leaves_a_later_start_alone(db: Db) {
     let person = listed(&db).await;
     let earlier = db.now();
     db.advance_s(60);
-    assert_eq!(heed(&db, &db.store, &person, "SM2", SmsWish::Start).await, TakenIn::Nothing, "it is so");
+    assert_eq!(
+        heed(&db, &db.store, &person, "SM2", SmsWish::Start).await,
+        TakenIn::Nothing,
+        "already opted in"
+    );
     db.clock.set(earlier);
     assert_eq!(heed(&db, &db.store, &person, "SM1", SmsWish::Stop).await, TakenIn::Nothing);
     assert!(!has_stopped(&db).await);
@@ -58,7 +62,7 @@ async fn an_sms_counts_once_whoever_hears_of_it(db: Db) {
     assert_eq!(kept.into_iter().filter(|is_kept| *is_kept).count(), 1);
     assert_eq!(heed(&db, &db.store, &person, "SM2", SmsWish::Stop).await, TakenIn::Heeded);
     heed(&db, &db.store, &person, "SM3", SmsWish::Start).await;
-    assert_eq!(heed(&db, &db.store, &person, "SM2", SmsWish::Stop).await, TakenIn::Nothing, "the same again");
+    assert_eq!(heed(&db, &db.store, &person, "SM2", SmsWish::Stop).await, TakenIn::Nothing, "duplicate SID");
     assert!(!has_stopped(&db).await);
 }
 
@@ -72,7 +76,8 @@ async fn yes_is_an_answer_unless_texts_were_stopped(db: Db) {
 
 async fn what_came_in_is_known_until_it_is_forgotten(db: Db) {
     let person = listed(&db).await;
-    let since = db.store.inbound_sms_noted_since().await.unwrap().expect("the migration has just been made");
+    let since =
+        db.store.inbound_sms_noted_since().await.unwrap().expect("the migration should record a start time");
     db.clock.set(since);
     heed(&db, &db.store, &person, "SM1", SmsWish::Help).await;
     keep(&db, &db.store, &person, "SM2", "On my way").await;

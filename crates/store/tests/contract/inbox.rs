@@ -83,7 +83,7 @@ async fn who_has_been_waiting_longest_comes_first(db: Db) {
     for number in 0..7 {
         chats.push(begun(&db, "A", &number.to_string()).await);
     }
-    // A further message does not restart the wait; an answer ends it.
+    // Another customer message doesn't restart the wait. A reply ends it.
     created(db.store.append_message(append(&db, &chats[0], "Are you there?")).await);
     db.store.reply(&reply(&db, &chats[3], None, "Yes")).await.unwrap();
     let mut expected: Vec<_> = chats.iter().map(|chat| chat.conversation_id).collect();
@@ -150,10 +150,10 @@ async fn what_was_written_is_found(db: Db) {
     assert_eq!(
         search("sink is LEAK").await,
         [leak.conversation_id],
-        "capitals and a word's end do not matter"
+        "search is case-insensitive and matches prefixes"
     );
-    assert_eq!(search("noon").await, [cold.conversation_id], "answers are searched as well");
-    assert_eq!(search("tom").await, [cold.conversation_id], "as are names");
+    assert_eq!(search("noon").await, [cold.conversation_id], "replies are searched");
+    assert_eq!(search("tom").await, [cold.conversation_id], "names are searched");
     assert_eq!(search("is").await.len(), 2);
     for nothing in ["bathtub", "sink heating", "' OR 1=1 --", ":*", "<b>", "!", "%", "& | !", "\\"] {
         assert_eq!(search(nothing).await, [], "{nothing}");
@@ -163,7 +163,7 @@ async fn what_was_written_is_found(db: Db) {
         status: Some(ConversationStatus::Open),
         ..Default::default()
     };
-    assert_eq!(found(&db, filter).await, [], "other filters hold as well");
+    assert_eq!(found(&db, filter).await, [], "other filters still apply");
 }
 
 async fn a_search_is_paged_and_finds_each_once(db: Db) {
@@ -245,7 +245,11 @@ async fn a_note_is_stored_once(db: Db) {
     let second = note("Paid");
     db.store.add_note(&second).await.unwrap();
     assert_eq!(db.store.notes(chat.conversation_id, 10).await.unwrap(), [first, second.clone()]);
-    assert_eq!(db.store.notes(chat.conversation_id, 1).await.unwrap(), [second], "the latest");
+    assert_eq!(
+        db.store.notes(chat.conversation_id, 1).await.unwrap(),
+        [second],
+        "the limit keeps the newest note"
+    );
     assert_eq!(db.store.notes(other.conversation_id, 10).await.unwrap(), []);
 }
 
@@ -267,7 +271,7 @@ async fn quick_replies_are_there_from_the_start_and_kept_by_version(db: Db) {
     assert_eq!(db.store.change_quick_replies(&mine, stored.version, &late).await.unwrap(), None);
     db.store.seed_quick_replies(&QuickReplies::initial(&db.clock)).await.unwrap();
     assert_eq!(db.store.quick_replies().await.unwrap().replies, mine);
-    assert_eq!(db.store.audit_log(None, 10).await.unwrap().len(), 1, "what was refused leaves no trace");
+    assert_eq!(db.store.audit_log(None, 10).await.unwrap().len(), 1, "rejected changes aren't audited");
 }
 
 async fn colleagues_are_away_until_they_say_otherwise(db: Db) {

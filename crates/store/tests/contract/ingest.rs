@@ -1,4 +1,4 @@
-//! Customers' messages: stored once, numbered without gaps, with exactly the events they raise.
+//! Customer message ingestion: idempotency, gapless sequence numbers, and emitted events.
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientMessageId, ConversationId};
@@ -64,11 +64,11 @@ async fn a_repeated_start_is_the_same_conversation(db: Db) {
     let first = created(db.store.start_conversation(command.clone()).await);
     db.advance_s(5);
     assert_eq!(repeated(db.store.start_conversation(start_again(&db.clock, &command)).await), first);
-    // Even when the conversation has gone on since.
+    // Still idempotent after later messages.
     created(db.store.append_message(append(&db, &command, "more")).await);
     assert_eq!(repeated(db.store.start_conversation(start_again(&db.clock, &command)).await), first);
     assert_eq!((db.count("conversations").await, db.count("messages").await), (1, 2));
-    assert_eq!(db.count("outbox").await, 1, "a repetition raises nothing");
+    assert_eq!(db.count("outbox").await, 1, "a retry emits no event");
 }
 
 async fn a_start_with_another_token_or_text_is_a_conflict(db: Db) {
@@ -88,12 +88,12 @@ async fn a_repeated_message_is_the_same_message(db: Db) {
     assert_eq!(first.seq, 2);
     db.advance_s(5);
     assert_eq!(repeated(db.store.append_message(append_again(&db, &command)).await), first);
-    // The first message is also recognised when it is resent as an append.
+    // The first message is also deduplicated when it's resent as an append.
     let as_further =
         AppendMessage { client_message_id: chat.client_message_id, ..append(&db, &chat, "Hello") };
     assert_eq!(repeated(db.store.append_message(as_further).await).seq, 1);
     assert_eq!(created(db.store.append_message(append(&db, &chat, "third")).await).seq, 3);
-    assert_eq!(db.count("outbox").await, 2, "one for the chat, one for its urgency");
+    assert_eq!(db.count("outbox").await, 2, "one new_chat and one urgent_chat event");
 }
 
 async fn of_many_copies_of_a_message_one_is_stored(db: Db) {
@@ -118,7 +118,7 @@ async fn a_client_id_is_used_for_one_text_only(db: Db) {
     let rewritten = AppendMessage { body: "help".to_owned(), ..append_again(&db, &command) };
     assert_eq!(db.store.append_message(rewritten).await, Err(IngestError::Conflict));
 
-    // A customer cannot reuse an answer's id, or vice versa.
+    // Customer messages and staff replies share one client ID namespace.
     let answer = reply(&db, &chat, None, "Help");
     db.store.reply(&answer).await.unwrap();
     let taken = AppendMessage { client_message_id: answer.client_message_id, ..append(&db, &chat, "Help") };
@@ -153,7 +153,7 @@ async fn urgency_is_raised_once_in_half_an_hour(db: Db) {
 
     db.store.reply(&reply(&db, &chat, None, "Coming")).await.unwrap();
     created(db.store.append_message(urgent_append(&db, &chat, "Urgent again")).await);
-    assert_eq!(raised().await, 1, "who is in the conversation hears of it as of any reply");
+    assert_eq!(raised().await, 1, "treated as an ordinary customer reply");
     db.advance_s(30 * 60);
     created(db.store.append_message(urgent_append(&db, &chat, "Where are you?")).await);
     assert_eq!(raised().await, 2);
@@ -161,7 +161,7 @@ async fn urgency_is_raised_once_in_half_an_hour(db: Db) {
     let urgent_from_the_start = StartConversation { urgent: true, ..start(&db, "Fire") };
     created(db.store.start_conversation(urgent_from_the_start.clone()).await);
     created(db.store.append_message(urgent_append(&db, &urgent_from_the_start, "Fire!")).await);
-    assert_eq!(raised().await, 2, "its first message has raised it");
+    assert_eq!(raised().await, 2, "the first message was already urgent");
 }
 
 async fn urgency_is_over_when_a_customer_comes_back_the_next_day(db: Db) {

@@ -45,7 +45,7 @@ async fn of_many_who_use_a_link_one_gets_in(db: Db) {
     };
     let mut uses = join_all((0..12).map(spend)).await;
     uses.retain(|used| *used != LinkUse::AlreadySpent);
-    let [LinkUse::Spent(link)] = uses.as_slice() else { panic!("one gets in: {uses:?}") };
+    let [LinkUse::Spent(link)] = uses.as_slice() else { panic!("expected exactly one success: {uses:?}") };
     assert_eq!((link.attempt_id, link.spent_at), (attempt.attempt_id, Some(db.now())));
     assert_eq!(db.store.peek_link(token).await.unwrap().as_ref(), Some(link));
 }
@@ -85,7 +85,11 @@ async fn a_browser_keeps_every_chat_that_it_has_opened(db: Db) {
     both.sort();
     assert_eq!(opened().await, both);
     assert!(db.store.opened_chat(browser, chat(1), db.now()).await.unwrap().is_some());
-    assert_eq!(db.store.opened_chat(browser, chat(2), db.now()).await.unwrap(), None, "of another browser");
+    assert_eq!(
+        db.store.opened_chat(browser, chat(2), db.now()).await.unwrap(),
+        None,
+        "opened in another browser"
+    );
 
     db.store.revoke_links(chat(0), &db.entry("links.revoke")).await.unwrap();
     assert_eq!(opened().await, [chat(1)]);

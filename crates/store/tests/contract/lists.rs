@@ -26,7 +26,7 @@ async fn pages_have_neither_gap_nor_repetition(db: Db) {
     for number in 0..17 {
         all.push(started(&db, "Hello").await.conversation_id);
         if number % 5 == 0 {
-            // Conversations in between share a timestamp.
+            // Advance only occasionally, so that some conversations share a timestamp.
             db.advance_s(1);
         }
     }

@@ -1,4 +1,4 @@
-//! What open chat windows read and change.
+//! Live state for open widgets: conversation views, presence, and read receipts.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::{Author, ConversationStatus};
@@ -138,7 +138,7 @@ async fn the_epoch_is_this_databases_own(db: Db) {
     let epoch = db.store.epoch().await.unwrap();
     assert!(epoch.len() >= 32, "{epoch}");
     assert_eq!(db.opened_again().epoch().await.unwrap(), epoch);
-    // Not from the template: a copy has the same epoch.
+    // Start from an empty database, since copies of the template share an epoch.
     let other = if db.is_postgres() { Db::empty_postgres() } else { Db::empty_sqlite() };
     other.store.migrate().await.unwrap();
     assert_ne!(other.store.epoch().await.unwrap(), epoch);

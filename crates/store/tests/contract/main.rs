@@ -1,11 +1,11 @@
-//! The store's contract, on SQLite and on PostgreSQL.
+//! Store contract tests for SQLite and PostgreSQL.
 //!
-//! Every check is written once, against [`db::Db`], and runs twice: as `name::sqlite` on a file of its own and as
-//! `name::postgres` in a database of its own.
+//! Each test is written once against [`db::Db`] and runs twice, as `name::sqlite` and `name::postgres`, each
+//! in a fresh database.
 
-#![expect(clippy::unwrap_used, reason = "the checks are tests, though clippy sees functions")]
+#![expect(clippy::unwrap_used, reason = "clippy doesn't recognize these functions as tests")]
 
-/// Runs the named checks on both databases. `in one thread` uses a single-threaded runtime, like HTTP workers.
+/// Runs the named tests on both databases. `in one thread` uses a single-threaded runtime, like HTTP workers.
 macro_rules! on_both_databases {
     (in one thread: $($check:ident),+ $(,)?) => {
         $(on_both_databases!(@ $check, tokio::test(flavor = "current_thread"));)+

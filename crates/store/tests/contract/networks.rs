@@ -1,4 +1,4 @@
-//! Daily secrets and per-network emergency counts.
+//! Daily secrets and per-network quotas for urgent chats.
 
 use std::time::Duration;
 
@@ -54,7 +54,7 @@ async fn a_network_uses_up_its_share_and_no_other(db: Db) {
     );
     assert_eq!(count(&db, 10).await, Untouched);
     db.advance_s(3_599);
-    assert_eq!(count(&db, 7).await, UsedUp, "what was beyond it does not count");
+    assert_eq!(count(&db, 7).await, UsedUp, "over-quota attempts aren't counted");
     db.advance_s(1);
     assert_eq!(count(&db, 7).await, Begun);
 }

@@ -31,7 +31,7 @@ async fn an_event_is_planned_once(db: Db) {
         let recorded = db.store.record_events("notifier", events, db.now(), &plan).await.unwrap();
         recorded.into_iter().map(|event| (event.event_id, event.deliveries)).collect::<Vec<_>>()
     };
-    assert_eq!(record(&[first, first]).await, [(first, 1)], "twice in one batch is once");
+    assert_eq!(record(&[first, first]).await, [(first, 1)], "duplicates within a batch are ignored");
     assert_eq!(record(&[second, first]).await, [(second, 1)]);
     assert_eq!(record(&[first, second]).await, []);
     assert_eq!(record(&[]).await, []);
@@ -86,7 +86,7 @@ async fn one_recipient_gets_one_delivery_of_an_event(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let event_id = EventId::mint(&db.clock);
     planned(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
-    // A replay deletes the event's inbox row in the same way.
+    // Simulate a replay, which deletes the event's inbox row.
     db.execute("DELETE FROM inbox").await;
     planned(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
     assert_eq!(db.count("deliveries").await, 1);

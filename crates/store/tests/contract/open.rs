@@ -1,4 +1,4 @@
-//! Opening a database and bringing its schema up to date.
+//! Opening and migrating a database.
 
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt as _;
@@ -21,7 +21,7 @@ on_both_databases![
 ];
 
 fn refused(url: &str) -> StoreError {
-    Store::open(&StoreOptions::new(url)).expect_err("this opens nothing")
+    Store::open(&StoreOptions::new(url)).expect_err("the URL should be rejected")
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn an_unknown_scheme_names_the_setting() {
         assert!(error.to_string().contains("DATABASE_URL"), "{error}");
         assert!(!error.is_transient());
     }
-    assert!(!refused("user:password@host").to_string().contains("password"), "no secret in an error");
+    assert!(!refused("user:password@host").to_string().contains("password"), "errors must not leak secrets");
 }
 
 #[test]
@@ -77,7 +77,7 @@ async fn a_new_file_is_read_by_its_owner_alone() {
 
     std::fs::set_permissions(file("x.sqlite"), Permissions::from_mode(0o644)).unwrap();
     open().await;
-    assert_eq!(mode("x.sqlite"), 0o644, "somebody may depend on it");
+    assert_eq!(mode("x.sqlite"), 0o644, "existing permissions are preserved");
 }
 
 #[test]
@@ -127,10 +127,10 @@ async fn a_database_in_memory_outlives_a_request_that_is_dropped() {
     created(store.start_conversation(chat.clone()).await);
     for polls in 1..6 {
         cut_after(polls, store.append_message(append(&db, &chat, "dropped"))).await;
-        // In-memory SQLite fails at once on a lock instead of waiting.
+        // In-memory SQLite fails immediately on a lock instead of waiting.
         let found =
             async || store.conversation(chat.conversation_id).await.is_ok_and(|found| found.is_some());
-        wait_until("the conversation is there", Duration::from_secs(20), found).await;
+        wait_until("the conversation is readable", Duration::from_secs(20), found).await;
     }
 }
 
@@ -169,7 +169,7 @@ async fn one_of_many_migrates(db: &Db) {
     let migrate = async |_| db.opened_again().migrate().await.unwrap();
     let mut applied = join_all((0..8).map(migrate)).await;
     applied.retain(|versions| !versions.is_empty());
-    assert_eq!(applied.len(), 1, "one does it, the others find it done");
+    assert_eq!(applied.len(), 1, "exactly one store applies the migrations");
     db.store.check_schema().await.unwrap();
 }
 
@@ -194,5 +194,5 @@ async fn a_removal_by_a_later_release_is_refused(db: Db) {
 async fn the_database_gives_a_sign_of_life(db: Db) {
     db.store.ping().await.unwrap();
     let name = if db.is_postgres() { "Store(PostgreSQL)" } else { "Store(SQLite)" };
-    assert_eq!(format!("{:?}", db.store), name, "without its URL, which may hold a password");
+    assert_eq!(format!("{:?}", db.store), name, "the URL may contain a password");
 }

@@ -1,4 +1,4 @@
-//! A database that goes away and comes back, under load.
+//! Database outages and recovery under load.
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
@@ -37,7 +37,7 @@ async fn a_connection_outlives_whoever_asked_for_it_first() {
     let worker = worker.await.unwrap().unwrap();
     server.freeze();
     let mut ping = Box::pin(store.ping());
-    assert!(poll!(&mut ping).is_pending(), "it waits for the server");
+    assert!(poll!(&mut ping).is_pending(), "the ping should block on the frozen server");
     worker.shutdown_background();
     server.thaw();
     ping.await.unwrap();
@@ -68,7 +68,7 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
                 match writer.start(command).await {
                     Ok(Ingested::Created(message) | Ingested::Repeated(message)) => break Some(message),
                     Err(IngestError::Unavailable(_)) => failures.fetch_add(1, Ordering::Relaxed),
-                    Err(other) => panic!("an outage is no {other:?}"),
+                    Err(other) => panic!("expected Unavailable, got {other:?}"),
                 };
                 if over.load(Ordering::Relaxed) {
                     break None;
@@ -85,11 +85,12 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
         for _ in 0..3 {
             let before = failures.load(Ordering::Relaxed);
             tokio::task::block_in_place(|| server.kill9());
-            wait_until("clients notice", SOON, async || failures.load(Ordering::Relaxed) > before).await;
+            wait_until("clients see failures", SOON, async || failures.load(Ordering::Relaxed) > before)
+                .await;
             tokio::task::block_in_place(|| server.start_again()).unwrap();
-            wait_until("it is back", SOON, async || store.ping().await.is_ok()).await;
+            wait_until("PostgreSQL is back up", SOON, async || store.ping().await.is_ok()).await;
             let probe = start_by(&clock, "Are you back?");
-            wait_until("it stores again", SOON, async || {
+            wait_until("writes succeed again", SOON, async || {
                 writer.start(start_again(&clock, &probe)).await.is_ok()
             })
             .await;

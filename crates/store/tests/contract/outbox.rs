@@ -42,13 +42,13 @@ async fn two_takers_never_take_the_same(db: Db) {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
         store.take_outbox(db.now(), db.in_s(30), 7).await.unwrap()
     };
-    // On PostgreSQL a caller may get fewer rows while others hold row locks, so take twice.
+    // On PostgreSQL a caller may get fewer rows while others hold row locks, so claim twice.
     let mut taken = Vec::new();
     for _ in 0..2 {
         taken.extend(join_all((0..12).map(take)).await.into_iter().flatten());
     }
-    assert_eq!(taken.len(), events.len(), "no event twice");
-    assert_eq!(ids(&taken), ids(&events), "no event left out");
+    assert_eq!(taken.len(), events.len(), "no event is claimed twice");
+    assert_eq!(ids(&taken), ids(&events), "every event is claimed");
 }
 
 async fn a_lease_holds_until_it_ends(db: Db) {
@@ -97,16 +97,16 @@ async fn what_nobody_has_recorded_is_published_again(db: Db) {
 
     let again = async || db.store.republish_unrecorded(Duration::from_secs(10), db.now()).await.unwrap();
     db.advance_s(10);
-    assert_eq!(again().await, 0, "a little more patience");
+    assert_eq!(again().await, 0, "still within the grace period");
     db.advance_s(1);
     let oldest = async |before| db.store.oldest_unrecorded(before).await.unwrap();
     assert_eq!(oldest(db.now()).await, Some(db.now().minus(Duration::from_secs(11))));
     assert_eq!(oldest(db.now().minus(Duration::from_secs(11))).await, None, "not old enough");
     assert_eq!(again().await, 1);
-    assert_eq!(again().await, 0, "it is due already");
+    assert_eq!(again().await, 0, "already requeued");
     assert_eq!(taken(&db).await, HashSet::from([lost]));
 
-    // Published 11 seconds after it was written, it waits as long again, so a slow queue is not flooded.
+    // The backoff equals the event's age when last published (11 seconds), so a slow queue isn't flooded.
     db.store.mark_published(&[lost], db.now()).await.unwrap();
     db.advance_s(10);
     assert_eq!(again().await, 0);
@@ -133,5 +133,5 @@ async fn only_what_was_recorded_is_forgotten(db: Db) {
     let again = [recorded, lost, unpublished];
     let known = db.store.record_events("notifier", &again, db.now(), &|_, _, _| Vec::new()).await.unwrap();
     let known: Vec<_> = known.into_iter().map(|event| event.event_id).collect();
-    assert_eq!(known, [recorded, lost], "what was forgotten would count as new");
+    assert_eq!(known, [recorded, lost], "a purged event counts as new");
 }

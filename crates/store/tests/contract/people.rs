@@ -67,9 +67,13 @@ async fn the_newest_setup_codes_are_good_until_one_is_used(db: Db) {
         db.store.add_setup_code(*code, db.now()).await.unwrap();
         db.advance_s(1);
     }
-    assert_eq!(set_up(&db, codes[0], "ann@example.com").await, SetupOutcome::Refused, "long forgotten");
+    assert_eq!(
+        set_up(&db, codes[0], "ann@example.com").await,
+        SetupOutcome::Refused,
+        "the oldest code was evicted"
+    );
     assert_eq!(set_up(&db, any_hash(), "ann@example.com").await, SetupOutcome::Refused);
-    assert_eq!(db.store.settings().await.unwrap().version, 1, "nothing is left of what was refused");
+    assert_eq!(db.store.settings().await.unwrap().version, 1, "a rejected setup is rolled back");
     assert_eq!(db.store.audit_log(None, 10).await.unwrap(), []);
     assert_eq!(set_up(&db, codes[30], "ann@example.com").await, SetupOutcome::Done);
     assert_eq!(set_up(&db, codes[39], "bob@example.com").await, SetupOutcome::Refused);
@@ -133,14 +137,21 @@ async fn nobody_has_what_somebody_had_who_is_switched_off(db: Db) {
         let chat = db.store.conversation(chat.conversation_id).await.unwrap().unwrap();
         (chat.status, chat.assignee_id)
     };
-    assert_eq!(stands(&asks).await, (ConversationStatus::Waiting, None), "somebody has to take it");
+    assert_eq!(stands(&asks).await, (ConversationStatus::Waiting, None), "returned to the queue");
     assert_eq!(stands(&answered).await, (ConversationStatus::Open, None));
-    assert_eq!(stands(&over).await, (ConversationStatus::Closed, Some(ann.id)), "it tells who had it");
+    assert_eq!(
+        stands(&over).await,
+        (ConversationStatus::Closed, Some(ann.id)),
+        "closed chats keep their assignee"
+    );
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1);
 
     created(db.store.append_message(append(&db, &over, "It leaks again")).await);
     let next = ConversationChange::Claim(UserId::mint(&db.clock));
-    assert!(matches!(change(&over, next).await, Changed::Done(_)), "nobody waits for who is gone");
+    assert!(
+        matches!(change(&over, next).await, Changed::Done(_)),
+        "a reopened chat can be claimed by someone else"
+    );
 }
 
 pub fn invitation(db: &Db, email: &str, of: Option<&User>) -> Invitation {
@@ -268,9 +279,9 @@ async fn a_challenge_is_taken_once_by_the_one_it_is_for(db: Db) {
     assert_eq!(take(hers, Some(ann.id)).await, None);
     assert_eq!(take(open, None).await.as_ref(), Some(&state));
     let (hers, open) = (keep(Some(ann.id)).await, keep(None).await);
-    assert_eq!(take(hers, None).await, None, "no log-in");
+    assert_eq!(take(hers, None).await, None, "a user's challenge isn't valid for login");
     assert_eq!(take(open, Some(ann.id)).await, None);
-    assert_eq!(take(hers, Some(ann.id)).await, None, "whoever asked has used it up");
+    assert_eq!(take(hers, Some(ann.id)).await, None, "a failed attempt consumes the challenge");
     let late = keep(None).await;
     db.advance_s(300);
     assert_eq!(take(late, None).await, None);
@@ -332,7 +343,7 @@ async fn standings_tell_what_is_set_up(db: Db) {
     let statuses = db.store.statuses().await.unwrap();
     let hers = statuses[&ann.id];
     assert_eq!((hers.totp, hers.passkeys, hers.session_until), (true, 2, Some(db.in_s(90))));
-    assert!(!statuses.contains_key(&bob.id), "an app that is not confirmed is none");
+    assert!(!statuses.contains_key(&bob.id), "unconfirmed TOTP doesn't count");
     let (own, away) = db.store.sign_in_status(ann.id).await.unwrap();
     assert_eq!((own.totp, own.passkeys, away), (true, 2, None));
 

@@ -56,7 +56,11 @@ async fn an_ambiguous_delivery_is_looked_up_by_one_at_a_time(db: Db) {
     taken.sort_by_key(|(_, attempt)| attempt.id);
     let mut expected: Vec<_> = attempts.iter().map(|attempt| attempt.attempt_id).collect();
     expected.sort();
-    assert_eq!(taken.iter().map(|(_, attempt)| attempt.id).collect::<Vec<_>>(), expected, "each once");
+    assert_eq!(
+        taken.iter().map(|(_, attempt)| attempt.id).collect::<Vec<_>>(),
+        expected,
+        "each attempt is claimed once"
+    );
     for (delivery, attempt) in &taken {
         assert_eq!((delivery.state, delivery.id), (DeliveryState::Ambiguous, attempt.delivery_id));
     }
@@ -65,7 +69,7 @@ async fn an_ambiguous_delivery_is_looked_up_by_one_at_a_time(db: Db) {
     db.advance_s(10);
     assert_eq!(applied(&db, accepted(&db, expected[0])).await, DeliveryState::Accepted);
     let rest = db.store.take_ambiguous(TWILIO, db.now(), db.in_s(10), 100).await.unwrap();
-    assert_eq!(rest.len(), 29, "what is found is settled, the others are due again");
+    assert_eq!(rest.len(), 29, "the settled delivery is no longer due");
 }
 
 async fn the_latest_attempt_is_looked_up(db: Db) {

@@ -1,4 +1,4 @@
-//! Retention deletes old rows with their dependents, and nothing that is in use.
+//! Retention deletes old rows and their dependents, but keeps rows that are still in use.
 
 use std::time::Duration;
 
@@ -46,7 +46,10 @@ async fn a_conversation_that_goes_on_meanwhile_stays(db: Db) {
     if db.is_postgres() {
         let blocked = "pg_locks WHERE NOT granted AND database = (SELECT oid FROM pg_database \
                        WHERE datname = current_database())";
-        wait_until("it waits", Duration::from_secs(20), async || db.count(blocked).await > 0).await;
+        wait_until("the purge blocks on the lock", Duration::from_secs(20), async || {
+            db.count(blocked).await > 0
+        })
+        .await;
     }
     let later =
         if db.is_postgres() { "last_message_at + interval '1 hour'" } else { "last_message_at + 3600000000" };

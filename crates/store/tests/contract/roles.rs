@@ -1,5 +1,5 @@
-//! What the services' database roles may not do. That they may do their work is tried by the services' own tests
-//! and the stories, which connect as them.
+//! Checks what each service's database role is denied. The service and e2e tests connect as these roles, so
+//! they cover the required grants.
 
 use deskbell_domain::people::recipient::RecipientRole;
 use deskbell_store::{Store, StoreOptions};
@@ -101,7 +101,7 @@ async fn nobody_makes_or_empties_tables() {
     let nobody = "DO $$ BEGIN CREATE ROLE passer_by LOGIN; EXCEPTION WHEN OTHERS THEN NULL; END $$";
     db.execute(nobody).await;
     let passer_by = AsyncPgConnection::establish(&url_as("passer_by", &db.url())).await;
-    assert!(passer_by.is_err(), "only the roles may connect");
+    assert!(passer_by.is_err(), "only service roles may connect");
 }
 
 #[tokio::test]
@@ -215,7 +215,7 @@ fn as_seen_by(role: &str, db: &Db) -> Store {
     Store::open(&StoreOptions::new(url_as(role, &db.url()))).unwrap()
 }
 
-/// No story is old enough for this.
+/// No e2e test has data old enough to exercise these grants.
 #[tokio::test]
 async fn admin_api_can_forget_what_is_old() {
     let db = database().await;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::db::Db;
 
-/// Maps `table.column` to its type in `schema.rs`, prefixed with `nullable` if it is.
+/// Maps `table.column` to its type in `schema.rs`, prefixed with `nullable` where applicable.
 type Columns = BTreeMap<String, String>;
 
 const SCHEMA: &str = concat!(
@@ -18,7 +18,6 @@ const SCHEMA: &str = concat!(
     include_str!("../../../store/src/schema/file.rs"),
     include_str!("../../../store/src/schema/reach.rs")
 );
-/// Diesel's own table.
 const OWN: &str = "__diesel_schema_migrations";
 
 #[tokio::test]
@@ -37,7 +36,7 @@ async fn postgresql_has_the_tables_of_the_queries() {
         "int8" => "BigInt",
         "int4" => "Integer",
         "bool" => "Bool",
-        other => panic!("no type of schema.rs stands for {other}"),
+        other => panic!("no schema.rs type for {other}"),
     });
     assert_eq!(found, declared());
 }
@@ -55,7 +54,7 @@ async fn sqlite_has_the_tables_of_the_queries() {
         "blob" => "blob",
         "integer" => "integer",
         "text" => "text",
-        other => panic!("no type of schema.rs is stored as {other}"),
+        other => panic!("no schema.rs type for {other}"),
     });
     let expected: Columns = declared()
         .into_iter()
@@ -64,7 +63,7 @@ async fn sqlite_has_the_tables_of_the_queries() {
                 "Id" | "Binary" => "blob",
                 "Instant" | "BigInt" | "Integer" | "Bool" => "integer",
                 "Text" | "Json" => "text",
-                other => panic!("how is {other} stored?"),
+                other => panic!("no SQLite type for {other}"),
             };
             let nullable = if declared.starts_with("nullable ") { "nullable " } else { "" };
             (column, format!("{nullable}{stored}"))
@@ -126,7 +125,7 @@ fn columns(lines: &[String], name: impl Fn(&str) -> &'static str) -> Columns {
         .collect()
 }
 
-/// The `table!`s, read from their source.
+/// Parses the columns from the `table!` source.
 fn declared() -> Columns {
     let mut columns = Columns::new();
     let mut table = None;
@@ -137,12 +136,12 @@ fn declared() -> Columns {
             let declared = declared.trim_end_matches(',');
             let nullable = declared.strip_prefix("Nullable<").and_then(|inner| inner.strip_suffix('>'));
             let declared = nullable.map_or(declared.to_owned(), |inner| format!("nullable {inner}"));
-            // `joinable!(messages -> conversations (…))` names no column.
+            // Skip `joinable!(messages -> conversations (…))`, which isn't a column.
             if !line.starts_with("diesel::") {
                 columns.insert(format!("{table}.{column}"), declared);
             }
         }
     }
-    assert!(columns.len() > 100, "schema.rs is written in another way now");
+    assert!(columns.len() > 100, "too few columns parsed; did the schema.rs format change?");
     columns
 }

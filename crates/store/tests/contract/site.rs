@@ -1,4 +1,4 @@
-//! Site settings, widget installations, and notice costs.
+//! Widget settings, widget installations, and SMS usage.
 
 use std::collections::BTreeMap;
 
@@ -47,15 +47,15 @@ async fn the_company_has_one_name_in_both_settings(db: Db) {
     let stored = VersionedSite { business_name: "Bright Homes".to_owned(), site: site.clone(), version: 2 };
     assert_eq!(db.store.site().await.unwrap(), stored);
     assert_eq!(db.store.settings().await.unwrap().settings.business_name, "Bright Homes");
-    assert_eq!(change(&db, "Bright Homes", &named("other"), 2).await, Some(3), "the name stays as it is");
+    assert_eq!(change(&db, "Bright Homes", &named("other"), 2).await, Some(3), "the name is unchanged");
     assert_eq!(db.store.settings().await.unwrap().version, 1);
 
     let settings = NotificationSettings { business_name: "Dark Homes".to_owned(), ..Default::default() };
     db.save_settings(&settings, 1).await.unwrap();
-    assert_eq!(change(&db, "Bright Homes", &site, 3).await, None, "somebody has given another name since");
+    assert_eq!(change(&db, "Bright Homes", &site, 3).await, None, "a rename makes the version stale");
     assert_eq!(db.store.site().await.unwrap().business_name, "Dark Homes");
     let logged = db.count("audit WHERE action <> 'settings.update'").await;
-    assert_eq!(logged, 2, "what was refused is not logged");
+    assert_eq!(logged, 2, "rejected changes aren't audited");
 }
 
 async fn of_many_who_change_the_site_at_once_one_succeeds(db: Db) {
@@ -100,7 +100,10 @@ async fn strangers_do_not_push_out_the_companys_own_websites(db: Db) {
     let known = db.store.installations().await.unwrap();
     assert_eq!(known.len(), 100);
     assert!(known.iter().any(|one| one.origin == "https://bright.example"), "{known:?}");
-    assert!(!known.iter().any(|one| one.origin == "https://stranger-5.example"), "the oldest are gone");
+    assert!(
+        !known.iter().any(|one| one.origin == "https://stranger-5.example"),
+        "the oldest origins are evicted"
+    );
 }
 
 async fn recipients_are_put_into_exactly_the_order_given(db: Db) {

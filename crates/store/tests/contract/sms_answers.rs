@@ -1,4 +1,4 @@
-//! Answers by SMS: each is settled once, and only to a conversation that its sender was told about.
+//! Staff SMS replies: each is settled once, and only to a conversation its sender was notified about.
 
 use std::time::Duration;
 
@@ -75,7 +75,7 @@ async fn settled(db: &Db, store: &Store, sid: &str) -> Option<SmsAnswer> {
 async fn of_many_who_settle_an_answer_one_does(db: Db) {
     let (person, chat) = told(&db).await;
     assert!(keep(&db, &db.store, &person, "SM1", "On my way").await);
-    assert!(!keep(&db, &db.store, &person, "SM1", "On my way").await, "the same");
+    assert!(!keep(&db, &db.store, &person, "SM1", "On my way").await, "duplicate SID");
     assert_eq!(db.store.new_sms_answers(10).await.unwrap(), ["SM1"]);
     let other = db.opened_again();
     let settled = join_all((0..8).map(|number: usize| {
@@ -89,8 +89,8 @@ async fn of_many_who_settle_an_answer_one_does(db: Db) {
     assert_eq!(messages[1].recipient_id, Some(person.id));
 }
 
-/// Two customers wait, and a third arrives after the recipient's first text. The recipient then sends two more.
-/// Returns the answers that each customer got, and how many texts reached nobody.
+/// Two customers are waiting, and a third arrives after the recipient's first text. The recipient then sends
+/// two more. Returns the replies each customer received and the number of discarded texts.
 async fn chosen_of_three(db: &Db, [second, number]: [&str; 2]) -> ([Vec<String>; 3], usize) {
     let (person, first) = told(db).await;
     let mut chats = vec![first, told_of_another(db, &person).await];
@@ -121,7 +121,7 @@ async fn a_notification_in_between_separates_held_texts(db: Db) {
 
 async fn words_that_waited_reach_nobody_who_came_later(db: Db) {
     let (read, left) = chosen_of_three(&db, ["3", "3"]).await;
-    assert_eq!((read, left), ([vec![], vec![], vec![]], 1), "its sender is told");
+    assert_eq!((read, left), ([vec![], vec![], vec![]], 1), "the discarded text is reported");
 }
 
 async fn what_waits_for_too_long_is_not_sent_and_its_sender_knows(db: Db) {
@@ -146,13 +146,16 @@ async fn a_chat_that_somebody_else_has_is_asked_about(db: Db) {
     let settled = settle(&db, &db.store, "SM1").await;
     assert!(
         matches!(settled, Some(SettledAnswer::Asked { .. })),
-        "it may be for whoever has it: {settled:?}"
+        "the text may be meant for the assignee: {settled:?}"
     );
     db.advance_s(60);
     text(&db, &person, &chat, NEW_CHAT).await;
     keep(&db, &db.store, &person, "SM2", "On my way").await;
     let settled = settle(&db, &db.store, "SM2").await;
-    assert!(matches!(settled, Some(SettledAnswer::Sent { .. })), "told of again: {settled:?}");
+    assert!(
+        matches!(settled, Some(SettledAnswer::Sent { .. })),
+        "no confirmation after a new notification: {settled:?}"
+    );
 }
 
 async fn withdrawn_links_end_answers_too(db: Db) {

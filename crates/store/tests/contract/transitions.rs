@@ -91,7 +91,7 @@ fn delivered(db: &Db, attempt: AttemptId) -> DeliveryChange {
 
 pub async fn applied(db: &Db, change: DeliveryChange) -> DeliveryState {
     let [applied] = <[_; 1]>::try_from(db.store.apply(SENDER, &[change]).await.unwrap()).unwrap();
-    applied.expect("the attempt is known").progress.state
+    applied.expect("the attempt should exist").progress.state
 }
 
 async fn an_accepted_message_is_written_down(db: Db) {
@@ -102,7 +102,7 @@ async fn an_accepted_message_is_written_down(db: Db) {
     assert_eq!((row.outcome, row.status.as_deref()), (Some(AttemptOutcome::Accepted), Some("queued")));
     assert_eq!((row.sid.unwrap().len(), row.ended_at), (34, Some(db.now())));
     assert_eq!((delivery.next_at, delivery.updated_at), (Some(db.in_s(300)), db.now()));
-    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 1, "it is spent");
+    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 1, "the segment stays charged");
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().unsettled, 0);
 }
 
@@ -137,7 +137,7 @@ async fn an_answer_that_is_not_clear_keeps_its_segments(db: Db) {
     let change = answer(&db, attempt.attempt_id, SendOutcome::Ambiguous);
     assert_eq!(applied(&db, change).await, DeliveryState::Ambiguous);
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 1);
-    assert_eq!(claimed(&db).await, [], "and is never blindly repeated");
+    assert_eq!(claimed(&db).await, [], "an ambiguous attempt isn't blindly retried");
 }
 
 async fn rejected_number(db: &Db, owner: &Recipient) -> ClaimedAttempt {
@@ -155,7 +155,7 @@ async fn a_number_that_cannot_be_texted_disables_its_recipient(db: Db) {
     assert_eq!((delivery.reason, delivery.code), (Some(DeliveryReason::OptedOut), Some(21_610)));
     let people = db.store.recipients().await.unwrap();
     assert_eq!(people[0].disabled_reason, Some(DisabledReason::OptedOut));
-    assert!(!people[0].texts_fail, "START alone undoes it");
+    assert!(!people[0].texts_fail, "START is enough to resume texts");
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 0);
 }
 
@@ -217,9 +217,9 @@ async fn an_error_of_the_configuration_opens_the_circuit(db: Db) {
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().circuit_until, until);
     let claim = Ask::default().of(&db, &db.store).await;
     assert_eq!((claim.attempts.len(), claim.wait_until), (0, until));
-    assert_eq!(db.count("sender_budgets WHERE circuit_code = 20003").await, 1, "still known why");
+    assert_eq!(db.count("sender_budgets WHERE circuit_code = 20003").await, 1, "the error code is kept");
     planned_many(&db, &recipient(&db, Owner, 3), crate::drafts::URGENT_CHAT, 1).await;
-    assert_eq!(claimed(&db).await.len(), 1, "an emergency is tried all the same");
+    assert_eq!(claimed(&db).await.len(), 1, "urgent chats bypass the open circuit");
 
     db.advance_s(60);
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().circuit_until, None);
@@ -235,7 +235,7 @@ async fn a_status_only_rises(db: Db) {
     assert_eq!(applied(&db, accepted(&db, attempt)).await, DeliveryState::Delivered);
     let (row, _) = db.store.attempt(attempt).await.unwrap().unwrap();
     assert_eq!(row.status.as_deref(), Some("delivered"));
-    assert!(row.sid.is_some(), "the late answer still tells the message's id");
+    assert!(row.sid.is_some(), "the late response still supplies the SID");
 }
 
 async fn news_of_an_earlier_attempt_is_not_the_last_word(db: Db) {
@@ -275,7 +275,7 @@ async fn what_arrived_in_the_end_shows_no_earlier_failure(db: Db) {
     let arrived = stored(&db, &second).await;
     assert_eq!((arrived.reason, arrived.code), (None, None));
     let (attempt, _) = db.store.attempt(first.attempt_id).await.unwrap().unwrap();
-    assert_eq!(attempt.code, Some(30_003), "the attempt keeps its own");
+    assert_eq!(attempt.code, Some(30_003), "the attempt keeps its error code");
 }
 
 async fn an_unknown_attempt_changes_nothing(db: Db) {
@@ -287,7 +287,7 @@ async fn an_unknown_attempt_changes_nothing(db: Db) {
     let [first, again] = [answers[1].unwrap(), answers[2].unwrap()];
     assert_eq!(first.progress.state, DeliveryState::Accepted);
     assert_eq!(first.event_id, known.delivery.event_id);
-    assert_eq!((first.moved, again.moved), (true, false), "only what moves is told");
+    assert_eq!((first.moved, again.moved), (true, false), "only state changes are reported");
     assert!(db.store.attempt(AttemptId::mint(&db.clock)).await.unwrap().is_none());
     assert_eq!(db.store.apply(SENDER, &[]).await.unwrap(), []);
 }
@@ -359,12 +359,12 @@ async fn claims_and_changes_never_wait_for_each_other_for_ever(db: Db) {
         }
     };
     let all = join_all((0..16).map(work));
-    tokio::time::timeout(Duration::from_secs(60), all).await.expect("nobody waits for ever");
+    tokio::time::timeout(Duration::from_secs(60), all).await.expect("should not deadlock");
     assert_eq!(db.count("deliveries WHERE state = 'failed'").await, 64);
-    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 0, "everything was given back");
+    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 0, "all segments are refunded");
 }
 
-/// The batches share no delivery, but all recipients.
+/// The batches have different deliveries but the same recipients.
 async fn batches_that_disable_the_same_people_do_not_block_each_other(db: Db) {
     let people = eight_people(&db).await;
     for _ in 0..4 {
@@ -384,8 +384,7 @@ async fn batches_that_disable_the_same_people_do_not_block_each_other(db: Db) {
         }
         join_all((0..8).map(|_| db.store.ping())).await;
         let all = join_all(batches.iter().map(|batch| db.store.apply(SENDER, batch)));
-        let answers =
-            tokio::time::timeout(Duration::from_secs(60), all).await.expect("nobody waits for ever");
+        let answers = tokio::time::timeout(Duration::from_secs(60), all).await.expect("should not deadlock");
         answers.into_iter().for_each(|answer| drop(answer.unwrap()));
     }
 }

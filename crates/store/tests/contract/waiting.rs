@@ -1,4 +1,4 @@
-//! Waits: each is checked exactly once whenever it is due.
+//! Reminders about waiting customers: each due reminder is processed exactly once.
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::kind::NoticeType;
@@ -34,7 +34,7 @@ async fn waiting(db: &Db) -> StartConversation {
     command
 }
 
-/// Raises due waits and reschedules them in ten minutes. Returns the events and each wait's repeat count.
+/// Fires due reminders and reschedules them ten minutes out. Returns the events and each chat's repeat count.
 async fn raised(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<i32>) {
     let repeats = std::sync::Mutex::new(Vec::new());
     let plan = |waiting: &WaitingCustomer| {
@@ -96,7 +96,8 @@ async fn nobody_need_be_told(db: Db) {
     assert_eq!(raised(&db, &db.store).await.0, []);
 }
 
-/// Takes the added messages that nobody was told about, each with whether a reminder is due.
+/// Consumes messages that staff haven't been notified about. Returns their text and whether a reminder is
+/// due.
 async fn added(db: &Db, remind_at: Option<Timestamp>) -> Vec<(String, bool)> {
     let seen = std::sync::Mutex::new(Vec::new());
     let plan = |added: &AddedMessages| {
@@ -114,7 +115,7 @@ async fn what_is_added_is_told_once(db: Db) {
     let chat = waiting(&db).await;
     let says = async |text| created(db.store.append_message(append(&db, &chat, text)).await);
     says("I live at").await;
-    assert_eq!(added(&db, None).await, [], "everybody is reminded of it");
+    assert_eq!(added(&db, None).await, [], "unclaimed chats rely on reminders");
 
     let claim = ConversationChange::ClaimByLink(owner.id);
     db.store.change_conversation(chat.conversation_id, claim, &db.entry("conversation")).await.unwrap();
@@ -124,13 +125,13 @@ async fn what_is_added_is_told_once(db: Db) {
     assert_eq!(added(&db, Some(db.in_s(180))).await, [(said, true)]);
     assert_eq!(added(&db, None).await, []);
     db.advance_s(180);
-    assert_eq!(raised(&db, &db.store).await.1, [0], "sooner than half an hour after it was taken");
+    assert_eq!(raised(&db, &db.store).await.1, [0], "fires before the usual 30 minutes after a claim");
     says("Are you coming?").await;
     assert_eq!(added(&db, None).await, [("Are you coming?".to_owned(), true)]);
 
     says("Hello?").await;
     db.store.reply(&reply(&db, &chat, None, "I am here")).await.unwrap();
-    assert_eq!(added(&db, None).await, [], "it is answered");
+    assert_eq!(added(&db, None).await, [], "already replied");
 }
 
 async fn an_answer_or_the_end_ends_it(db: Db) {
@@ -151,7 +152,7 @@ async fn a_claim_puts_it_off(db: Db) {
     db.advance_s(29 * 60);
     assert_eq!(raised(&db, &db.store).await.0, []);
     db.advance_s(60);
-    assert_eq!(raised(&db, &db.store).await.1, [0], "nobody who waits is forgotten");
+    assert_eq!(raised(&db, &db.store).await.1, [0], "the reminder fires 30 minutes after the claim");
 }
 
 async fn whoever_can_be_told_again_hears_of_all_who_wait(db: Db) {
@@ -171,11 +172,11 @@ async fn whoever_can_be_told_again_hears_of_all_who_wait(db: Db) {
         db.store.edit_recipient(owner.id, &edit, db.now()).await.unwrap();
     };
     db.save_settings(&settings(false), 0).await.unwrap();
-    assert!(due().await.is_empty(), "nobody is told");
+    assert!(due().await.is_empty(), "notifications are off");
     db.save_settings(&settings(true), 1).await.unwrap();
-    assert_eq!(due().await, [0], "as if nobody had been told before");
+    assert_eq!(due().await, [0], "the repeat count resets");
     db.save_settings(&settings(true), 2).await.unwrap();
-    assert!(due().await.is_empty(), "they know");
+    assert!(due().await.is_empty(), "already notified");
     disable(Some(DisabledReason::BadNumber)).await;
     assert!(due().await.is_empty());
     disable(None).await;
@@ -202,7 +203,7 @@ async fn the_next_question_begins_anew(db: Db) {
     let since = db.now().minus(std::time::Duration::from_secs(2));
     let expected =
         (Some(since), "After five. Or at noon.".to_owned(), Some("When are you at home?".to_owned()));
-    assert_eq!(seen.into_inner().unwrap(), [expected], "since the first message without an answer");
+    assert_eq!(seen.into_inner().unwrap(), [expected], "the wait starts at the first unanswered message");
 }
 
 async fn a_thank_you_begins_no_wait(db: Db) {
@@ -232,7 +233,7 @@ async fn a_conversation_that_was_closed_begins_anew(db: Db) {
     let close = ConversationChange::Close { seen: None, asks: true };
     db.store.change_conversation(chat.conversation_id, close, &db.entry("conversation")).await.unwrap();
     created(db.store.append_message(append(&db, &chat, "One more thing")).await);
-    assert_eq!(raised(&db, &db.store).await.1, [0], "as if nobody had been told of it before");
+    assert_eq!(raised(&db, &db.store).await.1, [0], "the repeat count resets");
 }
 
 /// Reruns the `customer_reply` migration on data stored by an earlier release.

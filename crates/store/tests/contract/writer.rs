@@ -68,7 +68,7 @@ impl Obstacle {
     fn place(&self, writer: &Writer) -> JoinHandle<Result<Ingested, IngestError>> {
         let (handle, command) = (writer.handle.clone(), self.command.clone());
         let task = tokio::spawn(async move { handle.start(command).await });
-        self.reached.recv_timeout(Duration::from_secs(20)).expect("the writer takes it");
+        self.reached.recv_timeout(Duration::from_secs(20)).expect("the writer should reach the blocker");
         task
     }
 }
@@ -104,7 +104,7 @@ async fn numbers_have_no_gaps_however_many_write_at_once(db: Db) {
             assert_eq!(acknowledged.remove(&message.id), Some(message));
         }
     }
-    assert!(acknowledged.is_empty(), "acknowledged, and not there");
+    assert!(acknowledged.is_empty(), "acknowledged messages are missing");
 }
 
 async fn repetitions_in_one_batch_are_recognised(db: Db) {
@@ -125,7 +125,10 @@ async fn repetitions_in_one_batch_are_recognised(db: Db) {
         [further.clone(), append_again(&db, &further), changed, append(&db, &chat, "E")]
             .map(|command| writer.handle.append(command)),
     ));
-    assert!(poll!(&mut starts).is_pending() && poll!(&mut appends).is_pending(), "all of them wait");
+    assert!(
+        poll!(&mut starts).is_pending() && poll!(&mut appends).is_pending(),
+        "all commands should be queued"
+    );
     obstacle.release.send(()).unwrap();
 
     let [one, two, three] = <[_; 3]>::try_from(starts.await).unwrap();
@@ -204,7 +207,7 @@ async fn more_than_the_queue_holds_is_refused_at_once(db: Db) {
     let obstacle = obstacle(&db);
     let placed = obstacle.place(&writer);
     let mut sending = Box::pin(join_all((0..10).map(|_| writer.handle.start(start(&db, "Hello")))));
-    assert!(poll!(&mut sending).is_pending(), "some of them wait, and all have asked");
+    assert!(poll!(&mut sending).is_pending(), "queued commands should be pending");
     obstacle.release.send(()).unwrap();
     let outcomes = sending.await;
     let stored = outcomes.iter().filter(|outcome| matches!(outcome, Ok(Ingested::Created(_)))).count();
@@ -222,7 +225,7 @@ async fn the_writer_finishes_what_it_has_taken_before_it_ends(db: Db) {
         let _ = poll!(&mut sending);
     }
     drop(writer.handle);
-    wait_until("the writer ends", Duration::from_secs(20), async || writer.task.is_finished()).await;
+    wait_until("the writer exits", Duration::from_secs(20), async || writer.task.is_finished()).await;
     assert_eq!((db.count("messages").await, db.count("outbox").await), (100, 100));
 }
 

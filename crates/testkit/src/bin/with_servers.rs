@@ -1,4 +1,4 @@
-//! Runs a command with a PostgreSQL and a RabbitMQ that all its test processes share:
+//! Runs a command with PostgreSQL and RabbitMQ servers shared by all its test processes:
 //! `with-servers cargo nextest run`.
 
 use std::process::{Command, ExitCode};
@@ -14,7 +14,7 @@ fn main() -> Result<ExitCode> {
 
     let rabbit = thread::spawn(RabbitServer::start);
     let postgres = PostgresServer::start()?;
-    let rabbit = rabbit.join().expect("starting RabbitMQ does not panic")?;
+    let rabbit = rabbit.join().expect("RabbitMQ startup should not panic")?;
 
     let status = Command::new(program)
         .args(arguments)

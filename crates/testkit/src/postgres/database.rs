@@ -41,7 +41,7 @@ impl Postgres {
         self.copy("template1", name)
     }
 
-    /// Creates a copy of `template`. If that doesn't exist yet, `prepare` first fills it, given its URL.
+    /// Copies the database `template`. If it doesn't exist yet, creates it and calls `prepare` with its URL.
     pub async fn create_from_template(
         &self,
         template: &str,
@@ -50,7 +50,7 @@ impl Postgres {
         if let Ok(copy) = self.copy(template, &unique_name()) {
             return Ok(copy);
         }
-        // It gets its name last, so that parallel tests never copy a half-prepared template.
+        // Prepare under a temporary name, so parallel tests never copy a half-built template.
         let draft = self.create_test_database()?;
         prepare(draft.url()).await;
         let name = draft.name();

@@ -1,4 +1,4 @@
-//! Creating and reading phone calls. Broken TwiML is refused at once, where Twilio would fail during the call.
+//! Creates and reads phone calls. Invalid TwiML is rejected up front, whereas Twilio would fail mid-call.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -67,7 +67,7 @@ pub(super) fn fetch(state: &State, request: &Call<'_>) -> Option<Value> {
     state.calls.iter().rfind(|call| call.sid == sid && call.account_sid == request.account).map(view)
 }
 
-/// Newest first, and only the first page. A filter that the stand-in lacks is refused.
+/// Returns the first page only, newest first. Rejects filters that the simulator doesn't support.
 pub(super) fn list(state: &State, request: &Call<'_>) -> Result<Value, ApiError> {
     if request.params.keys().any(|name| name != "To" && name != "From") {
         return Err(INVALID_PARAMETER);

@@ -1,4 +1,5 @@
-//! Creating a message. Like Twilio, the stand-in never deduplicates: every valid request makes a new one.
+//! Creates messages. Like Twilio, the simulator never deduplicates: every valid request creates a new
+//! message.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -78,7 +79,7 @@ fn is_validity(text: &str) -> bool {
     text.parse().is_ok_and(|seconds: u32| (1..=36_000).contains(&seconds))
 }
 
-/// Twilio refuses host names with an underscore.
+/// Twilio rejects hostnames that contain an underscore.
 pub(super) fn is_callback_url(text: &str) -> bool {
     text.parse().is_ok_and(|url: Url| {
         matches!(url.scheme(), "http" | "https") && url.host_str().is_some_and(|host| !host.contains('_'))

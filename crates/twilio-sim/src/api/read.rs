@@ -1,4 +1,4 @@
-//! The API's JSON: messages, lists of them, the account and its numbers.
+//! Read endpoints for messages, the account, and its phone numbers.
 
 use deskbell_domain::Timestamp;
 use deskbell_twilio::MessageStatus;
@@ -12,7 +12,7 @@ pub(super) const INVALID_PARAMETER: ApiError = ApiError::bad(20422, "Invalid Par
 
 pub(super) const DATE_FORMAT: &str = "%a, %d %b %Y %H:%M:%S +0000";
 
-/// Any other is refused, so that a filter which the stand-in lacks cannot seem to work.
+/// Other parameters are rejected, so an unsupported filter is never silently ignored.
 const LIST_PARAMS: [&str; 5] = ["To", "From", "DateSent>", "PageSize", "PageToken"];
 
 pub(super) fn account(call: &Call<'_>) -> Value {
@@ -38,7 +38,8 @@ pub(super) fn message(state: &State, call: &Call<'_>) -> Option<Value> {
         .map(current_view)
 }
 
-/// Newest first. The page token is the id of the previous page's last message, so new messages shift nothing.
+/// Newest first. The page token is the SID of the previous page's last message, so new messages don't shift
+/// pages.
 pub(super) fn list(state: &State, call: &Call<'_>) -> Result<Value, ApiError> {
     if call.params.keys().any(|name| !LIST_PARAMS.contains(&name.as_str())) {
         return Err(INVALID_PARAMETER);

@@ -1,4 +1,4 @@
-//! The latest calls, each as a phone of its own.
+//! Renders recent calls, each as a separate phone.
 
 use std::fmt::Write as _;
 
@@ -15,7 +15,7 @@ const KEYS: &str = concat!(
     r#"<button value='"busy"'>Decline</button></li>"#,
 );
 
-/// The newest calls, and older ones that are not over.
+/// Renders the newest calls, plus older ones that are still active.
 pub(super) fn push_latest(html: &mut String, calls: &[PhoneCall]) {
     for (place, call) in calls.iter().rev().enumerate().take(super::PHONES_MAX) {
         if place < CALLS_MAX || !call.is_over() {

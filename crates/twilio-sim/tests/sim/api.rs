@@ -1,4 +1,4 @@
-//! The API has Twilio's fields, refusals and lists.
+//! The API matches Twilio's fields, errors, and pagination.
 
 use deskbell_twilio::{Auth, ListFilter, NewMessage, ReadError, Sender};
 use deskbell_twilio_sim::NewInbound;

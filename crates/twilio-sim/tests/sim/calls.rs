@@ -10,7 +10,7 @@ use url::Url;
 use crate::setup::{ACCOUNT, FROM, OTHER, TO, TOKEN, client, http, start};
 use crate::webhooks::{PUBLIC, Stage};
 
-/// Names no webhook.
+/// A call with no webhooks.
 fn plain_call() -> NewCall {
     NewCall {
         to: TO.to_owned(),

@@ -1,4 +1,4 @@
-//! The control routes, as the page, the demo and browser tests call them.
+//! The control routes used by the web page, the demo, and browser tests.
 
 use serde_json::{Value, json};
 

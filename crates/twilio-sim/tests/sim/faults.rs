@@ -1,4 +1,4 @@
-//! Each fault does on the wire what it says, and Deskbell's client judges it rightly.
+//! Each fault behaves as documented, and the Twilio client classifies it correctly.
 
 use std::io::ErrorKind;
 use std::time::Duration;
@@ -10,8 +10,7 @@ use tokio::net::TcpStream;
 
 use crate::setup::{ACCOUNT, DEADLINE, OTHER, TO, TOKEN, client, client_with, send, start, text};
 
-/// Sends one message under the fault. Returns the client's result, the count of accepted messages and the recorded
-/// answer.
+/// Returns the client's result, the number of accepted messages, and the recorded response status.
 async fn strike(fault: FaultSpec, timeout: Duration) -> (Result<(), SendError>, usize, String) {
     let sim = start().await;
     sim.script_fault(fault);

@@ -1,4 +1,4 @@
-//! The stand-in from outside, mostly through Deskbell's own client.
+//! Black-box tests of the simulator, mostly through Deskbell's Twilio client.
 
 #![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 

@@ -1,4 +1,4 @@
-//! The page that shows the phones.
+//! The simulated phones page.
 
 use deskbell_twilio::{NewMessage, Sender};
 

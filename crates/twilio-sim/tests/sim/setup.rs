@@ -1,4 +1,4 @@
-//! A stand-in on a free port, and clients for it.
+//! Starts a simulator on a free port and builds clients for it.
 
 use std::time::Duration;
 

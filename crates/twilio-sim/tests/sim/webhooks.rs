@@ -1,4 +1,4 @@
-//! Status callbacks and inbound messages, as a receiver that checks signatures sees them.
+//! Status callbacks and inbound messages, tested against a receiver that verifies signatures.
 
 use bytes::Bytes;
 use deskbell_twilio::callback::{InboundMessage, OptOutType, StatusCallback, parse_form};
@@ -15,7 +15,7 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 use crate::setup::{DEADLINE, FROM, OTHER, TO, TOKEN, client, inbound, send, start_with, text};
 
-/// Signatures are made for this address; `callback_target` takes the posts to the receiver.
+/// Webhooks are signed for this URL, and `callback_target` redirects them to the receiver.
 pub const PUBLIC: &str = "https://chat.localhost";
 
 pub struct Post {
@@ -29,7 +29,7 @@ pub struct Stage {
 }
 
 impl Stage {
-    /// The receiver answers every post with `twiml`.
+    /// The receiver responds to every request with `twiml`.
     pub async fn start(twiml: &'static str) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let sim = start_with(|settings| {

@@ -1,4 +1,4 @@
-//! Phone calls that carry their words with them, so that Twilio fetches nothing.
+//! Phone calls with inline TwiML, so Twilio doesn't need to fetch it.
 
 use std::fmt;
 
@@ -9,9 +9,9 @@ use super::Client;
 use super::outcome::{self, ReadError, SendError};
 use crate::call::Call;
 
-/// How long it rings: most voicemails answer later.
+/// Short enough to hang up before most voicemail picks up.
 const TIMEOUT_S: u32 = 25;
-/// How long it may last once it is picked up.
+/// The maximum duration of an answered call.
 const TIME_LIMIT_S: u32 = 120;
 
 #[derive(Clone, PartialEq, Eq)]
@@ -54,13 +54,13 @@ struct CallPage {
 }
 
 impl Client {
-    /// The request is written at most once, as by [`Client::create_message`].
+    /// Sends the request at most once, like [`Client::create_message`].
     pub async fn create_call(&self, call: &NewCall) -> Result<Call, SendError> {
         let request = self.http.post(self.account_url("/Calls.json")).form(&call.to_form());
         outcome::parse_create_response(self.authorized(request).send().await).await
     }
 
-    /// An unknown id is [`ReadError::Api`] with status 404.
+    /// Returns [`ReadError::Api`] with status 404 for an unknown SID.
     pub async fn fetch_call(&self, sid: &str) -> Result<Call, ReadError> {
         let segment: String = form_urlencoded::byte_serialize(sid.as_bytes()).collect();
         self.read(self.account_url(&format!("/Calls/{segment}.json"))).await

@@ -22,7 +22,7 @@ pub enum Auth {
 }
 
 impl Credentials {
-    /// User and password of HTTP Basic authentication.
+    /// The username and password for HTTP Basic authentication.
     pub(super) fn basic(&self) -> (&str, &SecretString) {
         match &self.auth {
             Auth::AuthToken(token) => (&self.account_sid, token),

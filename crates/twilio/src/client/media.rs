@@ -1,4 +1,4 @@
-//! The attachments of an inbound MMS. Their addresses are built here, so the credentials go to Twilio's own host only.
+//! Inbound MMS attachments. URLs are built locally, so credentials only ever go to Twilio's API host.
 
 use reqwest::header::LOCATION;
 use serde::Deserialize;
@@ -7,9 +7,9 @@ use url::Url;
 use super::outcome::{ReadError, describe, read_body};
 use super::{Client, reading};
 
-/// Twilio takes 5 MB in one MMS.
+/// Twilio allows up to 5 MB per MMS.
 const BYTES_MAX: usize = 6_000_000;
-/// Twilio leads on to its CDN, and that may lead on to S3.
+/// Twilio redirects to its CDN, which may redirect to S3.
 const REDIRECTS_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -29,7 +29,7 @@ impl Client {
         Ok(page.media_list)
     }
 
-    /// Just after the message has come, it may still be unknown.
+    /// The media may not be available right after the message arrives.
     pub async fn fetch_media(&self, message: &str, media: &Media) -> Result<Vec<u8>, ReadError> {
         let mut request = self.authorized(self.http.get(self.media_url(message, Some(media), "")));
         for _ in 0..=REDIRECTS_MAX {
@@ -58,7 +58,7 @@ impl Client {
         Err(ReadError::Unreadable("too many redirects".to_owned()))
     }
 
-    /// Twilio keeps media until it is told to delete it.
+    /// Twilio keeps media until it's explicitly deleted.
     pub async fn delete_media(&self, message: &str, media: &Media) -> Result<(), ReadError> {
         match self.authorized(self.http.delete(self.media_url(message, Some(media), ".json"))).send().await {
             Ok(response) if response.status().is_success() => Ok(()),

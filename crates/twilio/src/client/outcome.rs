@@ -32,7 +32,7 @@ pub enum SendError {
         /// [`ErrorClass::Backoff`], or [`ErrorClass::Later`] where a short pause does not help.
         class: ErrorClass,
     },
-    /// Twilio refused the request (4xx): nothing was sent, and the same request will be refused again.
+    /// Twilio rejected the request (4xx). Nothing was sent, and an identical retry would also be rejected.
     #[error("Twilio rejected the request (HTTP {status}, code {})", shown(*.code))]
     Rejected {
         status: u16,

@@ -22,7 +22,7 @@ pub struct NewMessage {
     /// The text, 1 to 1,600 characters.
     pub body: String,
     pub status_callback: Option<Url>,
-    /// How long it may wait in Twilio's queue, 1 to 36,000 seconds; Twilio's default is ten hours.
+    /// How long the message may wait in Twilio's queue, 1 to 36,000 seconds. Twilio's default is ten hours.
     pub validity_period_s: Option<u32>,
 }
 

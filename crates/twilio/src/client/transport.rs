@@ -1,4 +1,4 @@
-//! The HTTP client for Twilio. It never retries a request of which any byte may have been sent.
+//! The HTTP client for Twilio. It never retries a request that may have been even partly sent.
 
 use std::time::Duration;
 

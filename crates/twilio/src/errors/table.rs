@@ -1,6 +1,6 @@
 //! Twilio's error codes and how we handle each.
 //!
-//! Source: <https://www.twilio.com/docs/api/errors>; what to do about a code is our own judgement.
+//! Source: <https://www.twilio.com/docs/api/errors>. The classes and remedies are our own.
 
 use super::ErrorClass::{
     self, Ambiguous, Backoff, Config, Later, NotAllowed, OptedOut, PermanentRecipient, PermanentRequest,

@@ -1,9 +1,9 @@
-//! Which voice reads which language.
+//! Maps locales to text-to-speech voices.
 //!
-//! Source: <https://www.twilio.com/docs/voice/twiml/say/text-speech>. The default voice is a setting of the account,
-//! and fails at a language that it lacks, so all but English name theirs.
+//! Source: <https://www.twilio.com/docs/voice/twiml/say/text-speech>. The account's default voice fails on
+//! languages it doesn't support, so every language except English specifies a voice.
 
-/// A browser's tag in lower case, Twilio's language, and a voice of the standard price.
+/// (lowercase browser locale, Twilio language, standard-tier voice)
 const VOICES: &[(&str, &str, &str)] = &[
     ("ar", "arb", "Polly.Zeina"),
     ("bg", "bg-BG", "Google.bg-BG-Standard-B"),
@@ -47,7 +47,7 @@ const VOICES: &[(&str, &str, &str)] = &[
     ("zh-hk", "yue-HK", "Google.yue-HK-Standard-A"),
 ];
 
-/// Twilio's language and voice: the region's own if it has one, else the language's.
+/// Returns the Twilio language and voice for `locale`, preferring a regional match.
 pub(super) fn find(locale: &str) -> Option<(&'static str, &'static str)> {
     let locale = locale.to_ascii_lowercase();
     let mut subtags = locale.split(['-', '_']);

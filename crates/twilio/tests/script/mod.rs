@@ -15,7 +15,7 @@ pub enum Step {
     Hang,
 }
 
-/// A complete answer that keeps the connection.
+/// A complete response that keeps the connection open.
 pub fn answer(status: &str, content_type: &str, body: &str) -> Step {
     let length = body.len();
     Step::Answer(
@@ -87,7 +87,7 @@ async fn serve(listener: TcpListener, steps: Vec<Step>, seen: Arc<Seen>) {
     }
 }
 
-/// One request, header and body; `None` when the client closes or speaks no HTTP (a TLS hello).
+/// Reads one request, including its body. Returns `None` if the client disconnects or starts a TLS handshake.
 async fn read_request(stream: &mut TcpStream) -> Option<String> {
     let mut bytes = Vec::new();
     loop {

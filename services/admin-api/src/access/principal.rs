@@ -1,4 +1,4 @@
-//! Extractors for the caller that the gate has authenticated.
+//! Extractors for the caller authenticated by the access middleware.
 
 use std::future::{Ready, ready};
 use std::time::Duration;
@@ -16,7 +16,7 @@ use deskbell_store::model::user::{Session, User};
 
 use crate::audit::Actor;
 
-/// How long after a login or confirmation sensitive actions are allowed.
+/// How long sensitive actions stay allowed after a login or identity confirmation.
 const PRESENT_FOR: Duration = Duration::from_secs(600);
 
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub(crate) struct CurrentUser {
     pub(crate) session: TokenHash,
     /// When the user last logged in or confirmed their identity.
     shown_at: Timestamp,
-    /// The name of the token, if a program calls for them.
+    /// Set if the request authenticated with an API token.
     program: Option<String>,
 }
 
@@ -57,7 +57,7 @@ impl CurrentUser {
         }
     }
 
-    /// A token's hash names no session.
+    /// `session` is set to the token's hash, which never matches a real session.
     pub(super) fn by_token(user: User, token: ApiToken, hash: TokenHash, now: Timestamp) -> Self {
         let User { id, email, name, role, .. } = user;
         Self {
@@ -71,8 +71,8 @@ impl CurrentUser {
         }
     }
 
-    /// Guards actions that grant or remove access, so that an unattended browser is not enough. Fails with 403
-    /// unless the user authenticated within [`PRESENT_FOR`].
+    /// Protects actions that grant or revoke access from misuse of an unattended browser. Fails with 403
+    /// unless the user authenticated within [`RECENT_AUTH_WINDOW`].
     pub(crate) fn must_be_present(&self, now: Timestamp) -> Result<(), Problem> {
         if now.since(self.shown_at) <= PRESENT_FOR {
             return Ok(());
@@ -83,7 +83,7 @@ impl CurrentUser {
         ))
     }
 
-    /// Whether the device belongs to this login.
+    /// Whether the device belongs to this session.
     pub(crate) fn is_at(&self, device: &Device) -> bool {
         device.session == self.session.as_bytes()
     }

@@ -1,4 +1,4 @@
-//! Tokens of the company's own programs. One acts for the user who made it, with the lesser of its role and theirs.
+//! API token authentication. A token acts as its creator, with the lower of the token's and the user's roles.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use super::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Lets scanners find one that has leaked, and tells it from what a proxy's own login sends.
+/// Lets secret scanners detect leaked tokens, and distinguishes them from an auth proxy's bearer tokens.
 pub(crate) const PREFIX: &str = "deskbell_";
 const USE_NOTED_EVERY: Duration = Duration::from_secs(60);
 

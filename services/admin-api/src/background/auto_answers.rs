@@ -1,4 +1,4 @@
-//! Says automatic answers. Only this service may both write for the company and see whether a text has left.
+//! Sends auto-replies. Only this service can both post as the business and see whether a text was sent.
 
 use std::sync::Arc;
 

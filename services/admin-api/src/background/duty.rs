@@ -1,4 +1,4 @@
-//! Texts whoever's turn begins. That also shows whether their number works.
+//! Texts recipients when their on-call shift starts, which also verifies that their number works.
 
 use std::sync::Arc;
 
@@ -14,14 +14,14 @@ pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     poll("shift notifications", &stop, || look(&state)).await;
 }
 
-/// After a change, so that two changes in a row are both told of.
+/// Call after each schedule change, so that back-to-back changes each send a notification.
 pub(crate) async fn look_now(state: &AppState) {
     if let Err(error) = look(state).await {
         tracing::warn!(error = %error, "failed to schedule shift notification; deferring to the next poll");
     }
 }
 
-/// `before` is the list as it was before `author` changed an absence.
+/// `before` is the recipient list from before `author` changed the time off.
 pub(crate) async fn tell_of_absence(state: &AppState, before: &[Recipient], author: UserId) {
     look_now(state).await;
     let told = state.store.tell_stand_ins(before, author, &*state.clock, state.site.default_country).await;

@@ -1,4 +1,4 @@
-//! Deletes the bytes of files that were removed or whose chat is gone, and tries for Health whether the file store works.
+//! Deletes the contents of removed and orphaned files, and probes file storage for the Health page.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,7 +12,7 @@ use crate::state::AppState;
 
 /// The panel promises "within a minute".
 const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
-/// A bucket charges for each request.
+/// Infrequent, because object storage bills per request.
 const TRY_INTERVAL: Duration = Duration::from_secs(5 * 60);
 const AFTER_TROUBLE: Duration = Duration::from_secs(15);
 

@@ -1,4 +1,4 @@
-//! Texts whoever wanted to be reminded of a conversation. An open panel rings by its own clock.
+//! Texts users when their follow-up reminders are due. An open admin panel uses its own timer.
 
 use std::sync::Arc;
 

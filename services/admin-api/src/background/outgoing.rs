@@ -1,4 +1,5 @@
-//! Sends webhooks and transcripts. Each hook has a worker of its own, so one that hangs holds up no other.
+//! Sends webhooks and transcripts. Each webhook has its own worker, so a slow endpoint doesn't block the
+//! others.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -18,7 +19,7 @@ use crate::outgoing::attempt;
 use crate::state::AppState;
 
 const AT_ONCE: i64 = 4;
-/// Twice as long as an attempt may take.
+/// Twice the attempt timeout.
 const LEASE: Duration = Duration::from_secs(30);
 
 type Workers = HashMap<Option<HookId>, JoinHandle<()>>;
@@ -26,7 +27,7 @@ type Workers = HashMap<Option<HookId>, JoinHandle<()>>;
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     let workers = Mutex::new(Workers::new());
     poll("webhooks and transcripts", &stop, || look(&state, &workers, &stop)).await;
-    // What does not end in time is sent again after its lease.
+    // Jobs that don't finish before shutdown are retried when their lease expires.
     join_all(workers.into_inner().into_values()).await;
 }
 

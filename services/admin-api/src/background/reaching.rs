@@ -1,5 +1,5 @@
-//! Forwards unseen answers to customers, and follows up on those that did not arrive. The notifier reads the
-//! deliveries from the database, so that no event carries a customer's number.
+//! Forwards unseen replies to customers and follows up on undelivered ones. The notifier reads these
+//! deliveries from the database, so events never carry a customer's number.
 
 use std::sync::Arc;
 
@@ -14,7 +14,6 @@ use crate::state::AppState;
 
 const BATCH: i64 = 100;
 
-/// Safe to run in several processes at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     poll("offline replies", &stop, || look(&state)).await;
 }

@@ -19,9 +19,9 @@ const DEAD_LETTERS_KEPT: Duration = Duration::from_secs(90 * 86_400);
 /// How long an expired link or invitation is reported as expired rather than unknown.
 const LINKS_KEPT: Duration = Duration::from_secs(30 * 86_400);
 const OUTGOING_KEPT: Duration = Duration::from_secs(30 * 86_400);
-/// How long inbound SMS are remembered. The search for missed ones looks back one day.
+/// Longer than the one-day lookback for missed inbound texts.
 const INBOUND_NOTED: Duration = Duration::from_secs(3 * 86_400);
-/// How long the time that a customer left the website is kept.
+/// How long to keep a customer's last-seen time.
 const PRESENCE_KEPT: Duration = Duration::from_secs(7 * 86_400);
 
 pub(crate) struct RetentionSweeper {

@@ -1,4 +1,4 @@
-//! Hands out waiting chats to those who have the panel open. Texts go as they would without it.
+//! Auto-assigns waiting chats to users who have the admin panel open. Text notifications are unaffected.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -13,12 +13,12 @@ use tokio::sync::Mutex;
 
 use crate::state::AppState;
 
-/// Until then, panels are still connecting, and other processes have not all said whose they have.
+/// Gives admin panels time to reconnect, and other processes time to report their online users.
 const AFTER_START: Duration = Duration::from_secs(15);
-/// A page that is reloaded keeps its offers.
+/// Lets users reload the page without losing their offered chats.
 const GONE_AFTER: Duration = Duration::from_secs(5);
 
-/// When each was last seen at their desk.
+/// When each user was last online.
 type Desks = Mutex<HashMap<UserId, Timestamp>>;
 
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {

@@ -1,5 +1,5 @@
-//! Passes answers sent by SMS on to the customer. If the outcome is not obvious, the sender gets a receipt with
-//! a link.
+//! Forwards staff SMS replies to customers. If the outcome isn't obvious, the sender gets a receipt with a
+//! link.
 
 mod receipt;
 
@@ -28,12 +28,11 @@ use crate::{audit, events};
 
 const BATCH: i64 = 100;
 
-/// Safe to run in several processes at once.
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
     poll("SMS replies", &stop, || settle_all(&state)).await;
 }
 
-/// A failure in one answer does not block the others.
+/// One failed reply doesn't block the others.
 async fn settle_all(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for sid in state.store.new_sms_answers(BATCH).await? {
@@ -42,7 +41,7 @@ async fn settle_all(state: &AppState) -> StoreResult<()> {
     tell_of_missed_picture(state).await.and(result)
 }
 
-/// Pictures are fetched after their text has been passed on, so its receipt cannot say that one is unreadable.
+/// Photos are fetched after their text is forwarded, so a failed photo needs a separate receipt.
 async fn tell_of_missed_picture(state: &AppState) -> StoreResult<()> {
     let Some((file, id, seq)) = state.store.next_missed_mms().await? else { return Ok(()) };
     let message = state.store.messages(id, seq - 1, 1).await?.messages.pop();
@@ -52,7 +51,7 @@ async fn tell_of_missed_picture(state: &AppState) -> StoreResult<()> {
             "photo not delivered to {}. Send it in the chat:",
             name.as_deref().unwrap_or("the customer")
         );
-        // With the file's key as its id, it is written once however often this runs.
+        // Using the file key as the event ID makes this idempotent.
         let event = events::answer_receipt(
             &*state.clock,
             EventId::from_uuid(file.as_uuid()),
@@ -68,7 +67,8 @@ async fn tell_of_missed_picture(state: &AppState) -> StoreResult<()> {
     state.store.settle_missed_mms(id, seq).await.map(drop)
 }
 
-/// Acts on a staff text and writes its receipt, in one transaction. `None` if another process already has.
+/// Processes a staff text and writes its receipt in one transaction. Returns `None` if it was already
+/// settled.
 pub async fn settle_sms_reply(
     store: &Store,
     clock: &dyn Clock,

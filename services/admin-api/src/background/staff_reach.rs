@@ -1,4 +1,4 @@
-//! Works out whether staff can be notified, and keeps the result current for chat-api.
+//! Determines whether staff can be notified, and keeps the result current for chat-api.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,7 +1,8 @@
-//! First-start settings on later starts. Phone numbers still apply while there are no recipients, so that a typo
-//! can be fixed where it was made. If there is no user either, the company's name and country come with them: the
-//! Debian package starts before anybody has filled in its settings. Other settings that differ from the panel are
-//! logged as ignored.
+//! Handles first-start settings when the database is already seeded.
+//!
+//! Phone numbers still apply while there are no recipients, so a typo can be fixed in the configuration. If
+//! there are no users either, the business name and country also apply, since the Debian package starts
+//! before it's configured. Other settings that differ from the admin panel are logged as ignored.
 
 use deskbell_domain::Clock;
 use deskbell_domain::people::recipient::{Recipient, RecipientRole};

@@ -1,4 +1,4 @@
-//! Answering a customer.
+//! Sends staff replies to customers.
 
 use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::Attachments;
@@ -39,7 +39,7 @@ pub(crate) fn new_reply(
     }
 }
 
-/// Stores an answer and announces it. Idempotent on its `client_message_id`.
+/// Stores and broadcasts a reply. Idempotent on `client_message_id`.
 pub(crate) async fn answer(state: &AppState, by: Assignee, reply: &NewReply) -> Result<Replied, Problem> {
     let replied = state.store.reply(reply).await.map_err(store_problem)?;
     if let Replied::Created(message) = &replied {
@@ -48,7 +48,7 @@ pub(crate) async fn answer(state: &AppState, by: Assignee, reply: &NewReply) -> 
     Ok(replied)
 }
 
-/// Shows committed answers in open panels and windows, and tells the recipients who were alerted.
+/// Pushes committed replies to open admin panels and widgets, and updates previously notified recipients.
 pub(crate) async fn announce(state: &AppState, id: ConversationId, answers: &[Message], by: Assignee) {
     for message in answers {
         state.live.rooms.publish(message);
@@ -59,7 +59,7 @@ pub(crate) async fn announce(state: &AppState, id: ConversationId, answers: &[Me
     follow_up::settle(state, id, by).await;
 }
 
-/// Sends a chat's unseen answers without waiting for a pause, or for the morning.
+/// Sends a chat's unseen replies immediately, skipping the grace period and any overnight hold.
 pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
     let entry =
         audit::entry(&*state.clock, actor, "conversation.send_now", audit::of_conversation(id), json!({}));

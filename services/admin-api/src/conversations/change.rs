@@ -1,4 +1,4 @@
-//! Taking, assigning, closing, reopening and blocking a conversation.
+//! Claiming, assigning, closing, reopening, and blocking a conversation.
 
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
@@ -12,7 +12,7 @@ use crate::audit::{self, Actor};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Writes the change with its audit entry, and announces it if it was made.
+/// Applies the change with its audit entry, and broadcasts it on success.
 pub(crate) async fn change(
     state: &AppState,
     id: ConversationId,
@@ -28,7 +28,7 @@ pub(crate) async fn change(
     Ok(changed)
 }
 
-/// Shows a committed change in open panels, and tells the recipients who were alerted.
+/// Pushes a committed change to open admin panels, and updates previously notified recipients.
 pub(crate) async fn announce(state: &AppState, id: ConversationId, change: ConversationChange, by: Assignee) {
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     match change {

@@ -1,4 +1,4 @@
-//! Whoever answers or closes a conversation needs no more reminding of it.
+//! Clears a user's follow-up reminder when they reply to or close the conversation.
 
 use deskbell_domain::ConversationId;
 use deskbell_live::hint::{self, ConversationActivity};
@@ -6,7 +6,7 @@ use deskbell_store::model::conversation::Assignee;
 
 use crate::state::AppState;
 
-/// What they did is already committed, so a failure is only logged.
+/// The triggering action is already committed, so a failure is only logged.
 pub(super) async fn settle(state: &AppState, id: ConversationId, by: Assignee) {
     match state.store.settle_follow_up(id, by, state.now()).await {
         Ok(0) => {}

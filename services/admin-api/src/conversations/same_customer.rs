@@ -1,4 +1,4 @@
-//! A customer's conversations are matched by mail address, phone number, or the id that the website has vouched for.
+//! Matches a customer's conversations by email address, phone number, or verified customer ID.
 
 use deskbell_domain::conversations::body::mail_address;
 use deskbell_domain::phone::{Country, dialled};
@@ -10,7 +10,7 @@ use crate::login::identity::readable;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-/// Most conversations of one customer that are read or deleted at once.
+/// The maximum number of one customer's conversations to read or delete at a time.
 pub(crate) const CONVERSATIONS_MAX: usize = 200;
 /// Customers indexed per transaction.
 const NOTED_AT_ONCE: i64 = 500;

@@ -1,4 +1,5 @@
-//! What takes back a text that waits behind an alert. If this fails, the text is sent, so failures are only logged.
+//! Cancels fallback texts queued behind a push notification. A failure just means the text is sent, so it's
+//! only logged.
 
 use deskbell_domain::ConversationId;
 use deskbell_store::StoreResult;
@@ -6,12 +7,12 @@ use deskbell_store::model::conversation::Assignee;
 
 use crate::state::AppState;
 
-/// Somebody has the chat on a screen that they watch, up to the message `seq`.
+/// Call when someone has actively viewed the chat up to message `seq`.
 pub(crate) async fn after_look(state: &AppState, id: ConversationId, by: Assignee, seq: i64) {
     log(state.store.note_looked(id, by, seq, state.now()).await);
 }
 
-/// Somebody has taken or answered the chat.
+/// Call when someone has claimed or replied to the chat.
 pub(super) async fn after_taking(state: &AppState, id: ConversationId, by: Assignee) {
     log(state.store.note_taken(id, by, state.now()).await);
 }

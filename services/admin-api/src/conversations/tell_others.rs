@@ -1,4 +1,4 @@
-//! When someone takes, answers or closes an urgent chat, tells the other alerted recipients who did.
+//! Tells the other notified recipients who claimed, replied to, or closed an urgent chat.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::user::Names;
 
-/// Recipients alerted longer ago are not told: they may be asleep again.
+/// Recipients notified earlier than this are skipped, since they may have gone back to sleep.
 const RUNG_WITHIN: Duration = Duration::from_secs(60 * 60);
 
 /// The change is already committed, so a failure is only logged.
@@ -31,7 +31,7 @@ async fn tell(state: &AppState, id: ConversationId, taker: Assignee) -> Result<(
     let names = Names::read(&state.store).await?;
     let conversation = state.store.conversation(id).await.map_err(store_problem)?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
-    // An answer from a colleague does not take the chat from its assignee.
+    // A teammate's reply doesn't reassign the chat.
     let holder = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
     if holder.is_some_and(|holder| person(holder, &names) != person(taker, &names)) {
         return Ok(());
@@ -58,7 +58,8 @@ fn person(assignee: Assignee, names: &Names) -> Assignee {
     }
 }
 
-/// Excludes the taker's phone: one linked to the user or, if unlinked, with their name or the only one alerted.
+/// Excludes the claimer's phone. An unlinked phone counts as theirs if it has their name or was the only one
+/// notified.
 fn others(
     rung: &[(RecipientId, DeliveryId)],
     taker: Assignee,

@@ -1,4 +1,4 @@
-//! Answers to customers who have left. Three services take part, on PostgreSQL each under its own role.
+//! Offline replies, across all three services. On PostgreSQL, each service uses its own role.
 
 mod hand_over;
 mod texters;
@@ -73,7 +73,7 @@ impl Services {
         self.chat.change_own_contact(id, &number(phone), author).await.unwrap()
     }
 
-    /// A customer who wrote, left, and was answered 30 seconds ago.
+    /// Creates a chat whose customer has left, with a staff reply from 30 seconds ago.
     async fn answered(&self, phone: &str) -> StartConversation {
         let chat = started(&self.db, "My tap drips").await;
         self.give(chat.conversation_id, phone).await;
@@ -281,7 +281,7 @@ async fn whoever_was_not_reached_needs_an_answer_until_somebody_sees_to_it(db: D
     let stored = at.admin.settings().await.unwrap();
     at.db.save_settings(&stored.settings, stored.version).await.unwrap();
     assert_eq!(at.notifier.reschedule(at.db.now()).await.unwrap(), 0);
-    assert_eq!(at.sent().await, [], "the desk has its time, whatever is saved meanwhile");
+    assert_eq!(at.sent().await, [], "saving settings doesn't shorten the grace period");
     at.db.advance_s(15 * 60);
     assert_eq!(told(&at.sent().await), [(owner.phone.as_e164(), "not a mobile number. Call 020 7946 0003")]);
 }
@@ -305,7 +305,7 @@ async fn a_link_opens_its_chat_while_the_number_is_the_customers(db: Db) {
     assert!(!at.chat.visitor_may_read(id, key).await.unwrap());
     assert_eq!(at.chat.open_customer_link(link, key, now).await.unwrap(), None);
     assert_eq!(at.unreached(id).await, Some(DeliveryReason::WrongNumber));
-    assert_eq!(at.sent().await, [], "nor about the other chat");
+    assert_eq!(at.sent().await, [], "texts about the other chat stop too");
 }
 
 async fn a_text_belongs_to_the_chat_that_its_sender_was_last_texted_about(db: Db) {
@@ -376,7 +376,7 @@ async fn an_address_gets_mails_until_its_owner_or_the_operator_ends_them(db: Db)
     };
 
     let mistyped = answered("Boris@example.com").await;
-    assert_eq!(at.sent().await, [], "it is not for the sender of texts");
+    assert_eq!(at.sent().await, [], "the SMS sender doesn't claim emails");
     let sent = at.mailed().await;
     assert_eq!(told(&sent), [("boris@example.com", "At ten")]);
     let again = answered("boris@example.com").await;

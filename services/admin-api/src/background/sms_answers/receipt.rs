@@ -1,4 +1,4 @@
-//! The wording of receipts for answers sent by SMS.
+//! Builds receipt texts for staff SMS replies.
 
 use deskbell_domain::company::clock::CompanyClock;
 use deskbell_domain::conversations::body::single_line;
@@ -10,10 +10,10 @@ use deskbell_store::model::sms_answer::{SettledAnswer, SmsAnswer, TextedCustomer
 
 use crate::view::user::Names;
 
-/// How much is shown of a colleague's answer.
+/// How much of a teammate's reply to quote.
 const ANSWER_CHARS: usize = 40;
 
-/// The receipt and the chat it concerns; `None` if the answer simply reached the customer.
+/// Returns the receipt and its chat, or `None` if there's nothing to report.
 pub(super) fn of<'a>(
     answer: &'a SmsAnswer,
     names: &Names,
@@ -39,7 +39,7 @@ fn outcome<'a>(
             let nothing = "nothing to discard. Sent replies can't be recalled. All chats:";
             return Some((None, nothing.to_owned()));
         }
-        // The refusal covers all their unsent texts, so the note below is not needed.
+        // This discards all of the sender's held texts, so the note below isn't needed.
         SettledAnswer::Refused => return Some((None, "discarded. All chats:".to_owned())),
         SettledAnswer::Sent { is_confirmed: false, before: None, is_shortened: false, .. }
             if answer.left == 0 =>
@@ -121,7 +121,7 @@ fn link_label(settled: &SettledAnswer) -> Option<String> {
     }
 }
 
-/// Names the colleague who has the chat, if any.
+/// Names the teammate assigned to the chat, if any.
 fn colleague_with(chat: &Conversation, answer: &SmsAnswer, names: &Names) -> String {
     match chat.assignee() {
         Some(Assignee::Recipient(id)) if id != answer.sender.id => {
@@ -131,7 +131,7 @@ fn colleague_with(chat: &Conversation, answer: &SmsAnswer, names: &Names) -> Str
     }
 }
 
-/// Mentions a colleague's earlier answer, so that the two do not promise different things.
+/// Quotes a teammate's earlier reply, so the two don't promise different things.
 fn after(message: &Message, names: &Names) -> String {
     let who = match (message.author_id, message.recipient_id) {
         (Some(user), _) => names.of(user),
@@ -157,8 +157,7 @@ fn question(choices: &[(usize, String)], has_words: bool, wants_number_alone: bo
     }
 }
 
-/// Labels for the offered customers. Identical labels are told apart by the words in which the messages differ,
-/// or else by the time of each message.
+/// Labels the offered customers. Duplicate labels are disambiguated by message text, then by message time.
 fn choices(offered: &[(usize, TextedCustomer)], clock: &CompanyClock) -> Vec<(usize, String)> {
     let labels: Vec<String> = offered.iter().map(|(_, customer)| label(customer)).collect();
     let labels: Vec<String> = offered

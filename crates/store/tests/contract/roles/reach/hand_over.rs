@@ -1,4 +1,5 @@
-//! Hand-overs and follow-ups: admin-api plans the text, and the notifier sends it unless the chat was seen to.
+//! Assignments and follow-ups: admin-api plans the text, and the notifier sends it unless the chat was
+//! handled.
 
 use std::time::Duration;
 
@@ -112,7 +113,7 @@ async fn whoever_is_at_a_desk_is_texted_unless_they_take_it_up(db: Db) {
 
 async fn quiet_hours_hold(db: Db) {
     let office = Office::of(db).await;
-    // It is Thursday, 20:26.
+    // The test clock starts on a Thursday at 20:26 UTC.
     let evening =
         json!({ "time_zone": "UTC", "weekly": { "thursday": [{ "from": "20:00", "to": "22:00" }] } });
     let mut stored = office.at.admin.settings().await.unwrap();

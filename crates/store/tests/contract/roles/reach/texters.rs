@@ -1,4 +1,4 @@
-//! Customers who text the company: receipts and blocking.
+//! Inbound customer texts: receipts and blocking.
 
 use deskbell_store::AppendMessage;
 use deskbell_store::model::conversation::{NewReply, Replied};
@@ -30,7 +30,7 @@ impl Services {
         chat
     }
 
-    /// Puts a text into `into`, and returns the conversation that the store had matched it to.
+    /// Stores a text in the conversation `into`. Returns the conversation the store matched it to.
     async fn text(&self, phone: &str, words: &str, into: ConversationId) -> Option<ConversationId> {
         assert!(self.notifier.keep_sms_answer(&self.sms(phone, words)).await.unwrap());
         let text = self.chat.inbound_texts(1).await.unwrap().remove(0);
@@ -41,7 +41,7 @@ impl Services {
         found.map(|chat| chat.id)
     }
 
-    /// Boris's number is typed on the website and texted, and he texts back.
+    /// Boris's number is entered in the widget, he gets an offline reply, and he texts back.
     async fn going_on_by_text(&self) -> StartConversation {
         let chat = self.answered(BORIS).await;
         self.sent().await;
